@@ -44,7 +44,9 @@ internal sealed record BenchOptions(
     /// <summary>The smaller size of <c>backplane-groups</c>.</summary>
     public int Connections { get; init; } = 100_000;
 
-    /// <summary>The size of the history in <c>rooms</c>, <c>journal</c>, <c>search</c> and <c>erasure</c>; null for their own.</summary>
+    /// <summary>
+    /// The size of the history in <c>rooms</c>, <c>journal</c>, <c>search</c> and <c>erasure</c>; null for their own.
+    /// </summary>
     public int? Messages { get; init; }
 
     /// <summary>The size of the file in the rows <c>files*</c>.</summary>

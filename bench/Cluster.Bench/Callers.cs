@@ -29,7 +29,10 @@ internal sealed class Callers
     /// <param name="seconds">How long.</param>
     /// <param name="timed">Measure each operation; costs two readings of the clock.</param>
     /// <param name="others">Other processes that work in the window.</param>
-    /// <param name="operation">One operation of a caller: its number, and how many it has done. Not an async method, whose own state would be counted in.</param>
+    /// <param name="operation">
+    /// One operation of a caller: its number, and how many it has done. Not an async method, whose own state would be
+    /// counted in.
+    /// </param>
     public static async Task<(Window Window, Callers Callers)> RunAsync(
         int callers,
         double seconds,

@@ -4,7 +4,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Bench;
 
-/// <summary>Fills the database of a stopped node with 1,000 rooms, whose messages lie between each other as they do in use.</summary>
+/// <summary>
+/// Fills the database of a stopped node with 1,000 rooms, whose messages lie between each other as they do in use.
+/// </summary>
 internal static class History
 {
     public const int Rooms = 1_000;
@@ -36,7 +38,7 @@ internal static class History
                 Work(
                     room,
                     [Entry(1, new CreatedEvent(member(room)))],
-                    [rows.Member(IdOf(room), new MemberChange(member(room), 1))]
+                    [rows.SetMember(IdOf(room), new MemberChange(member(room), 1))]
                 )
             )
             .ConfigureAwait(false);
@@ -55,7 +57,7 @@ internal static class History
 
         JournalEntry Entry(int seq, RoomEvent happened)
         {
-            var (serializer, manifest, bytes) = RoomWire.Stored(
+            var (serializer, manifest, bytes) = RoomWire.Serialize(
                 new StoredEvent(happened, now, default, 1) { Messages = seq - 1 }
             );
             return new JournalEntry(seq, serializer, manifest, bytes);
@@ -65,5 +67,5 @@ internal static class History
     private static string IdOf(int room) => RoomJournal.IdOf(RoomOf(room));
 
     private static EventsWork Work(int room, JournalEntry[] entries, StoreStatement[] beside) =>
-        new(IdOf(room), entries, followsOn: false, default, beside);
+        new(IdOf(room), entries, requiresPredecessor: false, default, beside);
 }

@@ -44,7 +44,10 @@ internal sealed class Servers : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until all nodes have their share of the rooms and everybody is answered; returns the nodes' indices, the oldest first.</summary>
+    /// <summary>
+    /// Waits until all nodes have their share of the rooms and everybody is answered; returns the nodes' indices, the
+    /// oldest first.
+    /// </summary>
     public async Task<IReadOnlyList<int>> ReadyAsync()
     {
         await Nodes.WaitForSpreadAsync(default).ConfigureAwait(false);
@@ -53,7 +56,10 @@ internal sealed class Servers : IAsyncDisposable
         return await Nodes.ByAgeAsync(default).ConfigureAwait(false);
     }
 
-    /// <summary>The longest wait in each room since the speakers were marked, in milliseconds, ascending; once everybody was answered for a while.</summary>
+    /// <summary>
+    /// The longest wait in each room since the speakers were marked, in milliseconds, ascending; once everybody was
+    /// answered for a while.
+    /// </summary>
     public async Task<IReadOnlyList<double>> WaitsAsync()
     {
         await Speakers.AnsweredAsync(AnswersAfterwards, s_limit).ConfigureAwait(false);

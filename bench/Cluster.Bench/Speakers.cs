@@ -5,7 +5,9 @@ using ActorCluster.Demo.Checking;
 
 namespace ActorCluster.Bench;
 
-/// <summary>Users who talk without a break, each alone in a room and spread over the nodes, while something happens to these.</summary>
+/// <summary>
+/// Users who talk without a break, each alone in a room and spread over the nodes, while something happens to these.
+/// </summary>
 internal sealed class Speakers : IAsyncDisposable
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(50);
@@ -73,7 +75,10 @@ internal sealed class Speakers : IAsyncDisposable
         await _talking.ConfigureAwait(false);
     }
 
-    /// <summary>Messages that were acknowledged and are not in the store, or are there twice. To be called after <see cref="EndAsync"/>.</summary>
+    /// <summary>
+    /// Messages that were acknowledged and are not in the store, or are there twice. To be called after
+    /// <see cref="EndAsync"/>.
+    /// </summary>
     public long Lost(IReadOnlyDictionary<string, RoomJournal> journals) =>
         _speakers.Sum(s =>
             journals.TryGetValue(s.Room, out var journal)

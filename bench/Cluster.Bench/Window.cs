@@ -3,7 +3,10 @@ using System.Globalization;
 
 namespace ActorCluster.Bench;
 
-/// <summary>What one timed window took: operations, time, processor time of the processes that worked in it, and what the hypervisor took away.</summary>
+/// <summary>
+/// What one timed window took: operations, time, processor time of the processes that worked in it, and what the
+/// hypervisor took away.
+/// </summary>
 /// <param name="Operations">How many ended in it.</param>
 /// <param name="Seconds">Wall time.</param>
 /// <param name="CpuSeconds">Of all processes named.</param>
@@ -44,7 +47,8 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
     {
         try
         {
-            // Fields 14 and 15 of proc(5): user and system time in clock ticks, a hundred a second on Linux; the name before them may hold anything.
+            // Fields 14 and 15 of proc(5): user and system time in clock ticks, a hundred a second on Linux; the name
+            // before them may hold anything.
             var fields = File.ReadAllText(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/stat"))
                 .Split(") ")[^1]
                 .Split(' ');

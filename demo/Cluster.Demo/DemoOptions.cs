@@ -48,7 +48,9 @@ internal sealed record DemoOptions
     public string Sample { get; init; } = Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll");
 
     /// <summary>Reads the command line.</summary>
-    /// <exception cref="CouldNotRunException">An option is unknown or its value out of range; the message says the range.</exception>
+    /// <exception cref="CouldNotRunException">
+    /// An option is unknown or its value out of range; the message says the range.
+    /// </exception>
     public static DemoOptions Parse(IReadOnlyList<string> args)
     {
         var options = new DemoOptions();

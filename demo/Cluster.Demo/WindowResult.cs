@@ -24,7 +24,9 @@ internal sealed record WindowResult
     /// <summary>Of all commands, not only of those around a fault.</summary>
     public required LongestWait LongestWait { get; init; }
 
-    /// <summary>Longest time between anybody's first knowledge of a row and its delivery to a member, in milliseconds.</summary>
+    /// <summary>
+    /// Longest time between anybody's first knowledge of a row and its delivery to a member, in milliseconds.
+    /// </summary>
     public required long LongestBehindMs { get; init; }
 
     /// <summary>Name of the node that was killed; null if none was.</summary>

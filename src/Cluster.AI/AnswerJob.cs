@@ -22,14 +22,14 @@ internal sealed partial class AnswerJob(
     /// Returns the job's input. It only references the question, so that a deleted message's text does not remain in
     /// the job table.
     /// </summary>
-    public static string InputOf(string assistant, string room, long seq) =>
+    public static string FormatInput(string assistant, string room, long seq) =>
         FormattableString.Invariant($"{seq}\n{assistant}\n{room}");
 
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)
     {
         if (
             run.Input.Split('\n', 3) is not [var seqText, var user, var room]
-            || !Assistant.AllOf(akka).TryGetValue(user, out var assistant)
+            || !Assistant.GetAll(akka).TryGetValue(user, out var assistant)
         )
             throw new InvalidOperationException(
                 "This node has no such assistant. Call WithAssistant with the same ids on every node."
@@ -39,8 +39,8 @@ internal sealed partial class AnswerJob(
         if (context is not [.., { IsOff: false } question] || question.Seq != seq)
             return "The question was deleted, or its author or the assistant can no longer read it.";
 
-        var prompt = Prompt.Of(assistant, context, namesAuthors: RoomName.KindOf(room) != RoomKind.Direct);
-        var pieces = new ModelAnswer(assistant.Options.Client(services), prompt, assistant.Options).PiecesAsync(
+        var prompt = Prompt.Build(assistant, context, namesAuthors: RoomName.KindOf(room) != RoomKind.Direct);
+        var pieces = new ModelAnswer(assistant.Options.Client(services), prompt, assistant.Options).StreamAsync(
             CancellationToken.None
         );
         try

@@ -20,9 +20,9 @@ internal sealed class Assistant(string user, AssistantOptions options)
     public AssistantOptions Options => options;
 
     /// <summary>Returns a node's assistants by user id.</summary>
-    public static Dictionary<string, Assistant> AllOf(AkkaConfigurationBuilder akka) =>
+    public static Dictionary<string, Assistant> GetAll(AkkaConfigurationBuilder akka) =>
         s_all.GetValue(akka, static _ => new(StringComparer.Ordinal));
 
     /// <summary>Counts a question against the room's rate limit. Returns false if the limit is exceeded.</summary>
-    public bool MayAnswerIn(string room) => _rateLimit.Take(room, TimeProvider.System.GetElapsedTime(0)) == 0;
+    public bool TryCountQuestion(string room) => _rateLimit.Take(room, TimeProvider.System.GetElapsedTime(0)) == 0;
 }

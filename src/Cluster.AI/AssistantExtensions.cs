@@ -25,8 +25,8 @@ public static class AssistantExtensions
         ArgumentNullException.ThrowIfNull(user);
         var options = new AssistantOptions();
         configure?.Invoke(options);
-        var all = Assistant.AllOf(akka);
-        List<string> errors = [.. options.Faults()];
+        var all = Assistant.GetAll(akka);
+        List<string> errors = [.. options.Validate()];
         if (!ChatNames.IsUser(user))
             errors.Add("give a user id of 1 to 64 characters.");
         else if (all.ContainsKey(user))

@@ -54,7 +54,7 @@ public sealed class AssistantOptions
     /// </summary>
     public bool NeedsFinishReason { get; set; } = true;
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         var shortest = TimeSpan.FromMilliseconds(10);
         if (ContextMessages is < 1 or > 1_000)

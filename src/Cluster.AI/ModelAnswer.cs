@@ -11,7 +11,7 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
 {
     /// <summary>Returns the pieces of the answer's text as they arrive.</summary>
     /// <exception cref="ModelException">The answer is incomplete.</exception>
-    public async IAsyncEnumerable<string> PiecesAsync([EnumeratorCancellation] CancellationToken stop = default)
+    public async IAsyncEnumerable<string> StreamAsync([EnumeratorCancellation] CancellationToken stop = default)
     {
         using var answerTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
         answerTimeout.CancelAfter(options.Timeout);

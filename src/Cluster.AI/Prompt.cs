@@ -15,7 +15,7 @@ internal static class Prompt
     /// <param name="namesAuthors">
     /// Whether each text is prefixed with its author's id, because several users take part.
     /// </param>
-    public static List<ModelMessage> Of(Assistant assistant, IReadOnlyList<RoomEntry> messages, bool namesAuthors)
+    public static List<ModelMessage> Build(Assistant assistant, IReadOnlyList<RoomEntry> messages, bool namesAuthors)
     {
         List<ModelMessage> prompt = [];
         var characters = 0;

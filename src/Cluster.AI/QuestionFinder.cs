@@ -19,7 +19,7 @@ internal sealed partial class QuestionFinder(
     ILogger<QuestionFinder> log
 ) : IFeedHandler
 {
-    private readonly Dictionary<string, Assistant> _assistants = Assistant.AllOf(akka);
+    private readonly Dictionary<string, Assistant> _assistants = Assistant.GetAll(akka);
 
     public async Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
     {
@@ -34,10 +34,10 @@ internal sealed partial class QuestionFinder(
         {
             if (!_assistants.TryGetValue(user, out var assistant))
                 continue;
-            if (assistant.MayAnswerIn(room))
+            if (assistant.TryCountQuestion(room))
                 await jobs.SubmitAsync(
                         AnswerJob.Kind,
-                        AnswerJob.InputOf(user, room, entry.Seq),
+                        AnswerJob.FormatInput(user, room, entry.Seq),
                         feedEvent.IdFor(user),
                         cancel
                     )

@@ -23,7 +23,7 @@ internal static class FileOption
     };
 
     /// <summary>Opens the configured file stores.</summary>
-    /// <exception cref="RefusalException">A setting is invalid.</exception>
+    /// <exception cref="RejectionException">A setting is invalid.</exception>
     public static FileContents Open(ParseResult parseResult, StoreAddress store)
     {
         var values = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
@@ -36,14 +36,14 @@ internal static class FileOption
         foreach (var setting in parseResult.GetValue(Settings) ?? [])
         {
             if (setting.Split('=', 2) is not [var name, var value])
-                throw new RefusalException("--files takes KEY=VALUE, such as Folder=/mnt/chat.");
+                throw new RejectionException("--files takes KEY=VALUE, such as Folder=/mnt/chat.");
             var key = ToSettingKey(name);
             values[key.StartsWith(Section, StringComparison.OrdinalIgnoreCase) ? key : Section + key] = value;
         }
 
         var options = new ClusterOptions();
-        if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Faults()) is [var error, ..])
-            throw new RefusalException(error);
+        if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Validate()) is [var error, ..])
+            throw new RejectionException(error);
         var contents = new FileContents(store);
         contents.Stores.Configure(options.Files, S3Services.Support, []);
         if (ReadSecretFromEnvironment() is { Length: > 0 } secret)
@@ -52,20 +52,20 @@ internal static class FileOption
     }
 
     /// <summary>Checks that the database has the tables for file stores.</summary>
-    /// <exception cref="RefusalException">The database has no tables for file stores.</exception>
-    public static async Task ExpectTablesAsync(StoreAddress store)
+    /// <exception cref="RejectionException">The database has no tables for file stores.</exception>
+    public static async Task RequireTablesAsync(StoreAddress store)
     {
         try
         {
             var tables = await StoreOption.ReadAsync(store, view => Task.FromResult(view.Tables)).ConfigureAwait(false);
             if (!tables.Contains(FileTables.ObjectsName))
-                throw new RefusalException(
+                throw new RejectionException(
                     "no node of this version has used the database yet. Update the nodes first."
                 );
         }
-        catch (FormerStoreException)
+        catch (ClassicStoreException)
         {
-            throw new RefusalException(
+            throw new RejectionException(
                 $"no node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database."
             );
         }

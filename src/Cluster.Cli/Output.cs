@@ -15,24 +15,24 @@ internal sealed class Output(TextWriter writer, bool isJson)
         Recursive = true,
     };
 
-    public static Output Of(ParseResult parseResult) =>
+    public static Output For(ParseResult parseResult) =>
         new(parseResult.InvocationConfiguration.Output, parseResult.GetValue(Json));
 
     /// <summary>
     /// Removes the control characters that a terminal would interpret. The text can contain user input, such as room
     /// names.
     /// </summary>
-    public static string Plain(string text) => OneLine.Of(text, int.MaxValue);
+    public static string Sanitize(string text) => OneLine.Sanitize(text, int.MaxValue);
 
     public static JsonArray List(IEnumerable<JsonNode?> values) => [.. values];
 
     public static JsonArray List(IEnumerable<string> values) => List(values.Select(v => (JsonNode?)v));
 
     /// <summary>Prints the JSON object with <c>--json</c>, and otherwise calls the callback to print text.</summary>
-    public void Show(JsonObject found, Action<Output> printText)
+    public void Show(JsonObject result, Action<Output> printText)
     {
         if (isJson)
-            writer.WriteLine(found.ToJsonString());
+            writer.WriteLine(result.ToJsonString());
         else
             printText(this);
     }
@@ -40,9 +40,9 @@ internal sealed class Output(TextWriter writer, bool isJson)
     /// <summary>
     /// Prints a result. Without <c>--json</c>, each list becomes a table and each other value a line.
     /// </summary>
-    public void ShowTables(JsonObject found) => Show(found, _ =>
+    public void ShowTables(JsonObject result) => Show(result, _ =>
         {
-            foreach (var (name, value) in found.Where(field => field.Key != "node"))
+            foreach (var (name, value) in result.Where(field => field.Key != "node"))
             {
                 if (value is JsonArray { Count: > 0 })
                     Table(name, value);
@@ -51,10 +51,10 @@ internal sealed class Output(TextWriter writer, bool isJson)
             }
         });
 
-    public void Line(string text) => writer.WriteLine(Plain(text));
+    public void Line(string text) => writer.WriteLine(Sanitize(text));
 
     /// <summary>Prints the recorded reasons why files were skipped, and the number of further skipped files.</summary>
-    public void Problems(FileTally tally)
+    public void Problems(FileProgress tally)
     {
         var problems = tally.Problems;
         foreach (var problem in problems)
@@ -78,9 +78,9 @@ internal sealed class Output(TextWriter writer, bool isJson)
             .ToList();
         var table = new Table()
             .Border(TableBorder.Rounded)
-            .AddColumns([.. columns.Select(name => Markup.Escape(Plain(name)))]);
+            .AddColumns([.. columns.Select(name => Markup.Escape(Sanitize(name)))]);
         foreach (var row in rows)
-            table.AddRow(columns.Select(key => new Text(Plain($"{row![key]}"))));
+            table.AddRow(columns.Select(key => new Text(Sanitize($"{row![key]}"))));
         var console = AnsiConsole.Create(
             new AnsiConsoleSettings
             {

@@ -24,18 +24,18 @@ internal static class StoreOption
     /// Adds the option to a verb, and sets an action that reads a consistent snapshot of the database. It works whether
     /// or not nodes are running.
     /// </summary>
-    public static Command Reading(Command verb, Func<StoreView, Output, Task<int>> read)
+    public static Command WithReadAction(Command verb, Func<StoreView, Output, Task<int>> read)
     {
         verb.Add(Store);
         verb.SetAction(
-            (parseResult, _) => ReadAsync(AddressOf(parseResult), view => read(view, Output.Of(parseResult)))
+            (parseResult, _) => ReadAsync(GetAddress(parseResult), view => read(view, Output.For(parseResult)))
         );
         return verb;
     }
 
     /// <summary>Runs a callback on a read-only snapshot of the database.</summary>
-    /// <exception cref="RefusalException">The database cannot be read, or is only partly restored.</exception>
-    /// <exception cref="FormerStoreException">The database does not belong to this engine.</exception>
+    /// <exception cref="RejectionException">The database cannot be read, or is only partly restored.</exception>
+    /// <exception cref="ClassicStoreException">The database does not belong to this engine.</exception>
     public static async Task<T> ReadAsync<T>(StoreAddress store, Func<StoreView, Task<T>> read)
     {
         try
@@ -49,41 +49,41 @@ internal static class StoreOption
                 : connection.BeginTransaction(IsolationLevel.RepeatableRead);
             var db = StoreSession.On(connection, snapshot);
             var tables = await Migrations.TablesAsync(db, store).ConfigureAwait(false);
-            if (tables.Contains(StorePreparation.HalfRestored))
-                throw new RefusalException(StorePreparation.NotRestored(store));
+            if (tables.Contains(StorePreparation.RestoreMarkerTable))
+                throw new RejectionException(StorePreparation.DescribeIncompleteRestore(store));
             return tables.Overlaps(["ac_cluster", "ac_lease"])
                 ? await read(new StoreView(db, store, tables)).ConfigureAwait(false)
-                : throw new FormerStoreException();
+                : throw new ClassicStoreException();
         }
         catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {
-            throw new RefusalException(
-                $"{StoreLocation.Describe(store)} cannot be read: {StoreErrors.WithCauses(cause)}",
+            throw new RejectionException(
+                $"{StoreLocation.Describe(store)} cannot be read: {StoreErrors.DescribeWithCauses(cause)}",
                 cause
             );
         }
     }
 
     /// <summary>Returns the database from <c>--store</c> or the environment, or null if neither is set.</summary>
-    public static string? Named(ParseResult parseResult) =>
+    public static string? GetConfigured(ParseResult parseResult) =>
         parseResult.GetValue(Store) ?? FromEnvironment("Sqlite") ?? FromEnvironment("Postgres");
 
-    public static StoreAddress AddressOf(ParseResult parseResult) =>
-        Parse(Named(parseResult) ?? throw new RefusalException($"specify the database: --store {Forms}."));
+    public static StoreAddress GetAddress(ParseResult parseResult) =>
+        Parse(GetConfigured(parseResult) ?? throw new RejectionException($"specify the database: --store {Forms}."));
 
     public static StoreAddress Parse(string text)
     {
         var options = ParseOptions(text);
-        if (StoreLocation.Fault(options) is { } error)
-            throw new RefusalException(error);
-        var store = StoreLocation.Of(options);
+        if (StoreLocation.FindError(options) is { } error)
+            throw new RejectionException(error);
+        var store = StoreLocation.Resolve(options);
         store.Postgres.AcceptsStandby = true;
         return store;
     }
 
     private static StoreOptions ParseOptions(string text)
     {
-        if (PostgresText.IsUrl(text.Trim()))
+        if (PostgresConnectionString.IsUrl(text.Trim()))
             return new StoreOptions { Postgres = text.Trim() };
         return text.Split(':', 2, StringSplitOptions.TrimEntries) switch
         {
@@ -92,7 +92,7 @@ internal static class StoreOption
             [var kind, { Length: > 0 } server] when kind.ToLowerInvariant() is "postgres" or "postgresql" =>
                 new StoreOptions { Postgres = server },
             _ when File.Exists(text) => new StoreOptions { Sqlite = text },
-            _ => throw new RefusalException($"specify the database as {Forms}."),
+            _ => throw new RejectionException($"specify the database as {Forms}."),
         };
     }
 

@@ -30,8 +30,8 @@ internal static class Tool
     {
         try
         {
-            if (FormerTool.IsMeant(args))
-                return await FormerTool.RunAsync(args).ConfigureAwait(false);
+            if (ClassicTool.Handles(args))
+                return await ClassicTool.RunAsync(args).ConfigureAwait(false);
             var parsed = s_root.Value.Parse(
                 args is ["help", ..] ? ["--help"] : args,
                 new ParserConfiguration { ResponseFileTokenReplacer = null }
@@ -43,11 +43,11 @@ internal static class Tool
                 .Where(t => t.Type == TokenType.Argument)
                 .Select(t => t.Value.Split('=')[0]);
             if (operands.FirstOrDefault(arg => arg.StartsWith("--", StringComparison.Ordinal)) is { } flag)
-                throw new RefusalException($"there is no flag {flag} here. See: actorcluster --help");
+                throw new RejectionException($"there is no flag {flag} here. See: actorcluster --help");
             if (parsed.UnmatchedTokens.Any(arg => arg.AsSpan().ContainsAny('=', '@')))
-                throw new RefusalException("there are too many arguments; put a connection string in quotes.");
+                throw new RejectionException("there are too many arguments; put a connection string in quotes.");
             if (parsed.Errors is [.., var parseError])
-                throw new RefusalException($"{parseError.Message} See: actorcluster --help");
+                throw new RejectionException($"{parseError.Message} See: actorcluster --help");
             return await parsed
                 .InvokeAsync(
                     new InvocationConfiguration
@@ -60,17 +60,17 @@ internal static class Tool
                 )
                 .ConfigureAwait(false);
         }
-        catch (FormerStoreException)
+        catch (ClassicStoreException)
         {
-            return await FormerTool.RunAsync(args).ConfigureAwait(false);
+            return await ClassicTool.RunAsync(args).ConfigureAwait(false);
         }
         catch (UnfinishedException unfinished)
         {
             return await ReportErrorAsync(error, unfinished.Message, unfinished.ExitCode).ConfigureAwait(false);
         }
-        catch (Exception rejection) when (rejection is RefusalException or ClusterStartException or HostException)
+        catch (Exception rejection) when (rejection is RejectionException or ClusterStartException or HostException)
         {
-            return await ReportErrorAsync(error, rejection.Message, ExitCodes.Refused).ConfigureAwait(false);
+            return await ReportErrorAsync(error, rejection.Message, ExitCodes.Rejected).ConfigureAwait(false);
         }
         catch (IOException cause)
         {
@@ -85,7 +85,7 @@ internal static class Tool
     {
         try
         {
-            await error.WriteLineAsync($"actorcluster: {Output.Plain(message)}").ConfigureAwait(false);
+            await error.WriteLineAsync($"actorcluster: {Output.Sanitize(message)}").ConfigureAwait(false);
         }
         catch (IOException)
         {
@@ -99,25 +99,25 @@ internal static class Tool
     {
         var root = new RootCommand("Manages a cluster and its database.")
         {
-            ExplainVerb.Make(),
-            StatusVerb.Make(),
-            CheckVerb.Make(),
+            ExplainVerb.Create(),
+            StatusVerb.Create(),
+            CheckVerb.Create(),
             CreateVersionVerb(),
         };
         Command[] others =
         [
-            SettingsVerb.Make(),
-            ImportVerb.Make(),
-            MirrorVerb.Make(),
-            FilesVerb.Make(),
-            .. BackupVerbs.Make(),
+            SettingsVerb.Create(),
+            ImportVerb.Create(),
+            MirrorVerb.Create(),
+            FilesVerb.Create(),
+            .. BackupVerbs.Create(),
         ];
-        foreach (var verb in NodeVerbs.Make().Concat(others))
+        foreach (var verb in NodeVerbs.Create().Concat(others))
             root.Add(verb);
-        foreach (var (name, description) in FormerTool.Verbs)
+        foreach (var (name, description) in ClassicTool.Verbs)
             root.Add(new Command(name, $"Classic engine: {description}"));
         root.Add(Output.Json);
-        root.Add(FormerTool.Flag);
+        root.Add(ClassicTool.Flag);
         return root;
     }
 
@@ -129,7 +129,7 @@ internal static class Tool
             var version = typeof(Tool)
                 .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
                 .InformationalVersion;
-            Output.Of(parseResult).Show(new JsonObject { ["version"] = version }, printer => printer.Line(version));
+            Output.For(parseResult).Show(new JsonObject { ["version"] = version }, printer => printer.Line(version));
         });
         return verb;
     }

@@ -13,14 +13,14 @@ internal static class ToolAudit
     /// <returns>Null on success, or the reason why the entry could not be written.</returns>
     public static async Task<string?> WriteAsync(ParseResult parseResult, string action, string outcome = "done.")
     {
-        await using var connection = new StoreLine(StoreOption.AddressOf(parseResult));
+        await using var connection = new StoreConnection(StoreOption.GetAddress(parseResult));
         try
         {
             await connection
                 .TransactAsync(db =>
                     new AuditTable(connection.Store, db).WriteAsync(
                         Guid.CreateVersion7(),
-                        $"tool of {NodeCall.Who}",
+                        $"tool of {NodeClient.OperatorName}",
                         "the database",
                         action,
                         outcome

@@ -73,15 +73,15 @@ public sealed class ClientEntity
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentNullException.ThrowIfNull(onEvent);
         cancel.ThrowIfCancellationRequested();
-        var subscription = new FollowedEntity(_address, after, onEvent, onRewound, cancel);
-        _driver.Follow(subscription);
+        var subscription = new EntitySubscription(_address, after, onEvent, onRewound, cancel);
+        _driver.Subscribe(subscription);
         try
         {
             await subscription.Task.WaitAsync(cancel).ConfigureAwait(false);
         }
         finally
         {
-            _driver.Unfollow(subscription);
+            _driver.Unsubscribe(subscription);
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 
-// Released in this assembly. Compiled programs, and HOCON such as "ActorCluster.Leases.StoreLease, ActorCluster.Core", still find them here.
+// Released in this assembly. Compiled programs, and HOCON such as "ActorCluster.Leases.StoreLease, ActorCluster.Core",
+// still find them here.
 [assembly: TypeForwardedTo(typeof(ActorCluster.Controller.ControllerOptions))]
 [assembly: TypeForwardedTo(typeof(ActorCluster.Controller.ControllerTerm))]
 [assembly: TypeForwardedTo(typeof(ActorCluster.Controller.FailoverOptions))]

@@ -86,7 +86,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             // never is.
             var isWebPage =
                 (!isPartial && string.IsNullOrEmpty(response.ETag))
-                || (!GuardedFileStore.IsOfFile(key) && response.Headers.ContentType?.Split(';')[0] == "text/html");
+                || (!GuardedFileStore.IsFileKey(key) && response.Headers.ContentType?.Split(';')[0] == "text/html");
             if (!isWebPage && (isPartial || offset == 0))
                 return response.ResponseStream;
             response.Dispose();
@@ -147,12 +147,12 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             yield return key;
     }
 
-    public string? CodeOf(Exception failure) =>
+    public string? GetErrorCode(Exception failure) =>
         failure switch
         {
             AmazonServiceException { StatusCode: > 0 } response =>
                 $"HTTP {(int)response.StatusCode} {response.ErrorCode}".TrimEnd(),
-            { InnerException: { } cause } => CodeOf(cause),
+            { InnerException: { } cause } => GetErrorCode(cause),
             _ => null,
         };
 

@@ -9,7 +9,7 @@ using Akka.Hosting;
 // The server that an operator runs: one node of the cluster, its gateway, and a small chat page.
 const string DefaultUrl = "http://localhost:8080";
 
-if (Usage.IsAsked(args))
+if (Usage.IsRequested(args))
 {
     Console.WriteLine(Usage.Text);
     return 0;
@@ -47,7 +47,7 @@ static WebApplication Build(string[] args)
 
     var data = builder.Configuration["Cluster:Data"]?.Trim() ?? "data";
     if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Secret"))
-        builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
+        builder.Configuration["Cluster:Secret"] = SampleSecret.ReadOrCreate(data);
     builder.Services.AddClusterGateway();
     builder.Services.Configure<ClusterGatewayOptions>(gateway =>
     {
@@ -89,7 +89,7 @@ static WebApplication Build(string[] args)
     );
 
     var app = builder.Build();
-    telemetry.Serve(app);
+    telemetry.MapMetrics(app);
     app.UseDefaultFiles();
     app.UseStaticFiles();
     app.UseWebSockets();

@@ -9,7 +9,7 @@ namespace ActorCluster.Sample;
 /// </summary>
 internal static class SampleIdentity
 {
-    public const string Way = "query";
+    public const string AuthenticationType = "query";
 
     private const string Operator = "operator";
 
@@ -31,7 +31,7 @@ internal static class SampleIdentity
                     + $"(header {header}). Connect without the proxy, or sign in.\n"
             );
         }
-        context.User = Person.Of(user, isAdmin: user == Operator, Way);
+        context.User = UserPrincipal.Create(user, isAdmin: user == Operator, AuthenticationType);
         return next(context);
     }
 
@@ -45,7 +45,7 @@ internal static class SampleIdentity
     private static bool IsLocal(HttpContext context) =>
         context.Connection.RemoteIpAddress is { } remote
         && IPAddress.IsLoopback(remote)
-        && SafeOrigin.AsksOwnMachine(context.Request);
+        && SafeOrigin.IsLoopbackHost(context.Request);
 
     private static string? FindProxyHeader(HttpContext context) =>
         context.Request.Headers.Keys.FirstOrDefault(header =>

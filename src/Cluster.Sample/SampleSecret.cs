@@ -16,7 +16,7 @@ internal static class SampleSecret
     /// <summary>
     /// Returns the secret in the data folder, and creates it if necessary. Blocks while the disk is full.
     /// </summary>
-    public static string In(string data)
+    public static string ReadOrCreate(string data)
     {
         // This value is never used. The node rejects a missing data folder, and should report only that error.
         if (string.IsNullOrWhiteSpace(data))

@@ -64,7 +64,7 @@ internal sealed class SampleTelemetry
     /// <summary>
     /// Maps <c>/metrics</c>. Call it before the sign-in middleware, which would treat the bearer token as a user's.
     /// </summary>
-    public void Serve(WebApplication app) => app.Map("/metrics", metrics =>
+    public void MapMetrics(WebApplication app) => app.Map("/metrics", metrics =>
         {
             metrics.Use(RequireSecretAsync);
             if (_secret is not null)

@@ -20,6 +20,6 @@ internal static class Usage
         docs/configuration.md lists them all.
         """;
 
-    public static bool IsAsked(string[] args) =>
+    public static bool IsRequested(string[] args) =>
         args is ["help" or "/?", ..] || args.Any(arg => arg is "--help" or "-h" or "-?");
 }

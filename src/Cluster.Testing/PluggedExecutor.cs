@@ -4,8 +4,8 @@ using Akka.Dispatch;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// An Akka executor that runs actors on the thread pool, but holds them while the <see cref="Plug"/> has frozen their
-/// node. Akka creates it from <see cref="Settings"/>.
+/// An Akka executor that runs actors on the thread pool, but holds them while the <see cref="NodeFaultSwitches"/> has
+/// frozen their node. Akka creates it from <see cref="Settings"/>.
 /// </summary>
 internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
@@ -14,9 +14,9 @@ internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites pr
         $"akka.actor.default-dispatcher.executor = \"{typeof(PluggedExecutor).AssemblyQualifiedName}\"";
 
     public override ExecutorService Produce(string id) =>
-        new Service(id, Prerequisites.Settings.Setup.Get<Plug>().Value);
+        new Service(id, Prerequisites.Settings.Setup.Get<NodeFaultSwitches>().Value);
 
-    private sealed class Service(string id, Plug faults) : ExecutorService(id)
+    private sealed class Service(string id, NodeFaultSwitches faults) : ExecutorService(id)
     {
         public override void Execute(IRunnable run)
         {

@@ -18,7 +18,7 @@ namespace ActorCluster.Testing;
 /// <param name="output">Receives the nodes' log at the end.</param>
 public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 {
-    internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    internal static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(60);
 
     private const int NotesMax = 10_000;
 
@@ -80,7 +80,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(look);
         ArgumentNullException.ThrowIfNull(isSo);
-        using var timeout = new CancellationTokenSource(within ?? Patience);
+        using var timeout = new CancellationTokenSource(within ?? DefaultTimeout);
         var found = "no answer";
         Exception? failure = null;
         for (; !timeout.IsCancellationRequested; await Task.Delay(20).ConfigureAwait(false))
@@ -105,7 +105,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
         throw new TimeoutException(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"Expected within {(within ?? Patience).TotalSeconds} s: {expected}. Found: {found}"
+                $"Expected within {(within ?? DefaultTimeout).TotalSeconds} s: {expected}. Found: {found}"
             ),
             failure
         );
@@ -186,7 +186,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
         }
         using (
             var connection = new SqliteConnection(
-                StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString
+                StoreLocation.Resolve(new StoreOptions { Sqlite = Store }).ConnectionString
             )
         )
             SqliteConnection.ClearPool(connection);

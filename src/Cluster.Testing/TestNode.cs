@@ -26,7 +26,7 @@ public sealed class TestNode
 {
     private readonly TestCluster _cluster;
     private readonly string _store;
-    private readonly Plug _faults = new();
+    private readonly NodeFaultSwitches _faults = new();
     private readonly ConcurrentDictionary<TestNode, bool> _dropsTrafficTo = [];
     private volatile IHost? _host;
     private volatile ClusterNode? _node;
@@ -143,10 +143,10 @@ public sealed class TestNode
     /// <summary>
     /// Makes all of the node's calls to the cluster's database fail from now on. Your own connections are not affected.
     /// </summary>
-    public void CutStore() => RecordFault("loses the database").IsStoreCut = true;
+    public void CutStore() => RecordFault("loses the database").IsStoreDisconnected = true;
 
     /// <summary>Restores the node's access to the database.</summary>
-    public void HealStore() => RecordFault("reaches the database again").IsStoreCut = false;
+    public void HealStore() => RecordFault("reaches the database again").IsStoreDisconnected = false;
 
     /// <summary>
     /// Pauses the node: its actors on the default dispatcher stop, its database calls wait, and its links are silent.
@@ -179,7 +179,7 @@ public sealed class TestNode
     /// </summary>
     public Task CrashAsync()
     {
-        RecordFault("crashes").IsStoreCut = true;
+        RecordFault("crashes").IsStoreDisconnected = true;
         return EndAsync(async () =>
         {
             if (_node is { State: { Membership: { } membership, System: ExtendedActorSystem system } } node)
@@ -221,7 +221,7 @@ public sealed class TestNode
     }
 
     /// <summary>Records a fault injection in the cluster's notes, and returns the switches to apply it.</summary>
-    private Plug RecordFault(string description)
+    private NodeFaultSwitches RecordFault(string description)
     {
         _cluster.Note($"-- {Name} {description}");
         return _faults;
@@ -293,7 +293,7 @@ public sealed class TestNode
         if (_isEnding)
             throw new ClusterStartException($"{Name} cannot start another incarnation in this test.");
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Logging.AddProvider(new NodeNotes(Name, _cluster.Note));
+        builder.Logging.AddProvider(new NodeLogCollector(Name, _cluster.Note));
         _cluster.Services(Name, builder.Services);
         builder.Services.AddClusterServices();
         builder.Services.AddAkka("collab", akka =>
@@ -329,7 +329,7 @@ public sealed class TestNode
             akka.ConfigureLoggers(loggers =>
                 loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel
             );
-            var node = _node = ClusterNode.Of(akka);
+            var node = _node = ClusterNode.GetOrAdd(akka);
             node.State.Times = _cluster.Times(node.State.Times);
         });
         _host = builder.Build();
@@ -348,6 +348,6 @@ public sealed class TestNode
         _cluster.Settings(Name, options);
         options.Node.Name = Name;
         options.Node.Link = $"127.0.0.1:{Port}";
-        options.Store.Reach = _faults.ReachStoreAsync;
+        options.Store.BeforeAccess = _faults.BeforeStoreCallAsync;
     }
 }

@@ -136,7 +136,10 @@ public class AccessTokenTests
         int failures,
         int delayMs
     ) =>
-        Assert.Equal(delayMs, AccessTokens.DelayOf(TimeSpan.FromMilliseconds(remainingMs), failures).TotalMilliseconds);
+        Assert.Equal(
+            delayMs,
+            AccessTokens.GetRenewalDelay(TimeSpan.FromMilliseconds(remainingMs), failures).TotalMilliseconds
+        );
 
     private const string Throws = "throws";
     private const string Hangs = "hangs";

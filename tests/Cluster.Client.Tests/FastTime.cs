@@ -1,6 +1,8 @@
 namespace ActorCluster.Client.Tests;
 
-/// <summary>A clock whose timers fire twenty times as soon, and which counts the seconds that a client has looked at.</summary>
+/// <summary>
+/// A clock whose timers fire twenty times as soon, and which counts the seconds that a client has looked at.
+/// </summary>
 internal sealed class FastTime : TimeProvider
 {
     private readonly SemaphoreSlim _seconds = new(0);

@@ -18,7 +18,7 @@ public class HostListTests
     {
         var hosts = ListOf("a");
         Pauses(hosts, 10);
-        hosts.Settled();
+        hosts.ResetBackoff();
         Assert.Equal([0, 100, 200], Pauses(hosts, 3));
     }
 
@@ -44,7 +44,7 @@ public class HostListTests
     {
         var hosts = ListOf("a", "b");
         Tried(hosts, 2);
-        hosts.Stay();
+        hosts.RetrySameHost();
         Assert.Equal(
             new HostAttempt(new Uri("http://b"), TimeSpan.Zero, TimeSpan.Zero, Limit),
             hosts.Next(TimeSpan.Zero)

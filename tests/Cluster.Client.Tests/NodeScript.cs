@@ -3,7 +3,9 @@ using System.Diagnostics;
 
 namespace ActorCluster.Client.Tests;
 
-/// <summary>A script of this folder that checks the browser client: one line a case, "ok NAME" or "failed NAME: why".</summary>
+/// <summary>
+/// A script of this folder that checks the browser client: one line a case, "ok NAME" or "failed NAME: why".
+/// </summary>
 internal static class NodeScript
 {
     /// <summary>A module of the browser client.</summary>

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Client.Tests;
 
-/// <summary>One session and one <see cref="SimulatedServer"/>, a clock, and connections that break; checked after every step.</summary>
+/// <summary>
+/// One session and one <see cref="SimulatedServer"/>, a clock, and connections that break; checked after every step.
+/// </summary>
 internal sealed class SessionSimulation
 {
     private readonly Random _random;
@@ -69,7 +71,7 @@ internal sealed class SessionSimulation
         else if (faults && _random.Next(5) == 0)
             GiveAny();
         else if (_timers.TryPeek(out _, out var at) && at <= _now)
-            _session.Due(_timers.Dequeue(), _effects);
+            _session.OnTimer(_timers.Dequeue(), _effects);
         else if (_random.Next(2) == 0)
             _server.Step();
         else if (_server.NextFrame() is { } frame)
@@ -83,7 +85,7 @@ internal sealed class SessionSimulation
         _connected = true;
         _server.Connect();
         Note("connect");
-        _session.Opened(_effects);
+        _session.OnOpened(_effects);
     }
 
     private void Break()
@@ -91,13 +93,13 @@ internal sealed class SessionSimulation
         _connected = false;
         _server.Disconnect();
         Note("break");
-        _session.Lost("broken", _now, _effects);
+        _session.OnLost("broken", _now, _effects);
     }
 
     private void Feed(JsonObject frame)
     {
         Note("<- " + frame.ToJsonString());
-        _session.Received(Encoding.UTF8.GetBytes(frame.ToJsonString()), _now, _effects);
+        _session.OnReceived(Encoding.UTF8.GetBytes(frame.ToJsonString()), _now, _effects);
     }
 
     private void GiveAny()
@@ -153,7 +155,7 @@ internal sealed class SessionSimulation
                 case ClientEffect.Complete(var command, var answer):
                     Completed(command, answer);
                     break;
-                case ClientEffect.Tell or ClientEffect.EndRoom:
+                case ClientEffect.ReportConnectionChange or ClientEffect.EndRoom:
                     break;
                 default:
                     Check(false, $"unexpected {effect}");
@@ -184,12 +186,12 @@ internal sealed class SessionSimulation
         }
     }
 
-    private void Completed(PendingCommand command, Answer answer)
+    private void Completed(PendingCommand command, CommandReply answer)
     {
         _open--;
         Check(answer.Code is null, $"{command.Kind} was refused: {answer.Code}");
         if (command.Kind == CommandKind.Join && !_rejoined.Contains(command.Room))
-            _shownTo.TryAdd(command.Room, ((Joined)answer.Found!).After);
+            _shownTo.TryAdd(command.Room, ((Joined)answer.Result!).After);
         if (command.Kind == CommandKind.Say)
             Check(
                 (string?)_server.LogOf(command.Room)[(int)answer.Seq - 1]["text"] == _said[command],

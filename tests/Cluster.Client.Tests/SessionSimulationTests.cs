@@ -2,7 +2,10 @@ namespace ActorCluster.Client.Tests;
 
 public class SessionSimulationTests
 {
-    /// <remarks>A seed that fails prints itself and its last steps; pin it here as a test of its own, named after what went wrong.</remarks>
+    /// <remarks>
+    /// A seed that fails prints itself and its last steps; pin it here as a test of its own, named after what went
+    /// wrong.
+    /// </remarks>
     [Fact]
     public void No_message_is_lost_repeated_or_reordered_whatever_breaks()
     {

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace ActorCluster.Client.Tests;
 
 /// <summary>
-/// A cluster as one client sees it, by the protocol's page: rooms with logs, commands that take effect once, refusals for the moment.
-/// What it does wrong (late, twice, with holes) it draws from <paramref name="random"/>.
+/// A cluster as one client sees it, by the protocol's page: rooms with logs, commands that take effect once, refusals
+/// for the moment. What it does wrong (late, twice, with holes) it draws from <paramref name="random"/>.
 /// </summary>
 internal sealed class SimulatedServer(Random random)
 {
@@ -24,7 +24,9 @@ internal sealed class SimulatedServer(Random random)
 
     public void Connect() => _welcomed = false;
 
-    /// <summary>The connection is gone. What was on its way to the server may still arrive, much later; the answers will not.</summary>
+    /// <summary>
+    /// The connection is gone. What was on its way to the server may still arrive, much later; the answers will not.
+    /// </summary>
     public void Disconnect()
     {
         foreach (var frame in _in)
@@ -39,7 +41,9 @@ internal sealed class SimulatedServer(Random random)
 
     public JsonObject? NextFrame() => _out.TryDequeue(out var frame) ? frame : null;
 
-    /// <summary>Somebody else says something or comes, one of the frames is read, or some of a stream is sent.</summary>
+    /// <summary>
+    /// Somebody else says something or comes, one of the frames is read, or some of a stream is sent.
+    /// </summary>
     public void Step()
     {
         switch (random.Next(4))

@@ -2,7 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Client.Tests;
 
-/// <summary>Answers and items as docs/client-vectors/ write them: with the fields of their kind, without those whose value is what their absence means.</summary>
+/// <summary>
+/// Answers and items as docs/client-vectors/ write them: with the fields of their kind, without those whose value is
+/// what their absence means.
+/// </summary>
 internal static class VectorItems
 {
     /// <summary>The field that names a room, as in frames.</summary>
@@ -16,8 +19,8 @@ internal static class VectorItems
             ] = RoomAddress.NameOf(room),
         };
 
-    public static JsonObject Plain(Answer answer) =>
-        answer.Found switch
+    public static JsonObject Plain(CommandReply answer) =>
+        answer.Result switch
         {
             Joined joined => With(
                 new() { ["seq"] = joined.Seq, ["members"] = joined.Members },

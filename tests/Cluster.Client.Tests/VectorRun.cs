@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Client.Tests;
 
-/// <summary>Plays one script of docs/client-vectors/ (its README says what the steps mean) to a <see cref="ClientSession"/>.</summary>
+/// <summary>
+/// Plays one script of docs/client-vectors/ (its README says what the steps mean) to a <see cref="ClientSession"/>.
+/// </summary>
 internal sealed class VectorRun(JsonObject script)
 {
     private readonly ClientSession _session = new(
@@ -46,19 +48,19 @@ internal sealed class VectorRun(JsonObject script)
         if (step["open"] is not null)
         {
             found.Add(Dial());
-            _session.Opened(_effects);
+            _session.OnOpened(_effects);
         }
         else if (step["fail"] is { } failure)
         {
             found.Add(Dial());
-            _session.Lost((string)failure!, _now, _effects);
+            _session.OnLost((string)failure!, _now, _effects);
         }
         else if (step["lost"] is { } reason)
-            _session.Lost((string)reason!, _now, _effects);
+            _session.OnLost((string)reason!, _now, _effects);
         else if (step["frame"] is { } frame)
-            _session.Received(Encoding.UTF8.GetBytes(frame.ToJsonString()), _now, _effects);
+            _session.OnReceived(Encoding.UTF8.GetBytes(frame.ToJsonString()), _now, _effects);
         else if (step["raw"] is { } raw)
-            _session.Received(Encoding.UTF8.GetBytes((string)raw!), _now, _effects);
+            _session.OnReceived(Encoding.UTF8.GetBytes((string)raw!), _now, _effects);
         else if (step["advance"] is { } span)
             Advance(TimeSpan.FromMilliseconds((int)span!));
         else if (step["seconds"] is { } seconds)
@@ -94,7 +96,7 @@ internal sealed class VectorRun(JsonObject script)
         {
             _timers.Remove(due);
             _now = due.At;
-            _session.Due(due.Timer, _effects);
+            _session.OnTimer(due.Timer, _effects);
         }
         _now = until;
     }
@@ -163,14 +165,14 @@ internal sealed class VectorRun(JsonObject script)
                 return new() { ["close"] = true };
             case ClientEffect.GiveUp(var code, _):
                 return new() { ["giveUp"] = code };
-            case ClientEffect.Tell(ConnectionChange.Connected(var node, var resumed)):
+            case ClientEffect.ReportConnectionChange(ConnectionChange.Connected(var node, var resumed)):
                 return new()
                 {
                     ["state"] = "connected",
                     ["node"] = node,
                     ["resumed"] = resumed,
                 };
-            case ClientEffect.Tell(var change):
+            case ClientEffect.ReportConnectionChange(var change):
                 var name = change.GetType().Name;
                 return new() { ["state"] = char.ToLowerInvariant(name[0]) + name[1..] };
             case ClientEffect.SetTimer(var after, var timer):

@@ -102,7 +102,10 @@ internal sealed class ChatUser : IAsyncDisposable
             () => present ? "absent" : "present"
         );
 
-    /// <summary>Asserts that what was seen of a room is the journal from the item after <paramref name="after"/> on: in order, gapless, each once, and counted right.</summary>
+    /// <summary>
+    /// Asserts that what was seen of a room is the journal from the item after <paramref name="after"/> on: in order,
+    /// gapless, each once, and counted right.
+    /// </summary>
     public void SawTheJournal(string room, long after, IReadOnlyList<JournalItem> journal)
     {
         var members = new SortedDictionary<long, int>();

@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>Waits for what tells nobody when it happens, with a limit whose message says what was found instead.</summary>
+/// <summary>
+/// Waits for what tells nobody when it happens, with a limit whose message says what was found instead.
+/// </summary>
 internal static class Eventually
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);

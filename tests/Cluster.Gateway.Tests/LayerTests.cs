@@ -5,7 +5,10 @@ using ArchUnitNET.Loader;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>A type may use only the layers before its own. Its layer is its folder, because public types keep their released namespaces.</summary>
+/// <summary>
+/// A type may use only the layers before its own. Its layer is its folder, because public types keep their released
+/// namespaces.
+/// </summary>
 public sealed partial class LayerTests
 {
     private static readonly string[] s_layers =

@@ -108,7 +108,9 @@ public sealed class ManualTests
         Find(Prose(page), "^#+ (.+)")
             .Select(heading => Regex.Replace(heading.ToLowerInvariant(), @"[^\w -]", "").Replace(' ', '-'));
 
-    /// <summary>The code spans in the first column of the table whose first line starts with <paramref name="header" />.</summary>
+    /// <summary>
+    /// The code spans in the first column of the table whose first line starts with <paramref name="header" />.
+    /// </summary>
     private static IEnumerable<string> FirstColumn(string page, string header) =>
         Read(page)
             .Split('\n')

@@ -12,7 +12,10 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>A whole node in this process, on an SQLite file. Its clients sign in as <c>name</c>, <c>name/session</c> or <c>name/session/seconds</c>.</summary>
+/// <summary>
+/// A whole node in this process, on an SQLite file. Its clients sign in as <c>name</c>, <c>name/session</c> or
+/// <c>name/session/seconds</c>.
+/// </summary>
 internal sealed class RealNode : IAsyncDisposable
 {
     private readonly WebApplication _app;

@@ -43,7 +43,7 @@ internal sealed class TestNode : IAsyncDisposable
             .AddSingleton<IRoomFiles>(host.Cluster.Files);
         builder
             .Services.AddSingleton<ClusterGateway>()
-            .AddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
+            .AddSingleton<IClientTransport>(provider => provider.GetRequiredService<ClusterGateway>());
         builder.Services.AddSingleton<IStartupFilter, HandshakeFilter>();
         if (policy is not null)
             builder
@@ -76,7 +76,7 @@ internal sealed class TestNode : IAsyncDisposable
     {
         Host.Readiness = new NodeReadiness(false, "the node is stopping");
         Cluster.Nodes = Cluster.Nodes.RemoveAll(node => node.Name == Name);
-        return _app.Services.GetRequiredService<IChatFront>().StopAsync("The node stops.");
+        return _app.Services.GetRequiredService<IClientTransport>().StopAsync("The node stops.");
     }
 
     /// <summary>Leaves, and ends the server; a second call waits for the first.</summary>

@@ -9,7 +9,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>The real chat page and a client of the bench <c>office</c> go through the same day, and must send the same commands.</summary>
+/// <summary>
+/// The real chat page and a client of the bench <c>office</c> go through the same day, and must send the same commands.
+/// </summary>
 internal sealed class BenchPages
 {
     private const string Colleague = "colleague";
@@ -139,7 +141,8 @@ internal sealed class BenchPages
             await AgreeAsync(text, () => bench.Use(model => model.Delivered) == delivered);
         }
 
-        // Until the bench's client has its answers, and the page has sent the same. What the page sends later fails the next step.
+        // Until the bench's client has its answers, and the page has sent the same. What the page sends later fails the
+        // next step.
         async Task AgreeAsync(string step, Func<bool>? isDone = null)
         {
             var began = _clock.Elapsed;

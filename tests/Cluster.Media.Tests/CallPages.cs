@@ -4,7 +4,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>A meeting on the sample's page from the preview to the next day's. Prints a line for each thing that was seen.</summary>
+/// <summary>
+/// A meeting on the sample's page from the preview to the next day's. Prints a line for each thing that was seen.
+/// </summary>
 internal static class CallPages
 {
     private const string Name = "daily";
@@ -67,7 +69,9 @@ internal static class CallPages
         return await ann.JoinCallAsync();
     }
 
-    /// <summary>A click on Join lets Chromium play sound, so the page is told that it does not, as by a stricter browser.</summary>
+    /// <summary>
+    /// A click on Join lets Chromium play sound, so the page is told that it does not, as by a stricter browser.
+    /// </summary>
     private static async Task<IPage> ComeWithoutMicrophoneAsync(IBrowser browser, IPage ann)
     {
         var bob = await browser.OpenCallAsync(

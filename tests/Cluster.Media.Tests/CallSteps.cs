@@ -6,7 +6,10 @@ namespace ActorCluster.Media.Tests;
 /// <summary>What people do on the sample's conference page.</summary>
 internal static class CallSteps
 {
-    /// <summary>Keeps a page's connections in <c>connections</c>, and gives <c>inbound()</c> and <c>flows()</c> for what they receive.</summary>
+    /// <summary>
+    /// Keeps a page's connections in <c>connections</c>, and gives <c>inbound()</c> and <c>flows()</c> for what they
+    /// receive.
+    /// </summary>
     public const string Watch = """
         window.connections = [];
         window.RTCPeerConnection = class extends RTCPeerConnection {

@@ -3,7 +3,10 @@ using Microsoft.Playwright;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>An operator in the control centre of two nodes, in a network that <see cref="OwnNetwork"/> made; then in that of a <see cref="LargeCentre"/>.</summary>
+/// <summary>
+/// An operator in the control centre of two nodes, in a network that <see cref="OwnNetwork"/> made; then in that of a
+/// <see cref="LargeCentre"/>.
+/// </summary>
 internal static class CentrePages
 {
     private const string Markup = "<img src=x onerror=alert(1)>";

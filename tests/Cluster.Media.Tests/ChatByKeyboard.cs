@@ -3,7 +3,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>Somebody uses the chat page without a pointer: every step goes from where the one before left the focus.</summary>
+/// <summary>
+/// Somebody uses the chat page without a pointer: every step goes from where the one before left the focus.
+/// </summary>
 internal static class ChatByKeyboard
 {
     private const int StepsMax = 30;

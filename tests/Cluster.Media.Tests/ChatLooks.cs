@@ -38,7 +38,9 @@ internal static class ChatLooks
 
     /// <param name="page">As it is now.</param>
     /// <param name="what">What it shows.</param>
-    /// <exception cref="Xunit.Sdk.XunitException">Something is hard to read, too wide or without a name, or axe-core has a serious finding.</exception>
+    /// <exception cref="Xunit.Sdk.XunitException">
+    /// Something is hard to read, too wide or without a name, or axe-core has a serious finding.
+    /// </exception>
     public static async Task LooksGoodAsync(this IPage page, string what)
     {
         var faults = new List<string>();

@@ -5,7 +5,9 @@ using ActorCluster.Demo.Nodes;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>The distribution's Firefox with one tab, by WebDriver BiDi. Playwright drives only a Firefox of its own build.</summary>
+/// <summary>
+/// The distribution's Firefox with one tab, by WebDriver BiDi. Playwright drives only a Firefox of its own build.
+/// </summary>
 internal sealed class Firefox : IAsyncDisposable
 {
     private const int Port = 9_222;

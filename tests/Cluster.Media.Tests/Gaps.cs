@@ -2,8 +2,13 @@ using Microsoft.Playwright;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>The gap in the video when a node is killed with its media server, for this build's page and another one in turns.</summary>
-/// <remarks>Two users are connected to the first node. The other two have the media servers, and any of the three may host the conference.</remarks>
+/// <summary>
+/// The gap in the video when a node is killed with its media server, for this build's page and another one in turns.
+/// </summary>
+/// <remarks>
+/// Two users are connected to the first node. The other two have the media servers, and any of the three may host the
+/// conference.
+/// </remarks>
 internal static class Gaps
 {
     private const int Rounds = 7;

@@ -5,7 +5,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>One user has 1,000 rooms and 20 connections, two of them pages. Prints a line for each thing that was seen.</summary>
+/// <summary>
+/// One user has 1,000 rooms and 20 connections, two of them pages. Prints a line for each thing that was seen.
+/// </summary>
 internal static class HeavyUserPages
 {
     private const int Connections = 20;

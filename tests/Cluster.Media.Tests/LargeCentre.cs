@@ -10,7 +10,9 @@ using Microsoft.Playwright;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>The real page and routes before a mock of 100 nodes, whose figures change with each push, and 10,000 rooms.</summary>
+/// <summary>
+/// The real page and routes before a mock of 100 nodes, whose figures change with each push, and 10,000 rooms.
+/// </summary>
 internal sealed class LargeCentre : IOperator
 {
     private const int Nodes = 100,
@@ -27,7 +29,9 @@ internal sealed class LargeCentre : IOperator
 
     public string ClusterId => "large";
 
-    /// <summary>From the navigation until all nodes are painted; and the most memory while every page of rooms is turned.</summary>
+    /// <summary>
+    /// From the navigation until all nodes are painted; and the most memory while every page of rooms is turned.
+    /// </summary>
     public static async Task MeasureAsync(IBrowser browser)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
@@ -77,20 +81,20 @@ internal sealed class LargeCentre : IOperator
         Assert.InRange(heap, 0.1, 60);
     }
 
-    public Task<JsonObject> ViewAsync(string view, Asked asked)
+    public Task<JsonObject> ViewAsync(string view, AdminArguments asked)
     {
         var (after, push) = ((int)(asked.Number("after", Rooms) ?? 0), Interlocked.Increment(ref _pushes));
         return Task.FromResult(
             view == "rooms"
                 ? new JsonObject
                 {
-                    ["rooms"] = Shown.Table(Enumerable.Range(after, PageRows), Room),
+                    ["rooms"] = ViewFormat.Table(Enumerable.Range(after, PageRows), Room),
                     ["next"] = after + PageRows < Rooms ? $"{after + PageRows}" : "",
                 }
                 : new JsonObject
                 {
                     ["node"] = "node0",
-                    ["nodes"] = Shown.Table(Enumerable.Range(0, Nodes), Node),
+                    ["nodes"] = ViewFormat.Table(Enumerable.Range(0, Nodes), Node),
                     ["databases"] = s_alone.ToRows(),
                 }
         );
@@ -116,6 +120,6 @@ internal sealed class LargeCentre : IOperator
                 .AsObject();
     }
 
-    public Task<Outcome> ActAsync(string who, string action, Asked asked) =>
+    public Task<Outcome> ActAsync(string who, string action, AdminArguments asked) =>
         Task.FromResult(new Outcome(false, "A mock changes nothing."));
 }

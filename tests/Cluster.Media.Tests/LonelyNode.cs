@@ -9,9 +9,9 @@ internal static class LonelyNode
     public static async Task<int> RunAsync(string data)
     {
         await using var server = new JanusMediaServer(new() { Janus = "janus" }, data, NullLogger.Instance);
-        while (server.Process == 0)
+        while (server.ProcessId == 0)
             await Task.Delay(5);
-        Console.WriteLine(server.Process);
+        Console.WriteLine(server.ProcessId);
         await Task.Delay(TimeSpan.FromMinutes(1));
         return 1;
     }

@@ -7,7 +7,10 @@ using Xunit.Sdk;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>Two people in two browser windows meet by a real Janus, in a network that <see cref="OwnNetwork"/> made. Prints a line for each thing that was seen.</summary>
+/// <summary>
+/// Two people in two browser windows meet by a real Janus, in a network that <see cref="OwnNetwork"/> made. Prints a
+/// line for each thing that was seen.
+/// </summary>
 internal static class Meeting
 {
     public static readonly string[] Arguments =
@@ -90,7 +93,7 @@ internal static class Meeting
         await ann.SeesAsync("bob Camera", pictures: 1);
         Seen($"a muted camera stands still, and moves again after {unmuted.ElapsedMilliseconds} ms");
 
-        using (var janus = Process.GetProcessById(server.Process))
+        using (var janus = Process.GetProcessById(server.ProcessId))
             janus.Kill();
         var killed = Stopwatch.StartNew();
         await s_lost.Task.WaitAsync(TimeSpan.FromSeconds(5));

@@ -4,8 +4,9 @@ using System.Net.NetworkInformation;
 namespace ActorCluster.Media.Tests;
 
 /// <summary>
-/// Runs this program again in a network of its own, without a way out. Janus takes no media on loopback, so there is one more interface, with an address that browsers take for loopback. Whatever
-/// happens, the kernel ends all that was started there with its first process, and that with this one.
+/// Runs this program again in a network of its own, without a way out. Janus takes no media on loopback, so there is
+/// one more interface, with an address that browsers take for loopback. Whatever happens, the kernel ends all that was
+/// started there with its first process, and that with this one.
 /// </summary>
 internal static class OwnNetwork
 {

@@ -4,10 +4,15 @@ using Microsoft.Playwright;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>Two people hold a conference on the sample's page, on two of three nodes, in a network that <see cref="OwnNetwork"/> made. Prints a line for each thing that was seen.</summary>
+/// <summary>
+/// Two people hold a conference on the sample's page, on two of three nodes, in a network that <see cref="OwnNetwork"/>
+/// made. Prints a line for each thing that was seen.
+/// </summary>
 internal static class Pages
 {
-    /// <summary>Keeps in <c>seen</c> how many frames of others a page has shown, and the longest time without one.</summary>
+    /// <summary>
+    /// Keeps in <c>seen</c> how many frames of others a page has shown, and the longest time without one.
+    /// </summary>
     public const string Seeing = """
         window.seen = { last: 0, longest: 0, pictures: 0 };
         setInterval(() => {

@@ -3,9 +3,9 @@ using ActorCluster.Tests.Shared;
 
 [assembly: Trait(Needs.Name, Needs.Program)]
 
-// The tests, and beside them what they start, which can be started by hand too. "pages", "browsers", "simulcast", "zones", "gap"
-// and "churn" print figures.
-// "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
+// The tests, and beside them what they start, which can be started by hand too. "pages", "browsers", "simulcast",
+// "zones", "gap" and "churn" print figures. "call docs/images" photographs the conference for the docs; "chat" and
+// "centre" do so with their pages.
 return args switch
 {
     [

@@ -19,7 +19,7 @@ public sealed class RealJanusTests : IAsyncLifetime
             new() { Janus = "janus" },
             _data.FullName,
             NullLogger.Instance,
-            new() { AnswerMax = TimeSpan.FromSeconds(0.5), SilenceMax = TimeSpan.FromSeconds(1) }
+            new() { ReplyTimeout = TimeSpan.FromSeconds(0.5), SilenceMax = TimeSpan.FromSeconds(1) }
         );
         await UntilAsync(() => _server.Status.IsHealthy, "a healthy server");
     }
@@ -66,7 +66,7 @@ public sealed class RealJanusTests : IAsyncLifetime
     [Fact]
     public async Task Rooms_that_end_while_people_leave_cost_Janus_nothing()
     {
-        var process = _server.Process;
+        var process = _server.ProcessId;
         for (var round = 0; round < 5; round++)
         {
             await Task.WhenAll(
@@ -88,32 +88,32 @@ public sealed class RealJanusTests : IAsyncLifetime
                     })
             );
         }
-        Assert.Equal((process, 0), (_server.Process, _server.Status.Rooms));
+        Assert.Equal((process, 0), (_server.ProcessId, _server.Status.Rooms));
     }
 
     [Fact]
     public async Task A_killed_Janus_is_started_again()
     {
         await _server.OpenRoomAsync("raku", new(), _heard.Enqueue);
-        var killed = _server.Process;
+        var killed = _server.ProcessId;
         using (var process = Process.GetProcessById(killed))
             process.Kill();
 
         await UntilAsync(() => _heard.Last() is MediaRoomLost, "the loss of the room");
         Assert.Contains("ended with code 137", ((MediaRoomLost)_heard.Last()).Reason, StringComparison.Ordinal);
-        await UntilAsync(() => _server.Status.IsHealthy && _server.Process != killed, "another Janus");
+        await UntilAsync(() => _server.Status.IsHealthy && _server.ProcessId != killed, "another Janus");
         await _server.OpenRoomAsync("raku", new(), _heard.Enqueue);
     }
 
     [Fact]
     public async Task A_Janus_that_hangs_gives_way_to_another()
     {
-        var hanging = _server.Process;
+        var hanging = _server.ProcessId;
         using (var stop = Process.Start("kill", ["-STOP", $"{hanging}"]))
             await stop.WaitForExitAsync();
 
         await UntilAsync(() => !_server.Status.IsHealthy, "an unhealthy server");
-        await UntilAsync(() => _server.Status.IsHealthy && _server.Process != hanging, "another Janus");
+        await UntilAsync(() => _server.Status.IsHealthy && _server.ProcessId != hanging, "another Janus");
         Assert.Throws<ArgumentException>(() => Process.GetProcessById(hanging));
     }
 

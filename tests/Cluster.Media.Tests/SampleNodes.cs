@@ -6,7 +6,9 @@ using Xunit.Sdk;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>Nodes of the sample server on one store, in a network that <see cref="OwnNetwork"/> made, and a browser before them.</summary>
+/// <summary>
+/// Nodes of the sample server on one store, in a network that <see cref="OwnNetwork"/> made, and a browser before them.
+/// </summary>
 internal sealed class SampleNodes : IAsyncDisposable
 {
     public const string Chromium = "/usr/bin/chromium";
@@ -35,7 +37,9 @@ internal sealed class SampleNodes : IAsyncDisposable
     public static string UrlOf(int node) =>
         string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{8_080 + node}");
 
-    /// <summary>Waits until the nodes are ready, and uses the pages. What goes wrong is printed, with the ends of the logs.</summary>
+    /// <summary>
+    /// Waits until the nodes are ready, and uses the pages. What goes wrong is printed, with the ends of the logs.
+    /// </summary>
     /// <returns>0 where all went as it should.</returns>
     public Task<int> BrowseAsync(IEnumerable<string> arguments, Func<IBrowser, Task> use) =>
         BrowseAsync(async playwright =>

@@ -5,7 +5,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>People sign in at a node that has a certificate of its own. Prints a line for each thing that was seen.</summary>
+/// <summary>
+/// People sign in at a node that has a certificate of its own. Prints a line for each thing that was seen.
+/// </summary>
 internal static class SignInPages
 {
     private const string Url = "https://localhost:8443";

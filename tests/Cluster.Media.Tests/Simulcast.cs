@@ -3,12 +3,16 @@ using static ActorCluster.Media.Tests.CallSteps;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>Measures what the sample's page receives for nine small tiles, from senders with simulcast and without.</summary>
+/// <summary>
+/// Measures what the sample's page receives for nine small tiles, from senders with simulcast and without.
+/// </summary>
 internal static class Simulcast
 {
     private const int Seconds = 10;
 
-    /// <summary>Nine users of the browser SDK in one page. They receive nothing, which two cores could not decode.</summary>
+    /// <summary>
+    /// Nine users of the browser SDK in one page. They receive nothing, which two cores could not decode.
+    /// </summary>
     private const string NineSenders = """
         async ([name, simulcast]) => {
           const [{ ClusterClient }, { Conference }] = await Promise.all([import('/actor-cluster-client.js'), import('/actor-cluster-conference.js')]);

@@ -6,10 +6,14 @@ using static ActorCluster.Media.Tests.CallSteps;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>Chromium and Firefox in one conference: directly, and behind a firewall that lets them reach only a coturn.</summary>
+/// <summary>
+/// Chromium and Firefox in one conference: directly, and behind a firewall that lets them reach only a coturn.
+/// </summary>
 internal static class TwoBrowsers
 {
-    /// <summary>Firefox takes no address of the loopback range. The route leads to an interface of this network, and no further.</summary>
+    /// <summary>
+    /// Firefox takes no address of the loopback range. The route leads to an interface of this network, and no further.
+    /// </summary>
     private const string Address = "10.9.9.1";
 
     private const string Secret = "only for this test";

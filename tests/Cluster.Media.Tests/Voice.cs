@@ -2,7 +2,9 @@ using System.Text;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>What the browser takes for a microphone: two seconds of a tone as loud as somebody who speaks, two of silence.</summary>
+/// <summary>
+/// What the browser takes for a microphone: two seconds of a tone as loud as somebody who speaks, two of silence.
+/// </summary>
 internal static class Voice
 {
     private const int Rate = 8_000,

@@ -4,7 +4,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>The demo as an operator runs it: generated chat against real nodes, with faults; it exits with 0 only when every figure is clean.</summary>
+/// <summary>
+/// The demo as an operator runs it: generated chat against real nodes, with faults; it exits with 0 only when every
+/// figure is clean.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 [Trait(Needs.Name, Needs.Linux)]
 public sealed class DemoTests(ITestOutputHelper output)

@@ -2,7 +2,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>Nodes that are killed, paused and stopped while users talk: nothing that was acknowledged is lost, and the talk goes on in time.</summary>
+/// <summary>
+/// Nodes that are killed, paused and stopped while users talk: nothing that was acknowledged is lost, and the talk goes
+/// on in time.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 public sealed class FailureTests(ITestOutputHelper output)
 {

@@ -2,7 +2,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>A node that starts on a full disk says so once, waits, and starts when there is room: a unit that has ended with 64 would stay down.</summary>
+/// <summary>
+/// A node that starts on a full disk says so once, waits, and starts when there is room: a unit that has ended with 64
+/// would stay down.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 [Trait(Needs.Name, Needs.Root)]
 public sealed class FullDiskStartTests

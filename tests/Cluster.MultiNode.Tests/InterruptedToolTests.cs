@@ -8,7 +8,9 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>The tool as a real process, with real signals, and with an <c>fsync</c> that fails or is slow as that of NFS may.</summary>
+/// <summary>
+/// The tool as a real process, with real signals, and with an <c>fsync</c> that fails or is slow as that of NFS may.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 [Trait(Needs.Name, Needs.Linux)]
 public sealed class InterruptedToolTests : IAsyncDisposable
@@ -16,7 +18,8 @@ public sealed class InterruptedToolTests : IAsyncDisposable
     private const int Files = 12;
 
     /// <summary>
-    /// For the files below FSYNC_FOLDER: with FSYNC_FAILS it drops their data and reports a full disk, and else it is slow.
+    /// For the files below FSYNC_FOLDER: with FSYNC_FAILS it drops their data and reports a full disk, and else it is
+    /// slow.
     /// </summary>
     private const string Preload = """
         #define _GNU_SOURCE

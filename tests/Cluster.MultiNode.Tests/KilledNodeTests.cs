@@ -2,7 +2,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>A crash of a real process, with the means that every operating system has. <see cref="FailureTests"/> has the time limits.</summary>
+/// <summary>
+/// A crash of a real process, with the means that every operating system has. <see cref="FailureTests"/> has the time
+/// limits.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 public sealed class KilledNodeTests
 {

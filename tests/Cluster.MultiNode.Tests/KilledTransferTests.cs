@@ -64,7 +64,9 @@ public sealed class KilledTransferTests : IAsyncDisposable
         }
     }
 
-    /// <summary>The share is away at the deletion, so the node dies after the message's commit and before the object is gone.</summary>
+    /// <summary>
+    /// The share is away at the deletion, so the node dies after the message's commit and before the object is gone.
+    /// </summary>
     private async Task KillInUploadAndDeletionAsync(long seq)
     {
         await using var client = await ConnectAsync();
@@ -93,13 +95,13 @@ public sealed class KilledTransferTests : IAsyncDisposable
     /// <summary>As a node does two days later.</summary>
     private async Task TidyLaterAsync()
     {
-        var store = StoreLocation.OfFile(_cluster.Store);
+        var store = StoreLocation.ForSqliteFile(_cluster.Store);
         using var files = new Rooms.RoomFiles(store);
         files.Contents.Stores.Configure(new() { Folder = Share }, null, []);
         files.Contents.Owners.Secrets = [SampleCluster.Secret];
         foreach (var table in (string[])["ac_file", "ac_file_object"])
             await files.Contents.Tables.WriteAsync($"UPDATE {table} SET at = at - 172800000");
-        await files.TidyAsync();
+        await files.CleanUpAsync();
         Assert.Equal(
             [0],
             await files.Contents.Tables.ReadAsync("SELECT count(*) FROM ac_file_part", row => row.GetInt64(0))

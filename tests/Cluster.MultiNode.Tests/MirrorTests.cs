@@ -3,7 +3,9 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>The files of <c>actorcluster mirror</c> on three hosts. Each run also checks the journal and the feed.</summary>
+/// <summary>
+/// The files of <c>actorcluster mirror</c> on three hosts. Each run also checks the journal and the feed.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 [Trait(Needs.Name, Needs.Root)]
 public sealed class MirrorTests(ITestOutputHelper output)

@@ -12,7 +12,9 @@ using Microsoft.AspNetCore.Hosting;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>The sample server as somebody runs it who comes from CAMServer: by his file, with the tool, and with a collector.</summary>
+/// <summary>
+/// The sample server as somebody runs it who comes from CAMServer: by his file, with the tool, and with a collector.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 public sealed class OperatedTests : IAsyncDisposable
 {

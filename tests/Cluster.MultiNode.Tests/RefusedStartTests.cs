@@ -7,7 +7,9 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests;
 
-/// <summary>Nodes that must not start: each says in one line what is wrong and what would do, and exits with 64.</summary>
+/// <summary>
+/// Nodes that must not start: each says in one line what is wrong and what would do, and exits with 64.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 public sealed class RefusedStartTests
 {

@@ -1,8 +1,8 @@
 namespace ActorCluster.Tests.Shared;
 
 /// <summary>
-/// The trait of system tests, which <c>./test.sh --system</c> runs. A test without it is in the first tier: it needs only the .NET SDK, uses
-/// nothing that macOS or Windows lacks, and neither waits long nor asserts speed.
+/// The trait of system tests, which <c>./test.sh --system</c> runs. A test without it is in the first tier: it needs
+/// only the .NET SDK, uses nothing that macOS or Windows lacks, and neither waits long nor asserts speed.
 /// </summary>
 internal static class Needs
 {

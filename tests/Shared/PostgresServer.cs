@@ -5,12 +5,15 @@ using Npgsql;
 namespace ActorCluster.Tests.Shared;
 
 /// <summary>
-/// A PostgreSQL server of its own on a free port of the loopback, with empty data. It is stopped and its folder removed by
-/// <see cref="Dispose"/>, and also when this process ends in any other way.
+/// A PostgreSQL server of its own on a free port of the loopback, with empty data. It is stopped and its folder removed
+/// by <see cref="Dispose"/>, and also when this process ends in any other way.
 /// </summary>
 public sealed class PostgresServer : IDisposable
 {
-    /// <summary>Options of initdb for a collation that ignores punctuation at first, as glibc's en_US.UTF-8 does. ICU comes with PostgreSQL.</summary>
+    /// <summary>
+    /// Options of initdb for a collation that ignores punctuation at first, as glibc's en_US.UTF-8 does. ICU comes with
+    /// PostgreSQL.
+    /// </summary>
     internal const string LinguisticCollation = "--locale-provider=icu --icu-locale=en-US-u-ka-shifted";
 
     private const string User = "chat";
@@ -87,7 +90,10 @@ public sealed class PostgresServer : IDisposable
     /// <summary>Makes a standby the primary.</summary>
     public void Promote() => RunAsOwner("pg_ctl", "promote", "-w", "-D", Data);
 
-    /// <summary>A schema in it as a cluster's store, made if missing; <paramref name="more"/> is put behind the connection string and wins.</summary>
+    /// <summary>
+    /// A schema in it as a cluster's store, made if missing; <paramref name="more"/> is put behind the connection
+    /// string and wins.
+    /// </summary>
     internal StoreAddress Store(string schema, string? more = null)
     {
         Execute($"CREATE SCHEMA IF NOT EXISTS \"{schema}\"");
@@ -174,7 +180,10 @@ public sealed class PostgresServer : IDisposable
             );
     }
 
-    /// <summary>A shell that cleans up once this process closes its end of the pipe, which a killed process does too; in a session of its own, so that it is not killed along.</summary>
+    /// <summary>
+    /// A shell that cleans up once this process closes its end of the pipe, which a killed process does too; in a
+    /// session of its own, so that it is not killed along.
+    /// </summary>
     private Process Guard() =>
         Process.Start(
             new ProcessStartInfo(

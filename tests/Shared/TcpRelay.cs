@@ -4,7 +4,9 @@ using System.Net.Sockets;
 
 namespace ActorCluster.Tests.Shared;
 
-/// <summary>Passes connections on to a port of this machine, which can be changed, and can break them with bytes on their way.</summary>
+/// <summary>
+/// Passes connections on to a port of this machine, which can be changed, and can break them with bytes on their way.
+/// </summary>
 internal sealed class TcpRelay : IDisposable
 {
     private readonly TcpListener _listener;

@@ -5,8 +5,9 @@ namespace ActorCluster.Tests.Shared;
 
 /// <summary>Runs the tests of a project in which one test can take more than a minute.</summary>
 /// <remarks>
-/// The adapter of <c>dotnet test</c> (xunit.runner.visualstudio 3.1.5) reports a crash if the process ends while the last message that the adapter
-/// has read is over a minute old. It writes to the process's input once it has read them all, so the process waits for that.
+/// The adapter of <c>dotnet test</c> (xunit.runner.visualstudio 3.1.5) reports a crash if the process ends while the
+/// last message that the adapter has read is over a minute old. It writes to the process's input once it has read them
+/// all, so the process waits for that.
 /// </remarks>
 internal static class TestRunner
 {

@@ -5,7 +5,9 @@ using System.Text;
 
 namespace ActorCluster.Bench.Chat;
 
-/// <summary>Rooms of WebSocket clients, spread over the nodes. A message counts for each client that it reaches.</summary>
+/// <summary>
+/// Rooms of WebSocket clients, spread over the nodes. A message counts for each client that it reaches.
+/// </summary>
 internal sealed class Audience : IDisposable
 {
     private static readonly TimeSpan SilentFor = TimeSpan.FromSeconds(5);
@@ -53,11 +55,15 @@ internal sealed class Audience : IDisposable
             _isFlooding = false;
         });
 
-    /// <summary>So many deliveries a second, whether the servers keep up or not. Latency counts from when a message was due.</summary>
+    /// <summary>
+    /// So many deliveries a second, whether the servers keep up or not. Latency counts from when a message was due.
+    /// </summary>
     /// <param name="deliveries">A second.</param>
     /// <param name="seconds">For how long.</param>
     /// <param name="servers">Processes whose CPU time counts.</param>
-    /// <param name="senders">Threads that send. On busy cores one gets too little time, and its own delay counts as latency.</param>
+    /// <param name="senders">
+    /// Threads that send. On busy cores one gets too little time, and its own delay counts as latency.
+    /// </param>
     public async Task<Turn> PaceAsync(double deliveries, double seconds, int[] servers, int senders = 1)
     {
         var delays = Enumerable.Range(0, senders).Select(_ => new Latencies()).ToList();
@@ -103,7 +109,9 @@ internal sealed class Audience : IDisposable
 
     public string RoomOf(int member) => $"room{member % _shape.Rooms}";
 
-    /// <summary>The window closes when all that was accepted has reached everybody, or nothing arrives any more.</summary>
+    /// <summary>
+    /// The window closes when all that was accepted has reached everybody, or nothing arrives any more.
+    /// </summary>
     private async Task<Turn> MeasureAsync(int[] servers, Func<Task> talk)
     {
         foreach (var member in _members)
@@ -144,7 +152,9 @@ internal sealed class Audience : IDisposable
             - (Delivered - before);
     }
 
-    /// <summary>Deliveries in a window, what of the CPU for each was the clients', and the time from saying to delivery.</summary>
+    /// <summary>
+    /// Deliveries in a window, what of the CPU for each was the clients', and the time from saying to delivery.
+    /// </summary>
     internal sealed record Turn(Window Window, double ClientUs, double P50Us, double P99Us)
     {
         /// <summary>How well the servers batch. A frame is one write to a socket.</summary>
@@ -152,7 +162,9 @@ internal sealed class Audience : IDisposable
 
         public long Said { get; init; }
 
-        /// <summary>The median time by which a paced message left later than it was due. It is a part of the latency.</summary>
+        /// <summary>
+        /// The median time by which a paced message left later than it was due. It is a part of the latency.
+        /// </summary>
         public double SenderDelayUs { get; init; }
 
         /// <summary>Messages that were rejected as <c>Busy</c>, with a time to wait.</summary>

@@ -3,7 +3,10 @@ using System.Text;
 
 namespace ActorCluster.Bench.Chat;
 
-/// <summary>The few frames of a chat server that a bench needs: the same client speaks to ours and to its peer, and parses neither's JSON.</summary>
+/// <summary>
+/// The few frames of a chat server that a bench needs: the same client speaks to ours and to its peer, and parses
+/// neither's JSON.
+/// </summary>
 /// <param name="Path">Of its WebSocket.</param>
 /// <param name="Hello">The first frame, which is answered.</param>
 /// <param name="Join">Of a room.</param>

@@ -6,7 +6,9 @@ using System.Text.Json;
 
 namespace ActorCluster.Bench.Chat;
 
-/// <summary>One WebSocket client in many rooms. It repeats a command when the server asks for that, as the real clients do.</summary>
+/// <summary>
+/// One WebSocket client in many rooms. It repeats a command when the server asks for that, as the real clients do.
+/// </summary>
 internal sealed class ManyRooms : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);

@@ -1,6 +1,8 @@
 namespace ActorCluster.Bench.Chat;
 
-/// <summary>How the clients of an <see cref="Audience"/> are spread over rooms, and how much each message says.</summary>
+/// <summary>
+/// How the clients of an <see cref="Audience"/> are spread over rooms, and how much each message says.
+/// </summary>
 internal sealed record Shape(int Rooms, int Members, int TextCharacters = 60)
 {
     public static readonly Shape Small = new(250, 4);

@@ -8,7 +8,9 @@ namespace ActorCluster.Bench.Meetings;
 /// <param name="IsAnnounced">Whoever made it said how many will come.</param>
 internal sealed record Call(string Name, DateTimeOffset Begins, DateTimeOffset Ends, int People, bool IsAnnounced)
 {
-    /// <summary>From the first to the last: nobody noted it, and five minutes are what one knows from meetings.</summary>
+    /// <summary>
+    /// From the first to the last: nobody noted it, and five minutes are what one knows from meetings.
+    /// </summary>
     public static readonly TimeSpan Coming = TimeSpan.FromMinutes(5);
 
     public int PresentAt(DateTimeOffset now) =>

@@ -3,7 +3,9 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Bench.Meetings;
 
-/// <summary>Nodes with media servers, without a store or a clock: the rules that a real cluster goes by, in virtual time.</summary>
+/// <summary>
+/// Nodes with media servers, without a store or a clock: the rules that a real cluster goes by, in virtual time.
+/// </summary>
 internal sealed class VirtualCluster
 {
     private readonly Dictionary<string, (Call Call, MediaRoom Room)> _calls = new(StringComparer.Ordinal);
@@ -59,15 +61,18 @@ internal sealed class VirtualCluster
     {
         var series = ConferenceSeries.Of(call.Name);
         var size = call.IsAnnounced
-            ? ExpectedSize.Said(call.People)
+            ? ExpectedSize.Announced(call.People)
             : TypicalSize.Expect(series, Typical(series), Typical(ConferenceSeries.All), View(now));
-        var decision = Placer.Decide(call.Name, size, PeopleByZone.Unknown, View(now), _policy, _random);
+        var decision = Placer.Decide(call.Name, size, ZoneDistribution.Unknown, View(now), _policy, _random);
         if (decision.Node is null)
             throw new InvalidOperationException(decision.ToString());
-        _calls[call.Name] = (call, MediaRoom.Of(decision, PeopleByZone.Unknown, null, now));
+        _calls[call.Name] = (call, MediaRoom.Of(decision, ZoneDistribution.Unknown, null, now));
     }
 
-    /// <summary>Ends what is over, and has the next node report and do what follows from that. What it knows of the others is as old as their reports.</summary>
+    /// <summary>
+    /// Ends what is over, and has the next node report and do what follows from that. What it knows of the others is as
+    /// old as their reports.
+    /// </summary>
     public void Report(DateTimeOffset now)
     {
         foreach (var (call, _) in _calls.Values.Where(c => c.Call.Ends <= now).ToList())
@@ -78,10 +83,10 @@ internal sealed class VirtualCluster
         var turn = _reports++ % _nodes.Count;
         var node = _nodes[turn] = _nodes[turn] with { ReportedAt = now };
         foreach (var (call, room) in _calls.Values.Where(c => c.Room.IncarnationId == node.IncarnationId).ToList())
-            _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
+            _calls[call.Name] = (call, room.WithReportedUse(MediaUse.Expected(call.PresentAt(now)), now));
         if (!_moves)
             return;
-        foreach (var conference in Balance.Leaving(node.IncarnationId, View(now), _policy))
+        foreach (var conference in Rebalancer.SelectConferencesToMove(node.IncarnationId, View(now), _policy))
             Move(conference, now);
     }
 
@@ -100,9 +105,9 @@ internal sealed class VirtualCluster
         var (call, room) = _calls[conference];
         var decision = Placer.Decide(
             conference,
-            ExpectedSize.OfPeopleIn(room, now),
+            ExpectedSize.FromRoom(room, now),
             room.Zones,
-            View(now).Without(room, null),
+            View(now).ForMove(room, null),
             _policy,
             _random
         );

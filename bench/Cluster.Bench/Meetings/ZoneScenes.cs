@@ -2,7 +2,9 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Bench.Meetings;
 
-/// <summary>Conferences with relays on three nodes. Participants come one after the other, and all talk with a camera.</summary>
+/// <summary>
+/// Conferences with relays on three nodes. Participants come one after the other, and all talk with a camera.
+/// </summary>
 internal static class ZoneScenes
 {
     private const int Nodes = 3;
@@ -62,8 +64,8 @@ internal static class ZoneScenes
         var view = new PlacementView([.. nodes], [], ZoneLinks.Unlimited, default);
         var placed = Placer.Decide(
             "call",
-            ExpectedSize.Said(people),
-            PeopleByZone.In("zone0"),
+            ExpectedSize.Announced(people),
+            ZoneDistribution.In("zone0"),
             view,
             WeightedParticipants.Instance,
             null

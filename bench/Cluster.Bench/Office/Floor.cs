@@ -1,6 +1,8 @@
 namespace ActorCluster.Bench.Office;
 
-/// <summary>Who is in which room. Each user has one room for each entry of <see cref="Sizes"/>, which is called a slot.</summary>
+/// <summary>
+/// Who is in which room. Each user has one room for each entry of <see cref="Sizes"/>, which is called a slot.
+/// </summary>
 internal sealed class Floor
 {
     private const int Watched = 20;

@@ -33,7 +33,7 @@ internal sealed class OfficeCluster : IAsyncDisposable
     {
         await Nodes.StartAllAsync(default).ConfigureAwait(false);
         var store = _postgres is null
-            ? StoreLocation.OfFile(Nodes.StoreFile)
+            ? StoreLocation.ForSqliteFile(Nodes.StoreFile)
             : new StoreAddress(true, _postgres.ConnectionString, "actorcluster");
         await UnreadHistory.WriteAsync(store, floor, unread).ConfigureAwait(false);
         _postgres?.Execute($"ANALYZE {store.Table(JournalSchema.Journal)}, {store.Table(RoomSchema.Members)}");

@@ -11,7 +11,9 @@ internal enum PageKind
     Released,
 }
 
-/// <summary>The commands that the sample's chat page sends, for what it receives and what its user does. Not thread-safe.</summary>
+/// <summary>
+/// The commands that the sample's chat page sends, for what it receives and what its user does. Not thread-safe.
+/// </summary>
 /// <remarks>It has no socket and no clock, so that a browser test can compare it with the real page.</remarks>
 /// <param name="kind">Which page.</param>
 /// <param name="watched">The users whose presence it shows.</param>
@@ -97,7 +99,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     public void Say(string room, string text) => Ask("say", _rooms[room], $",\"text\":\"{text}\"");
 
-    /// <summary>No command of the real page: a hello is not answered room by room, but this join is, once the room is streamed.</summary>
+    /// <summary>
+    /// No command of the real page: a hello is not answered room by room, but this join is, once the room is streamed.
+    /// </summary>
     public void ConfirmOpenRoom(Action confirmed)
     {
         if (_open is null)
@@ -106,7 +110,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Ask("join", _open, ",\"newest\":0", _ => confirmed());
     }
 
-    /// <summary>Asks for the list of rooms, unless a question is under way: then it asks once more after the answer.</summary>
+    /// <summary>
+    /// Asks for the list of rooms, unless a question is under way: then it asks once more after the answer.
+    /// </summary>
     public void List(Action? listed = null)
     {
         if (_unanswered.Values.FirstOrDefault(command => command.Name == "rooms") is { } asked)
@@ -234,7 +240,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Failed++; // A released server does not know it.
     }
 
-    /// <summary>The released page reads the newest items. The present one reads around the first unread message.</summary>
+    /// <summary>
+    /// The released page reads the newest items. The present one reads around the first unread message.
+    /// </summary>
     private void Load(Room room)
     {
         room.Shown.Clear();

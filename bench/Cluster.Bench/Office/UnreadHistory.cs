@@ -4,14 +4,18 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Bench.Office;
 
-/// <summary>Writes a floor's rooms, members and unread messages into the database, before any node has opened those rooms.</summary>
+/// <summary>
+/// Writes a floor's rooms, members and unread messages into the database, before any node has opened those rooms.
+/// </summary>
 internal static class UnreadHistory
 {
     private const int MentionEvery = 20;
 
     /// <param name="store">Has its tables.</param>
     /// <param name="floor">The rooms.</param>
-    /// <param name="unread">The messages of each room. They lie between those of other rooms, as they do in use.</param>
+    /// <param name="unread">
+    /// The messages of each room. They lie between those of other rooms, as they do in use.
+    /// </param>
     public static async Task WriteAsync(StoreAddress store, Floor floor, int unread)
     {
         using var writer = IStoreWriter.For(store);
@@ -27,11 +31,11 @@ internal static class UnreadHistory
                                 (user, index) => Entry(index + 1, Arrival(Floor.NameOf(user), index), index + 1, 0)
                             ),
                         ],
-                        followsOn: false,
+                        requiresPredecessor: false,
                         default,
                         [
                             .. members.Select(
-                                (user, index) => rows.Member(id, new MemberChange(Floor.NameOf(user), index + 1))
+                                (user, index) => rows.SetMember(id, new MemberChange(Floor.NameOf(user), index + 1))
                             ),
                         ]
                     )
@@ -44,7 +48,7 @@ internal static class UnreadHistory
                         new(
                             id,
                             [Entry(members.Length + count, Message(members), members.Length, count)],
-                            followsOn: false,
+                            requiresPredecessor: false,
                             default
                         )
                 )
@@ -59,7 +63,7 @@ internal static class UnreadHistory
 
         JournalEntry Entry(long seq, RoomEvent happened, int members, long messages)
         {
-            var (serializer, manifest, bytes) = RoomWire.Stored(
+            var (serializer, manifest, bytes) = RoomWire.Serialize(
                 new StoredEvent(happened, now, default, members) { Messages = messages }
             );
             return new JournalEntry(seq, serializer, manifest, bytes);

@@ -3,7 +3,9 @@ using System.Diagnostics;
 namespace ActorCluster.Bench.Office;
 
 /// <summary>What the users of a floor do, at fixed rates, whether the servers keep up or not.</summary>
-/// <remarks>Each user works at one device. Every second user has another one, on the next node, that shows no room.</remarks>
+/// <remarks>
+/// Each user works at one device. Every second user has another one, on the next node, that shows no room.
+/// </remarks>
 internal sealed class Workday : IDisposable
 {
     private const double TypingSeconds = 1;
@@ -33,7 +35,9 @@ internal sealed class Workday : IDisposable
     /// <param name="kind">The page that all use.</param>
     /// <param name="nodes">Where they connect.</param>
     /// <param name="rate">Messages a second of all users together.</param>
-    /// <param name="movesAround">Users type, change rooms and reconnect. Else all stay in their first room, and only send and read.</param>
+    /// <param name="movesAround">
+    /// Users type, change rooms and reconnect. Else all stay in their first room, and only send and read.
+    /// </param>
     public Workday(Floor floor, PageKind kind, IReadOnlyList<Uri> nodes, int rate, bool movesAround)
     {
         _floor = floor;

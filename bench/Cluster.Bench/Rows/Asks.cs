@@ -3,7 +3,10 @@ using ActorCluster.Bench.Yardsticks;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Calls to sharded actors on another node, which answer from memory whether somebody is online: ours over TLS, in turns with plain Akka.NET without.</summary>
+/// <summary>
+/// Calls to sharded actors on another node, which answer from memory whether somebody is online: ours over TLS, in
+/// turns with plain Akka.NET without.
+/// </summary>
 internal static class Asks
 {
     private const int Askers = 64;

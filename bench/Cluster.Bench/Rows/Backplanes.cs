@@ -11,13 +11,17 @@ internal static class Backplanes
 {
     private const int BusyMessages = 300;
 
-    /// <summary>Large messages, so that the socket buffers of a client that does not read are full within seconds.</summary>
+    /// <summary>
+    /// Large messages, so that the socket buffers of a client that does not read are full within seconds.
+    /// </summary>
     private static readonly Shape s_busy = new(Rooms: 1, Members: 12, TextCharacters: 8_000);
 
     public static Task<Figure> RateAsync(BenchOptions options, TempFolder folder) =>
         WithBothAsync(options, folder, (ours, theirs) => Comparison.RunAsync("backplane", options, ours, theirs));
 
-    /// <summary>The p99 of a busy group with one more client that does not read, as a multiple of the p99 without it.</summary>
+    /// <summary>
+    /// The p99 of a busy group with one more client that does not read, as a multiple of the p99 without it.
+    /// </summary>
     public static Task<Figure> SlowClientAsync(BenchOptions options, TempFolder folder) =>
         WithBothAsync(options, folder, async (ours, theirs) =>
         {

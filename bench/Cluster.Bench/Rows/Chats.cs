@@ -5,7 +5,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Chat as its users feel it, in turns with SignalR over Redis on as many nodes: at full load, at half of one's own, and at a light one.</summary>
+/// <summary>
+/// Chat as its users feel it, in turns with SignalR over Redis on as many nodes: at full load, at half of one's own,
+/// and at a light one.
+/// </summary>
 internal static class Chats
 {
     /// <summary>The peer stores nothing.</summary>

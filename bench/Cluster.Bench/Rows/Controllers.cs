@@ -9,7 +9,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>How soon the sample's beacon acts elsewhere when its process is killed, and when a user switches it. All nodes act on one pipe, which tells whether two terms overlapped.</summary>
+/// <summary>
+/// How soon the sample's beacon acts elsewhere when its process is killed, and when a user switches it. All nodes act
+/// on one pipe, which tells whether two terms overlapped.
+/// </summary>
 internal static class Controllers
 {
     private const string Name = "beacon";

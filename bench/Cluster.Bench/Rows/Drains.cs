@@ -6,7 +6,10 @@ using ActorCluster.Client;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>What users wait for while a node is emptied: real processes with default settings, and for each of them <c>--rooms</c> rooms with ten members each beside those that are spoken in.</summary>
+/// <summary>
+/// What users wait for while a node is emptied: real processes with default settings, and for each of them
+/// <c>--rooms</c> rooms with ten members each beside those that are spoken in.
+/// </summary>
 internal static class Drains
 {
     private const int MembersOfEach = 10;
@@ -85,7 +88,9 @@ internal static class Drains
         answer.EnsureSuccessStatusCode();
     }
 
-    /// <summary>The longest wait of anybody while a node is emptied, taken back half-way, and gets its share again.</summary>
+    /// <summary>
+    /// The longest wait of anybody while a node is emptied, taken back half-way, and gets its share again.
+    /// </summary>
     private static async Task<double> TakeBackAsync(Servers servers, TimeSpan halfWay)
     {
         var node = (await servers.ReadyAsync().ConfigureAwait(false))[0];

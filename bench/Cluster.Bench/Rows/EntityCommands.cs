@@ -6,7 +6,9 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Commands to an application's entities, in turns with the same accounts on stock sharding and Akka.Persistence.Sql.</summary>
+/// <summary>
+/// Commands to an application's entities, in turns with the same accounts on stock sharding and Akka.Persistence.Sql.
+/// </summary>
 internal static class EntityCommands
 {
     /// <summary>The setting that gives a <see cref="BenchNode"/> the kind.</summary>
@@ -133,7 +135,9 @@ internal static class EntityCommands
         public Task<(Window Window, Callers Callers)> RunAsync(double seconds) =>
             Callers.RunAsync(options.Callers, seconds, timed: true, processes, DepositAsync);
 
-        /// <summary>Returns the number of acknowledged commands, once each entity is found to have exactly those.</summary>
+        /// <summary>
+        /// Returns the number of acknowledged commands, once each entity is found to have exactly those.
+        /// </summary>
         public async Task<long> VerifyAsync()
         {
             foreach (var (index, id) in _ids.Index())

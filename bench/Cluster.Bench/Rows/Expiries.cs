@@ -7,7 +7,9 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>How long a message takes while the retention removes 100 expired messages from each of many sleeping rooms.</summary>
+/// <summary>
+/// How long a message takes while the retention removes 100 expired messages from each of many sleeping rooms.
+/// </summary>
 internal static class Expiries
 {
     private const int Messages = 100;
@@ -28,7 +30,7 @@ internal static class Expiries
             store = first.Store;
         }
 
-        using var whole = await WholeStore.OpenAsync(store, writes: true).ConfigureAwait(false);
+        using var whole = await BulkConnection.OpenAsync(store, writes: true).ConfigureAwait(false);
         var journal = store.Table(JournalSchema.Journal);
         await whole
             .Db.RunAsync($"UPDATE {journal} SET created = created - {TimeSpan.FromDays(400).Ticks}")
@@ -44,7 +46,7 @@ internal static class Expiries
         // Rooms expire in the order of their names, so the first that is left is found at once.
         var left =
             $"SELECT 1 FROM {journal} WHERE persistence_id >= 'room/room' AND persistence_id < 'room/roon' AND NOT deleted LIMIT 1";
-        while (await whole.Db.AskAsync(left).ConfigureAwait(false) is not null)
+        while (await whole.Db.ScalarAsync(left).ConfigureAwait(false) is not null)
         {
             for (var i = 0; i < 100 && await pace.WaitForNextTickAsync().ConfigureAwait(false); i++)
             {

@@ -6,7 +6,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>A feed handler that does nothing, beside the writers of <c>persist-postgres</c>; then its delay at 1,000 messages a second.</summary>
+/// <summary>
+/// A feed handler that does nothing, beside the writers of <c>persist-postgres</c>; then its delay at 1,000 messages a
+/// second.
+/// </summary>
 internal static class Feeds
 {
     public const string Wanted = "--Bench:Feed=true";

@@ -10,8 +10,9 @@ using ActorCluster.Tests.Shared;
 namespace ActorCluster.Bench.Rows;
 
 /// <summary>
-/// Every node has so many active rooms, each with a few messages and a subscriber on a surviving node. One node is killed, and at that moment
-/// somebody sends a message to each of its rooms. The figure is the time until the last one is acknowledged.
+/// Every node has so many active rooms, each with a few messages and a subscriber on a surviving node. One node is
+/// killed, and at that moment somebody sends a message to each of its rooms. The figure is the time until the last one
+/// is acknowledged.
 /// </summary>
 internal static class FullFailovers
 {
@@ -34,7 +35,7 @@ internal static class FullFailovers
             );
             await nodes.StartAllAsync(default).ConfigureAwait(false);
             var store = server is null
-                ? StoreLocation.OfFile(nodes.StoreFile)
+                ? StoreLocation.ForSqliteFile(nodes.StoreFile)
                 : new StoreAddress(true, server.ConnectionString, "actorcluster");
             var victim = (options.Kill > 0 ? options.Kill - 1 : run) % options.Nodes;
             runs.Add(await KillAsync(nodes, store, victim, options.Awake!.Value * options.Nodes).ConfigureAwait(false));

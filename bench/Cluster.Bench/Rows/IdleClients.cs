@@ -8,7 +8,10 @@ using ActorCluster.Demo.Nodes;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>By how much a server's resident memory grows for each further client who is in a room of a hundred and says nothing. No collection is forced.</summary>
+/// <summary>
+/// By how much a server's resident memory grows for each further client who is in a room of a hundred and says nothing.
+/// No collection is forced.
+/// </summary>
 internal static class IdleClients
 {
     private const int ClientsMax = 15_000;

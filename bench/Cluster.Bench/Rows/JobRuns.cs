@@ -10,11 +10,14 @@ internal sealed class JobRuns(StoreAddress store) : IAsyncDisposable
 {
     private const int Schedules = 100;
 
-    private readonly StoreLine _line = new(store);
+    private readonly StoreConnection _line = new(store);
     private readonly Dictionary<string, PeerProcess> _peers = [];
     private readonly string _jobs = store.Table("ac_job");
 
-    /// <summary>Jobs a second from the first submit until the last is done; then, how soon those of a killed worker run elsewhere.</summary>
+    /// <summary>
+    /// Jobs a second from the first submit until the last is done; then, how soon those of a killed worker run
+    /// elsewhere.
+    /// </summary>
     public static async Task<Figure> RateAsync(BenchOptions options, TempFolder folder)
     {
         using var server = options.Postgres ? PostgresServer.Durable() : null;
@@ -71,12 +74,14 @@ internal sealed class JobRuns(StoreAddress store) : IAsyncDisposable
         };
     }
 
-    /// <summary>A hundred schedules are due each second, while one process after the other is killed by lot and started again.</summary>
+    /// <summary>
+    /// A hundred schedules are due each second, while one process after the other is killed by lot and started again.
+    /// </summary>
     public static async Task<Figure> SchedulesAsync(BenchOptions options, TempFolder folder)
     {
         using var server = options.Postgres ? PostgresServer.Durable() : null;
         await using var run = new JobRuns(
-            StoreLocation.Of(
+            StoreLocation.Resolve(
                 server is null
                     ? new() { Sqlite = Path.Combine(folder.Path, "cluster.db") }
                     : new() { Postgres = server.ConnectionString }

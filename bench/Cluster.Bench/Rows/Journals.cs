@@ -5,7 +5,9 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Plain persistent actors on our plugins and on stock Akka.Persistence.Sql, in turns: events and recoveries a second.</summary>
+/// <summary>
+/// Plain persistent actors on our plugins and on stock Akka.Persistence.Sql, in turns: events and recoveries a second.
+/// </summary>
 internal static class Journals
 {
     private const int StoredEvents = 100_000;

@@ -8,7 +8,9 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>One large file up and down through a node's HTTP API, in turns with the same file to and from its store alone.</summary>
+/// <summary>
+/// One large file up and down through a node's HTTP API, in turns with the same file to and from its store alone.
+/// </summary>
 internal static class LargeFiles
 {
     public static Task<Figure> FolderAsync(BenchOptions options, TempFolder folder)
@@ -38,7 +40,7 @@ internal static class LargeFiles
         files.MaxSize = "64 GB";
         string[] settings =
         [
-            .. OptionValues.Of(files, "Cluster:Files").Select(setting => $"--{setting.Key}={setting.Value}"),
+            .. OptionValues.Flatten(files, "Cluster:Files").Select(setting => $"--{setting.Key}={setting.Value}"),
         ];
         await using var nodes = new NodeSet(1, Servers.Sample, folder.Path, null, settings);
         await nodes.StartAllAsync(default).ConfigureAwait(false);

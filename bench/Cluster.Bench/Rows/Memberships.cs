@@ -12,7 +12,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Connections without sockets join a group of ten and one of all, on nodes in this process; then ten times as many.</summary>
+/// <summary>
+/// Connections without sockets join a group of ten and one of all, on nodes in this process; then ten times as many.
+/// </summary>
 internal static class Memberships
 {
     private const int GroupSize = 10;

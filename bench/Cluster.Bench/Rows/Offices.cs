@@ -4,7 +4,9 @@ using ActorCluster.Bench.Office;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>A working day: clients that act as the chat page, in turns with the same clients when they only listen.</summary>
+/// <summary>
+/// A working day: clients that act as the chat page, in turns with the same clients when they only listen.
+/// </summary>
 internal static class Offices
 {
     /// <summary>Before each window, until the first messages are typed and their read marks are due.</summary>
@@ -144,7 +146,9 @@ internal static class Offices
         return turn!;
     }
 
-    /// <summary>Kills a node. Returns after how many milliseconds each of its devices had its list and its open room again.</summary>
+    /// <summary>
+    /// Kills a node. Returns after how many milliseconds each of its devices had its list and its open room again.
+    /// </summary>
     private static async Task<List<double>> KillAsync(BenchOptions options, OfficeCluster cluster, Workday day)
     {
         await day.ListenAsync(onlyListen: false).ConfigureAwait(false);
@@ -202,7 +206,9 @@ internal static class Offices
 
     private sealed record Plan(Floor Floor, int Nodes, int Unread, int Rate, bool MovesAround);
 
-    /// <summary>A window of deliveries, with the commands that the clients sent and the frames that they received.</summary>
+    /// <summary>
+    /// A window of deliveries, with the commands that the clients sent and the frames that they received.
+    /// </summary>
     private sealed record Turn(Window Window, long Commands, long Frames)
     {
         public double Cores => Window.CpuSeconds / Window.Seconds;

@@ -4,7 +4,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>What users wait for when a node of the sample server dies, stops or comes: real processes with default settings, called over their gateways.</summary>
+/// <summary>
+/// What users wait for when a node of the sample server dies, stops or comes: real processes with default settings,
+/// called over their gateways.
+/// </summary>
 internal static class Outages
 {
     /// <summary>From SIGKILL of one node until every room answers.</summary>
@@ -18,7 +21,10 @@ internal static class Outages
             ? OnPostgresAsync("failover-postgres", options, folder, KillAsync)
             : FullFailovers.RunAsync("failover-postgres", options, folder, onPostgres: true);
 
-    /// <summary>The same while another node is frozen, since the same moment. Its own users do not count: their clients find out in their own time.</summary>
+    /// <summary>
+    /// The same while another node is frozen, since the same moment. Its own users do not count: their clients find out
+    /// in their own time.
+    /// </summary>
     public static Task<Figure> FailoverFrozenAsync(BenchOptions options, TempFolder folder) =>
         OnPostgresAsync("failover-frozen", options, folder, async (servers, victim) =>
         {
@@ -51,7 +57,10 @@ internal static class Outages
             waits => waits.Max()
         );
 
-    /// <summary>The longest wait in each room that is spoken in while it moves to a node which has just come: what 99 of 100 do not exceed.</summary>
+    /// <summary>
+    /// The longest wait in each room that is spoken in while it moves to a node which has just come: what 99 of 100 do
+    /// not exceed.
+    /// </summary>
     public static Task<Figure> MoveAsync(BenchOptions options, TempFolder folder) =>
         RunAsync(
             "move",
@@ -94,7 +103,10 @@ internal static class Outages
     /// <param name="options">How often, and to whom.</param>
     /// <param name="folder">For store and logs.</param>
     /// <param name="postgres">The store, if it is no file.</param>
-    /// <param name="disturb">Does it to a node, given by its index, and returns the longest wait, or that of each room concerned, in milliseconds.</param>
+    /// <param name="disturb">
+    /// Does it to a node, given by its index, and returns the longest wait, or that of each room concerned, in
+    /// milliseconds.
+    /// </param>
     /// <param name="sum">One figure for all runs.</param>
     private static async Task<Figure> RunAsync(
         string name,

@@ -7,8 +7,8 @@ using ActorCluster.Tests.Shared;
 namespace ActorCluster.Bench.Rows;
 
 /// <summary>
-/// Clients in small rooms send twice what the nodes can carry, and wait for nothing. The figure is the time from the end of that load until a
-/// light load has its former latency again.
+/// Clients in small rooms send twice what the nodes can carry, and wait for nothing. The figure is the time from the
+/// end of that load until a light load has its former latency again.
 /// </summary>
 internal static class Overloads
 {

@@ -14,7 +14,9 @@ internal static class People
     private const int Clients = 1_000;
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(60);
 
-    /// <summary>From the kill until presence is exact again: without those of the dead node, and with all others.</summary>
+    /// <summary>
+    /// From the kill until presence is exact again: without those of the dead node, and with all others.
+    /// </summary>
     public static async Task<Figure> GoneAsync(BenchOptions options, TempFolder folder)
     {
         await using var node = await BenchNode.StartAsync("node1", folder.Path, null).ConfigureAwait(false);

@@ -8,7 +8,9 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Messages said in rooms, each answered once it is on the disk, against bare inserts of as many rows a commit.</summary>
+/// <summary>
+/// Messages said in rooms, each answered once it is on the disk, against bare inserts of as many rows a commit.
+/// </summary>
 internal static class Persist
 {
     private const int TextCharacters = 60;
@@ -136,7 +138,9 @@ internal static class Persist
         }
     }
 
-    /// <summary>Rooms that wake all at once on a node that has just started may take longer than one call waits.</summary>
+    /// <summary>
+    /// Rooms that wake all at once on a node that has just started may take longer than one call waits.
+    /// </summary>
     public static async Task JoinAsync(IChatRooms rooms, string room)
     {
         while (true)

@@ -13,7 +13,9 @@ internal static class Placements
     private static readonly DateTimeOffset s_midnight = DateTimeOffset.UnixEpoch;
     private static readonly TimeSpan s_reportEvery = TimeSpan.FromSeconds(10);
 
-    /// <summary>In both scenes: the highest load that any node has at any moment, by the least that a perfect spread would need.</summary>
+    /// <summary>
+    /// In both scenes: the highest load that any node has at any moment, by the least that a perfect spread would need.
+    /// </summary>
     public static Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         var meetings = Meeting.Read(options.Input);
@@ -80,7 +82,10 @@ internal static class Placements
         );
     }
 
-    /// <summary>200 conferences are made within a minute, and people come ten minutes later. The older half of the meetings is known, the conferences are drawn from the newer one.</summary>
+    /// <summary>
+    /// 200 conferences are made within a minute, and people come ten minutes later. The older half of the meetings is
+    /// known, the conferences are drawn from the newer one.
+    /// </summary>
     private static double Burst(IReadOnlyList<Meeting> meetings, int seed, VirtualCluster cluster)
     {
         var random = new Random(seed);
@@ -106,7 +111,10 @@ internal static class Placements
         return Play(calls, cluster);
     }
 
-    /// <summary>All meetings whose start and end are known, laid over one day. Nothing is known at its beginning; each is made when it begins, and half of them say how many will come.</summary>
+    /// <summary>
+    /// All meetings whose start and end are known, laid over one day. Nothing is known at its beginning; each is made
+    /// when it begins, and half of them say how many will come.
+    /// </summary>
     private static double Day(IReadOnlyList<Meeting> meetings, int seed, VirtualCluster cluster)
     {
         var random = new Random(seed);
@@ -128,7 +136,10 @@ internal static class Placements
         return Play(calls.OrderBy(c => c.Begins), cluster);
     }
 
-    /// <returns>The highest load of one node, by the highest that all would have if each moment's load were spread evenly: no order of placing and moving can do with less.</returns>
+    /// <returns>
+    /// The highest load of one node, by the highest that all would have if each moment's load were spread evenly: no
+    /// order of placing and moving can do with less.
+    /// </returns>
     private static double Play(IEnumerable<Call> calls, VirtualCluster cluster)
     {
         var (waiting, highest, least) = (new Queue<Call>(calls), 0.0, 0.0);

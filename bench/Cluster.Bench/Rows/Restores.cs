@@ -8,7 +8,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>A thousand messages in each room, backed up and restored with all checks: into SQLite, from there into PostgreSQL, and from there into another database.</summary>
+/// <summary>
+/// A thousand messages in each room, backed up and restored with all checks: into SQLite, from there into PostgreSQL,
+/// and from there into another database.
+/// </summary>
 internal static class Restores
 {
     private const int MessagesOfEach = 1_000;
@@ -44,11 +47,13 @@ internal static class Restores
         ];
         foreach (var (way, to) in ways)
         {
-            var backup = await new NewBackup(StoreLocation.Of(from), new BackupShelf(folder.Path))
+            var backup = await new NewBackup(StoreLocation.Resolve(from), new BackupDirectory(folder.Path))
                 .MakeAsync(DateTimeOffset.UtcNow, default)
                 .ConfigureAwait(false);
             var started = Stopwatch.GetTimestamp();
-            await new Restore(backup, StoreLocation.Of(to), ClusterSchema.All).RunAsync(default).ConfigureAwait(false);
+            await new Restore(backup, StoreLocation.Resolve(to), ClusterSchema.All)
+                .RunAsync(default)
+                .ConfigureAwait(false);
             (seconds[way], from, events) = (
                 Stopwatch.GetElapsedTime(started).TotalSeconds,
                 to,

@@ -7,7 +7,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Searches by a user who is in 100 of 1,000 rooms. The words follow Zipf's law, and a tenth of the messages are Japanese.</summary>
+/// <summary>
+/// Searches by a user who is in 100 of 1,000 rooms. The words follow Zipf's law, and a tenth of the messages are
+/// Japanese.
+/// </summary>
 internal static class Searches
 {
     private const int Vocabulary = 100_000;
@@ -35,7 +38,7 @@ internal static class Searches
             .ConfigureAwait(false);
         var (tables, reader, indexing) = (new IndexTables(store), new StoreReader(store), Stopwatch.StartNew());
         while (
-            ((await tables.LiveAsync(reader).ConfigureAwait(false)).LastOrDefault()?.Last ?? 0)
+            ((await tables.ReadLiveSegmentsAsync(reader).ConfigureAwait(false)).LastOrDefault()?.Last ?? 0)
             < messages - new IndexSizes().Small
         )
             await Task.Delay(200).ConfigureAwait(false);

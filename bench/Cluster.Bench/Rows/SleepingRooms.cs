@@ -7,7 +7,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>One node on a database of many inactive rooms: how fast they wake, what each takes then, and how long other operations take.</summary>
+/// <summary>
+/// One node on a database of many inactive rooms: how fast they wake, what each takes then, and how long other
+/// operations take.
+/// </summary>
 internal static class SleepingRooms
 {
     private const int WokenMax = 10_000;
@@ -117,10 +120,12 @@ internal static class SleepingRooms
         }
     }
 
-    /// <summary>Made one by one, they would all be awake. Their events lie between each other, as they do in use.</summary>
+    /// <summary>
+    /// Made one by one, they would all be awake. Their events lie between each other, as they do in use.
+    /// </summary>
     public static async Task CopyRoomAsync(StoreAddress store, int copies)
     {
-        using var whole = await WholeStore.OpenAsync(store, writes: true).ConfigureAwait(false);
+        using var whole = await BulkConnection.OpenAsync(store, writes: true).ConfigureAwait(false);
         if (!store.IsPostgres)
             await whole.Db.RunAsync("PRAGMA cache_size = -2000000").ConfigureAwait(false);
         foreach (var (table, id, others, order) in s_tables)

@@ -5,7 +5,9 @@ using ActorCluster.Feed;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>How long the events of other rooms wait while a feed handler takes 20 s for each message of one busy room.</summary>
+/// <summary>
+/// How long the events of other rooms wait while a feed handler takes 20 s for each message of one busy room.
+/// </summary>
 internal static class SlowFeeds
 {
     public const string Wanted = "--Bench:SlowFeed=true";

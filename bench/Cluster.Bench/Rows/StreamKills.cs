@@ -6,8 +6,9 @@ using ActorCluster.Demo.Nodes;
 namespace ActorCluster.Bench.Rows;
 
 /// <summary>
-/// An answer that is written by HTTP while each of three nodes is killed in turn, with a reader on each. So the reader's, the room's
-/// and the writer's node all die. The figure is the longest time in which a reader's text did not grow.
+/// An answer that is written by HTTP while each of three nodes is killed in turn, with a reader on each. So the
+/// reader's, the room's and the writer's node all die. The figure is the longest time in which a reader's text did not
+/// grow.
 /// </summary>
 internal static class StreamKills
 {

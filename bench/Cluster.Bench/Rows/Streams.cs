@@ -6,7 +6,9 @@ using ActorCluster.Client;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Streamed answers that server code writes on one node, and clients read from another. All of it runs in this process.</summary>
+/// <summary>
+/// Streamed answers that server code writes on one node, and clients read from another. All of it runs in this process.
+/// </summary>
 internal static class Streams
 {
     private const int PieceCharacters = 20;
@@ -32,7 +34,10 @@ internal static class Streams
         };
     }
 
-    /// <summary>The time from each piece to its reader, with 200 answers at once: each in a room of its own, and then all in one.</summary>
+    /// <summary>
+    /// The time from each piece to its reader, with 200 answers at once: each in a room of its own, and then all in
+    /// one.
+    /// </summary>
     public static async Task<Figure> LoadAsync(BenchOptions options, TempFolder folder)
     {
         await using var writer = await ServingNode.StartAsync("node1", folder.Path).ConfigureAwait(false);

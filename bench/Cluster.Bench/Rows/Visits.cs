@@ -9,7 +9,10 @@ using ActorCluster.Demo.Nodes;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Somebody opens the chat page after a long time: what it asks for until it shows his rooms and the newest messages of the first one.</summary>
+/// <summary>
+/// Somebody opens the chat page after a long time: what it asks for until it shows his rooms and the newest messages of
+/// the first one.
+/// </summary>
 internal static class Visits
 {
     private const int Unread = 20_000;

@@ -5,8 +5,12 @@ using ActorCluster.Demo.Nodes;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>The signalling bytes that each client receives while a webinar fills, against one of a tenth of the size.</summary>
-/// <remarks>Users arrive at 50 a second, through both nodes. The first is the host, who brings the next four on stage.</remarks>
+/// <summary>
+/// The signalling bytes that each client receives while a webinar fills, against one of a tenth of the size.
+/// </summary>
+/// <remarks>
+/// Users arrive at 50 a second, through both nodes. The first is the host, who brings the next four on stage.
+/// </remarks>
 internal static class Webinars
 {
     private const int OnStage = 5;

@@ -11,7 +11,10 @@ internal sealed class Children : IDisposable
 
     public int[] Ids => [.. _all.Select(p => p.Id)];
 
-    /// <summary>This program once more, with the runtime's settings of the sample server: a peer gets all of our tuning. Returns its first line.</summary>
+    /// <summary>
+    /// This program once more, with the runtime's settings of the sample server: a peer gets all of our tuning. Returns
+    /// its first line.
+    /// </summary>
     public Task<string> StartAsync(params string[] arguments) =>
         StartAsync(
             "dotnet",

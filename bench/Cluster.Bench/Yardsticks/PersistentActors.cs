@@ -12,7 +12,9 @@ using Npgsql;
 
 namespace ActorCluster.Bench.Yardsticks;
 
-/// <summary>An actor system without a cluster, whose plain persistent actors know nothing of the plugins that they use.</summary>
+/// <summary>
+/// An actor system without a cluster, whose plain persistent actors know nothing of the plugins that they use.
+/// </summary>
 internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
 {
     public const int EventBytes = 100;
@@ -35,8 +37,9 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
 
     /// <summary>
     /// Prepares the database, and returns the stock plugins' settings.
-    /// They have their own tables and defaults, with what their documentation advises: an exact provider name, one writer on SQLite, and
-    /// larger batches for a local database. On SQLite they also get WAL mode and reads that take no write lock, as ours do.
+    /// They have their own tables and defaults, with what their documentation advises: an exact provider name, one
+    /// writer on SQLite, and larger batches for a local database. On SQLite they also get WAL mode and reads that take
+    /// no write lock, as ours do.
     /// </summary>
     public static Config PrepareStock(StoreAddress store)
     {
@@ -73,7 +76,9 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
         await Task.WhenAll(Wake("writer", count, out _writers)).WaitAsync(s_limit).ConfigureAwait(false);
     }
 
-    /// <summary>Each writer persists one event after the other. An event counts when its caller has the reply.</summary>
+    /// <summary>
+    /// Each writer persists one event after the other. An event counts when its caller has the reply.
+    /// </summary>
     public async Task<Window> WriteAsync(double seconds)
     {
         var running = Callers.RunAsync(_writers.Length, seconds, timed: false, [], (writer, _) =>
@@ -92,7 +97,9 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
         await StopAsync(sleepers).ConfigureAwait(false);
     }
 
-    /// <summary>Starts the actors of <see cref="FillAsync"/> at once. The window ends when the last has recovered.</summary>
+    /// <summary>
+    /// Starts the actors of <see cref="FillAsync"/> at once. The window ends when the last has recovered.
+    /// </summary>
     public async Task<Window> RecoverAsync(int count, int events)
     {
         var close = Window.Open();
@@ -150,7 +157,9 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
         return recovered;
     }
 
-    /// <summary>Answered with the actor's number of events. It costs less than <c>Ask</c>, which is not what is compared.</summary>
+    /// <summary>
+    /// Answered with the actor's number of events. It costs less than <c>Ask</c>, which is not what is compared.
+    /// </summary>
     private sealed class Request(int events)
         : TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously)
     {

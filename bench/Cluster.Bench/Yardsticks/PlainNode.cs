@@ -11,7 +11,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Bench.Yardsticks;
 
-/// <summary>A node as Akka.NET gives it to whoever changes no setting, with callers who ask sharded actors again until they are answered.</summary>
+/// <summary>
+/// A node as Akka.NET gives it to whoever changes no setting, with callers who ask sharded actors again until they are
+/// answered.
+/// </summary>
 internal static class PlainNode
 {
     public const string Command = "--plain";
@@ -24,7 +27,10 @@ internal static class PlainNode
     private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_between = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Serves until its standard input ends. Each line there asks for the longest wait from that moment until everybody was answered for a while, in milliseconds.</summary>
+    /// <summary>
+    /// Serves until its standard input ends. Each line there asks for the longest wait from that moment until everybody
+    /// was answered for a while, in milliseconds.
+    /// </summary>
     /// <param name="port">Its own.</param>
     /// <param name="seed">That of the first node.</param>
     public static async Task ServeAsync(int port, int seed)

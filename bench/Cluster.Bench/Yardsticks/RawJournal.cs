@@ -8,7 +8,10 @@ using Npgsql;
 
 namespace ActorCluster.Bench.Yardsticks;
 
-/// <summary>One loop that inserts rows as a room's into a table of the same shape, so many a commit: one prepared statement a row on SQLite, one of arrays a commit on PostgreSQL.</summary>
+/// <summary>
+/// One loop that inserts rows as a room's into a table of the same shape, so many a commit: one prepared statement a
+/// row on SQLite, one of arrays a commit on PostgreSQL.
+/// </summary>
 /// <remarks>Left out: callers and their answers, rooms, and what tells two owners apart.</remarks>
 internal sealed class RawJournal : IDisposable
 {

@@ -9,7 +9,10 @@ using Akka.Persistence;
 
 namespace ActorCluster.Bench.Yardsticks;
 
-/// <summary>Accounts as plain persistent actors on stock remoting, sharding and Akka.Persistence.Sql. This process is the first node.</summary>
+/// <summary>
+/// Accounts as plain persistent actors on stock remoting, sharding and Akka.Persistence.Sql. This process is the first
+/// node.
+/// </summary>
 internal sealed class StockAccounts : IAsyncDisposable
 {
     public const string Command = "--stock-accounts";
@@ -89,7 +92,9 @@ internal sealed class StockAccounts : IAsyncDisposable
         await _system.Terminate().ConfigureAwait(false);
     }
 
-    /// <summary>No node is downed and no write is given up because the cores are busy or another node has SQLite's lock.</summary>
+    /// <summary>
+    /// No node is downed and no write is given up because the cores are busy or another node has SQLite's lock.
+    /// </summary>
     private static Config ConfigOf(StoreAddress store) =>
         ConfigurationFactory
             .ParseString(

@@ -8,7 +8,10 @@ using Akka.Serialization;
 
 namespace ActorCluster.Bench.Yardsticks;
 
-/// <summary>Generated JSON code and short manifests for <see cref="StockAccounts"/>. Akka.NET's default serializer would slow that side down.</summary>
+/// <summary>
+/// Generated JSON code and short manifests for <see cref="StockAccounts"/>. Akka.NET's default serializer would slow
+/// that side down.
+/// </summary>
 internal sealed class StockSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
     private static readonly Dictionary<string, Type> s_types = new[]

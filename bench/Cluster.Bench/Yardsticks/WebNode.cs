@@ -13,7 +13,10 @@ using Npgsql;
 
 namespace ActorCluster.Bench.Yardsticks;
 
-/// <summary>What people would build instead: SignalR over Redis, perhaps with a row for each message; and a WebSocket with nothing behind it.</summary>
+/// <summary>
+/// What people would build instead: SignalR over Redis, perhaps with a row for each message; and a WebSocket with
+/// nothing behind it.
+/// </summary>
 internal static class WebNode
 {
     public const string Command = "--web";

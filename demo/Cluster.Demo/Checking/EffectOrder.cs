@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace ActorCluster.Demo.Checking;
 
-/// <summary>What a controller did to the outside, in the order in which it happened: after the first effect of a term there must be none of an earlier one, and no term has two processes.</summary>
+/// <summary>
+/// What a controller did to the outside, in the order in which it happened: after the first effect of a term there must
+/// be none of an earlier one, and no term has two processes.
+/// </summary>
 internal sealed class EffectOrder
 {
     private long _process;

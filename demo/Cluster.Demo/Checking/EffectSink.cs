@@ -4,7 +4,10 @@ using System.Text;
 
 namespace ActorCluster.Demo.Checking;
 
-/// <summary>The outer system on which the sample's beacon acts: a pipe that all nodes write to, so that their acts are seen in the order in which they happened.</summary>
+/// <summary>
+/// The outer system on which the sample's beacon acts: a pipe that all nodes write to, so that their acts are seen in
+/// the order in which they happened.
+/// </summary>
 internal sealed class EffectSink : IAsyncDisposable
 {
     private static readonly byte[] s_end = "end\n"u8.ToArray();

@@ -4,11 +4,13 @@ using ActorCluster.Demo.Histories;
 namespace ActorCluster.Demo.Checking;
 
 /// <summary>
-/// Compares what the clients wrote down with the rows of the store, after all is quiet. A pure function of both; it believes no counter of the code under test.
+/// Compares what the clients wrote down with the rows of the store, after all is quiet. A pure function of both; it
+/// believes no counter of the code under test.
 /// </summary>
 internal sealed class HistoryChecker
 {
-    // What was recorded so long before a connection broke was on its way when it did: up to a second waits for a digest.
+    // What was recorded so long before a connection broke was on its way when it did: up to a second waits for a
+    // digest.
     private static readonly TimeSpan s_onTheWay = TimeSpan.FromSeconds(2);
 
     // What is older than this had its time to get through on any machine that answers within the bar.
@@ -72,7 +74,8 @@ internal sealed class HistoryChecker
     {
         foreach (var digest in observed.Digests)
         {
-            // With this many rows, all of them joins and leaves, the difference of members tells how many of each there are.
+            // With this many rows, all of them joins and leaves, the difference of members tells how many of each there
+            // are.
             var before = digest.Seq - digest.Rows;
             if (digest.Seq > journal.Head)
                 continue; // Found at each member that it was delivered to.

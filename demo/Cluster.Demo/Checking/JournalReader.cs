@@ -11,7 +11,10 @@ internal static class JournalReader
 {
     private const string RoomPrefix = "room/";
 
-    /// <summary>A name with a control character is no user's: a node that was killed at its start may have left a room of its own.</summary>
+    /// <summary>
+    /// A name with a control character is no user's: a node that was killed at its start may have left a room of its
+    /// own.
+    /// </summary>
     private const string IsRoom =
         $"persistence_id LIKE '{RoomPrefix}%' AND persistence_id NOT LIKE '{RoomPrefix}\u0001%'";
 
@@ -23,7 +26,9 @@ internal static class JournalReader
         return Read(connection);
     }
 
-    /// <summary>Reads all rows of all rooms over an open connection that finds the cluster's tables by their names alone.</summary>
+    /// <summary>
+    /// Reads all rows of all rooms over an open connection that finds the cluster's tables by their names alone.
+    /// </summary>
     /// <exception cref="InvalidDataException">A row is not as documented: which one, and why.</exception>
     public static Dictionary<string, RoomJournal> Read(DbConnection connection)
     {

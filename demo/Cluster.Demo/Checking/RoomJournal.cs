@@ -3,7 +3,9 @@ using ActorCluster.Demo.Histories;
 namespace ActorCluster.Demo.Checking;
 
 /// <summary>The rows of one room as the store has them: the checker's second witness.</summary>
-/// <remarks>Rows are added in the order of their sequence. A gap is remembered as a fault and filled with rows of kind Unknown.</remarks>
+/// <remarks>
+/// Rows are added in the order of their sequence. A gap is remembered as a fault and filled with rows of kind Unknown.
+/// </remarks>
 internal sealed class RoomJournal
 {
     private readonly List<(RowKind Kind, ulong Hash)> _rows = [(RowKind.Unknown, 0)]; // Sequences count from 1.
@@ -45,7 +47,9 @@ internal sealed class RoomJournal
     /// <summary>The row, of kind Unknown where there is none.</summary>
     public (RowKind Kind, ulong Hash) this[long seq] => seq > 0 && seq <= Head ? _rows[(int)seq] : (RowKind.Unknown, 0);
 
-    /// <summary>Messages with a sequence from <paramref name="from"/> to <paramref name="to"/>, both included.</summary>
+    /// <summary>
+    /// Messages with a sequence from <paramref name="from"/> to <paramref name="to"/>, both included.
+    /// </summary>
     public int MessagesIn(long from, long to)
     {
         (from, to) = (Math.Max(from, 1), Math.Min(to, Head));

@@ -33,7 +33,9 @@ internal sealed class SeqRanges
 
     public bool Contains(long seq) => CountIn(seq, seq) == 1;
 
-    /// <summary>The highest sequence of the set from <paramref name="from"/> to <paramref name="to"/>, 0 if there is none.</summary>
+    /// <summary>
+    /// The highest sequence of the set from <paramref name="from"/> to <paramref name="to"/>, 0 if there is none.
+    /// </summary>
     public long LastIn(long from, long to)
     {
         var next = FirstEndingAtOrAfter(to);
@@ -47,7 +49,9 @@ internal sealed class SeqRanges
     /// <summary>How many sequences of the set lie from <paramref name="from"/> to <paramref name="to"/>.</summary>
     public long CountIn(long from, long to) => SumIn(from, to, static (f, t) => t - f + 1);
 
-    /// <summary>Sums a measure over the parts of the set that lie from <paramref name="from"/> to <paramref name="to"/>.</summary>
+    /// <summary>
+    /// Sums a measure over the parts of the set that lie from <paramref name="from"/> to <paramref name="to"/>.
+    /// </summary>
     public long SumIn(long from, long to, Func<long, long, long> measure)
     {
         long sum = 0;

@@ -29,7 +29,9 @@ internal enum StayEnd : byte
     /// <summary>The leave was never answered, or with an error: the client may be a member still.</summary>
     Unknown,
 
-    /// <summary>The leave was answered as that of a stranger, which takes no effect: the room had lost the membership.</summary>
+    /// <summary>
+    /// The leave was answered as that of a stranger, which takes no effect: the room had lost the membership.
+    /// </summary>
     Disowned,
 }
 
@@ -38,9 +40,13 @@ internal enum StayEnd : byte
 /// <param name="JoinSeq">Sequence of the acknowledged join.</param>
 /// <param name="LeaveSeq">Sequence of the acknowledged leave; 0 if there is none.</param>
 /// <param name="End">How it ended.</param>
-/// <param name="TailKnown">False if nobody can say up to where the client was a listener: its connection broke while its leave was
-/// under way (the stream may then have ended with the old connection), or the leave did not end the stay.</param>
-/// <param name="BrokeAtMs">When that connection broke, in Unix milliseconds; 0 if the tail is known or no time is.</param>
+/// <param name="TailKnown">
+/// False if nobody can say up to where the client was a listener: its connection broke while its leave was under way
+/// (the stream may then have ended with the old connection), or the leave did not end the stay.
+/// </param>
+/// <param name="BrokeAtMs">
+/// When that connection broke, in Unix milliseconds; 0 if the tail is known or no time is.
+/// </param>
 internal readonly record struct Stay(
     string Room,
     long JoinSeq,
@@ -54,8 +60,13 @@ internal readonly record struct Stay(
     public long LastSeq => End == StayEnd.Left ? LeaveSeq : long.MaxValue;
 }
 
-/// <summary>What one client did and saw, written down by the client's side alone: the checker's first witness.</summary>
-/// <remarks>One client is one life of a user's connection, from connect to quit. Safe for the threads of its sends and of its deliveries.</remarks>
+/// <summary>
+/// What one client did and saw, written down by the client's side alone: the checker's first witness.
+/// </summary>
+/// <remarks>
+/// One client is one life of a user's connection, from connect to quit. Safe for the threads of its sends and of its
+/// deliveries.
+/// </remarks>
 internal sealed class ClientHistory(string user, ObservedRows observed)
 {
     private readonly Lock _lock = new();
@@ -77,10 +88,15 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
 
     public IReadOnlyDictionary<string, RoomDeliveries> Deliveries => _deliveries;
 
-    /// <summary>Joins that were acknowledged while the client was in the room, with another sequence than the first.</summary>
+    /// <summary>
+    /// Joins that were acknowledged while the client was in the room, with another sequence than the first.
+    /// </summary>
     public int OddRejoins { get; private set; }
 
-    /// <summary>The longest that one of its streams was behind what somebody knew of the room. Read it when the client is closed.</summary>
+    /// <summary>
+    /// The longest that one of its streams was behind what somebody knew of the room. Read it when the client is
+    /// closed.
+    /// </summary>
     public long LongestBehindMs => _deliveries.Count == 0 ? 0 : _deliveries.Values.Max(seen => seen.LongestBehindMs);
 
     /// <summary>Notes a message before it goes out.</summary>
@@ -129,7 +145,9 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
     /// <param name="room">The room.</param>
     /// <param name="seq">Its sequence; 0 says that the user was no member.</param>
     /// <param name="tailKnown">Whether one connection carried the leave and its answer.</param>
-    /// <param name="brokeAtMs">If not: when the connection broke that the leave was first sent on, in Unix milliseconds.</param>
+    /// <param name="brokeAtMs">
+    /// If not: when the connection broke that the leave was first sent on, in Unix milliseconds.
+    /// </param>
     public void Leave(string room, long seq, bool tailKnown, long brokeAtMs = 0) =>
         EndStay(room, seq > 0 ? StayEnd.Left : StayEnd.Disowned, seq, tailKnown && seq > 0, brokeAtMs);
 

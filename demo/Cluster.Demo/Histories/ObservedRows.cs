@@ -13,15 +13,20 @@ internal readonly record struct Digest(long Seq, int Joined, int Left, int Membe
     public long Rows => (long)Joined + Left;
 }
 
-/// <summary>What the clients saw of each room's rows: per sequence the hash that was delivered first, to whomever.</summary>
+/// <summary>
+/// What the clients saw of each room's rows: per sequence the hash that was delivered first, to whomever.
+/// </summary>
 /// <remarks>
-/// All members of a room should see the same rows. So one copy is kept here and a client's history records only which rows it saw and where what it
-/// saw differs from this copy: that is how 25 million deliveries fit in memory. The copy proves nothing by itself: the checker compares it
-/// with the store. It also has the time at which anybody first knew of a row, against which other streams are behind. Safe for all clients' threads.
+/// All members of a room should see the same rows. So one copy is kept here and a client's history records only which
+/// rows it saw and where what it saw differs from this copy: that is how 25 million deliveries fit in memory. The copy
+/// proves nothing by itself: the checker compares it with the store. It also has the time at which anybody first knew
+/// of a row, against which other streams are behind. Safe for all clients' threads.
 /// </remarks>
 internal sealed class ObservedRows(TimeProvider time)
 {
-    /// <summary>Rows that a room may have; far above the largest input, so that a nonsense sequence is not turned into memory.</summary>
+    /// <summary>
+    /// Rows that a room may have; far above the largest input, so that a nonsense sequence is not turned into memory.
+    /// </summary>
     public const long SeqMax = PageRows * 4_096L;
 
     private const int PageRows = 4_096;

@@ -33,7 +33,10 @@ internal sealed class RoomDeliveries(ObservedRows.Room observed)
     /// <summary>Highest sequence that was delivered, 0 before the first.</summary>
     public long Cursor { get; private set; }
 
-    /// <summary>Longest time between anybody's first knowledge of a row and its delivery here. Digests wait on purpose and do not count.</summary>
+    /// <summary>
+    /// Longest time between anybody's first knowledge of a row and its delivery here. Digests wait on purpose and do
+    /// not count.
+    /// </summary>
     public uint LongestBehindMs { get; private set; }
 
     /// <summary>A row was delivered as itself.</summary>
@@ -46,13 +49,16 @@ internal sealed class RoomDeliveries(ObservedRows.Room observed)
             Deviations.Add((seq, hash));
     }
 
-    /// <summary>A digest was delivered that stands for the rows from <paramref name="from"/> to its own sequence.</summary>
+    /// <summary>
+    /// A digest was delivered that stands for the rows from <paramref name="from"/> to its own sequence.
+    /// </summary>
     public void AddDigest(long from, Digest digest)
     {
         if (!Extend(from, digest.Seq, digest: true))
             return;
         observed.Add(digest);
-        // A client that has seen the beginning is told the counts of the whole; counts of fewer rows than it stands for hide some.
+        // A client that has seen the beginning is told the counts of the whole; counts of fewer rows than it stands for
+        // hide some.
         if (digest.Rows < digest.Seq - from + 1)
             DigestsShort++;
     }

@@ -21,7 +21,10 @@ internal static class RowHash
     private const ulong Prime = 0x9E3779B97F4A7C15UL;
 
     /// <summary>64 bits over kind and user, and a message's text; never 0, which stands for "nothing seen".</summary>
-    /// <remarks>Only this process compares it. Two different rows share it once in 2^64 pairs: no run is long enough to meet one.</remarks>
+    /// <remarks>
+    /// Only this process compares it. Two different rows share it once in 2^64 pairs: no run is long enough to meet
+    /// one.
+    /// </remarks>
     public static ulong Of(RowKind kind, ReadOnlySpan<char> user, ReadOnlySpan<char> text)
     {
         var hash = Add(Add((ulong)kind + 1, user), kind == RowKind.Message ? text : []);

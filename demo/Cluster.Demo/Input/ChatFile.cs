@@ -3,14 +3,18 @@ using System.Text.Json;
 
 namespace ActorCluster.Demo.Input;
 
-/// <summary>Reads chat lines: one JSON object a line, <c>{"t":…,"room":…,"user":…,"kind":"say","len":8}</c>, plain or gzip.</summary>
+/// <summary>
+/// Reads chat lines: one JSON object a line, <c>{"t":…,"room":…,"user":…,"kind":"say","len":8}</c>, plain or gzip.
+/// </summary>
 internal static class ChatFile
 {
     /// <summary>Longest message that a room takes (contracts.md, Defaults).</summary>
     private const int TextCharsMax = 8_000;
 
     /// <summary>Reads a whole file into memory; 500,000 lines take about 20 MB.</summary>
-    /// <exception cref="CouldNotRunException">The file is not there, or a line is not as described; the line's number is in the message.</exception>
+    /// <exception cref="CouldNotRunException">
+    /// The file is not there, or a line is not as described; the line's number is in the message.
+    /// </exception>
     public static ChatLog Read(string path)
     {
         try

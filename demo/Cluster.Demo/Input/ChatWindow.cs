@@ -21,7 +21,9 @@ internal sealed record ChatWindow(ChatLog Log, int First, int Count)
         return new(log, skip, events == 0 ? left : Math.Min(events, left));
     }
 
-    /// <summary>Cuts windows of equal size, spread evenly from <paramref name="skip"/> to the end of the input.</summary>
+    /// <summary>
+    /// Cuts windows of equal size, spread evenly from <paramref name="skip"/> to the end of the input.
+    /// </summary>
     /// <exception cref="CouldNotRunException">There are not so many different windows.</exception>
     public static IReadOnlyList<ChatWindow> Spread(ChatLog log, int skip, int events, int windows)
     {
@@ -37,8 +39,12 @@ internal sealed record ChatWindow(ChatLog Log, int First, int Count)
         return cut;
     }
 
-    /// <summary>Who is in which room before the first event: users in order of number, their rooms in order of joining.</summary>
-    /// <remarks>A user that speaks without having joined was there all along (flaws of the data), so a say counts as a join.</remarks>
+    /// <summary>
+    /// Who is in which room before the first event: users in order of number, their rooms in order of joining.
+    /// </summary>
+    /// <remarks>
+    /// A user that speaks without having joined was there all along (flaws of the data), so a say counts as a join.
+    /// </remarks>
     public SortedDictionary<int, List<int>> MembersAtStart()
     {
         var members = new SortedDictionary<int, List<int>>();

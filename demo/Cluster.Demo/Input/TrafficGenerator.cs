@@ -2,10 +2,13 @@ using System.Globalization;
 
 namespace ActorCluster.Demo.Input;
 
-/// <summary>Makes chat of the shape of a real network's log, for runs without an input file. The same seed gives the same lines.</summary>
+/// <summary>
+/// Makes chat of the shape of a real network's log, for runs without an input file. The same seed gives the same lines.
+/// </summary>
 /// <remarks>
-/// Its figures are those of three years of 14 public rooms: 45 % says, 37 % joins, 8 % parts, 10 % quits; lengths by the quantiles below; mostly
-/// 3 rooms a user; half of all messages in one room; now and then a network split, in which many leave in one minute and return in the next.
+/// Its figures are those of three years of 14 public rooms: 45 % says, 37 % joins, 8 % parts, 10 % quits; lengths by
+/// the quantiles below; mostly 3 rooms a user; half of all messages in one room; now and then a network split, in which
+/// many leave in one minute and return in the next.
 /// </remarks>
 internal sealed class TrafficGenerator
 {

@@ -10,7 +10,10 @@ internal static class FreePorts
 
     /// <summary>The next <paramref name="count"/> free ports from <paramref name="first"/> on.</summary>
     /// <exception cref="CouldNotRunException">There are not so many within the next 900.</exception>
-    /// <remarks>They are free now; who takes one before the node does makes the node fail at its start, with a message of its own.</remarks>
+    /// <remarks>
+    /// They are free now; who takes one before the node does makes the node fail at its start, with a message of its
+    /// own.
+    /// </remarks>
     public static IReadOnlyList<int> From(int first, int count)
     {
         var free = new List<int>(count);

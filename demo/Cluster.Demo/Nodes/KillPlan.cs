@@ -42,7 +42,8 @@ internal sealed class KillPlan(NodeSet nodes, int victim, ReplayState state) : I
     private async Task RestartAsync(CancellationToken stopping)
     {
         await _kill!.ConfigureAwait(false);
-        // Its coming back moves rooms as its going did: a fault when it begins, and again when it is ready for its share.
+        // Its coming back moves rooms as its going did: a fault when it begins, and again when it is ready for its
+        // share.
         state.Recovery.Fault(Stopwatch.GetTimestamp());
         await nodes.StartAsync(victim, stopping).ConfigureAwait(false);
         state.Recovery.Fault(Stopwatch.GetTimestamp());

@@ -9,7 +9,9 @@ using System.Text.Json;
 namespace ActorCluster.Demo.Nodes;
 
 /// <summary>The node processes of one run: started one after another, so that the first is the oldest member.</summary>
-/// <remarks>Calls for one node do not overlap; calls for different nodes may. Disposing kills whatever still runs.</remarks>
+/// <remarks>
+/// Calls for one node do not overlap; calls for different nodes may. Disposing kills whatever still runs.
+/// </remarks>
 internal sealed class NodeSet : IAsyncDisposable
 {
     private const int FirstClientPort = 8080;
@@ -100,7 +102,10 @@ internal sealed class NodeSet : IAsyncDisposable
                 await StartAsync(i, stopping).ConfigureAwait(false);
     }
 
-    /// <summary>Waits until every node serves at least half its share of the rooms that are open: only then does a kill hit something.</summary>
+    /// <summary>
+    /// Waits until every node serves at least half its share of the rooms that are open: only then does a kill hit
+    /// something.
+    /// </summary>
     /// <exception cref="CouldNotRunException">They were not spread within 60 s.</exception>
     public async Task WaitForSpreadAsync(CancellationToken stopping)
     {
@@ -209,7 +214,9 @@ internal sealed class NodeSet : IAsyncDisposable
     }
 
     /// <summary>Starts a node that is down, with its old name, ports and data, and waits until it is ready.</summary>
-    /// <exception cref="CouldNotRunException">It exited, or was not ready within 60 s; the end of its log is in the message.</exception>
+    /// <exception cref="CouldNotRunException">
+    /// It exited, or was not ready within 60 s; the end of its log is in the message.
+    /// </exception>
     public async Task StartAsync(int index, CancellationToken stopping)
     {
         var node = _nodes[index];
@@ -254,7 +261,9 @@ internal sealed class NodeSet : IAsyncDisposable
     }
 
     /// <summary>SIGCONT; returns when the others count the node as a member, and it is ready.</summary>
-    /// <exception cref="CouldNotRunException">It exited, or was not ready within 60 s; the end of its log is in the message.</exception>
+    /// <exception cref="CouldNotRunException">
+    /// It exited, or was not ready within 60 s; the end of its log is in the message.
+    /// </exception>
     public async Task ThawAsync(int index, CancellationToken stopping)
     {
         var node = _nodes[index];
@@ -367,7 +376,9 @@ internal sealed class NodeSet : IAsyncDisposable
         }
     }
 
-    /// <remarks>A connection that ends just as it was made comes out of the client as the socket's own exception.</remarks>
+    /// <remarks>
+    /// A connection that ends just as it was made comes out of the client as the socket's own exception.
+    /// </remarks>
     private static bool IsNoAnswer(Exception e, CancellationToken stopping) =>
         e is HttpRequestException or SocketException
         || (e is TaskCanceledException && !stopping.IsCancellationRequested);

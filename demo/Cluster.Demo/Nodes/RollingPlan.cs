@@ -3,10 +3,12 @@ using ActorCluster.Demo.Replay;
 
 namespace ActorCluster.Demo.Nodes;
 
-/// <summary>Restarts all nodes one after another in an orderly way, as an upgrade does, each in its own part of the events.</summary>
+/// <summary>
+/// Restarts all nodes one after another in an orderly way, as an upgrade does, each in its own part of the events.
+/// </summary>
 /// <remarks>
-/// While a node is away the events of its part are stretched over at least <see cref="PartTime"/>, lest the traffic be over before the node
-/// is back; and no second node goes before the first is ready again.
+/// While a node is away the events of its part are stretched over at least <see cref="PartTime"/>, lest the traffic be
+/// over before the node is back; and no second node goes before the first is ready again.
 /// </remarks>
 internal sealed class RollingPlan(NodeSet nodes, RecoveryLog recovery) : IFaultPlan
 {
@@ -57,7 +59,8 @@ internal sealed class RollingPlan(NodeSet nodes, RecoveryLog recovery) : IFaultP
     {
         if (await nodes.StopAsync(node).ConfigureAwait(false) is { } fault)
             _faults.Add(fault);
-        // Its coming back moves rooms as its going did: a fault when it begins, and again when it is ready for its share.
+        // Its coming back moves rooms as its going did: a fault when it begins, and again when it is ready for its
+        // share.
         recovery.Fault(Stopwatch.GetTimestamp());
         await nodes.StartAsync(node, stopping).ConfigureAwait(false);
         recovery.Fault(Stopwatch.GetTimestamp());

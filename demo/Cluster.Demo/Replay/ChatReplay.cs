@@ -4,7 +4,10 @@ using ActorCluster.Demo.Input;
 namespace ActorCluster.Demo.Replay;
 
 /// <summary>Issues the events of a window to its users and waits until all is quiet.</summary>
-/// <remarks>Events of one user keep their order. Between users they are only as close as the window of outstanding events makes them.</remarks>
+/// <remarks>
+/// Events of one user keep their order. Between users they are only as close as the window of outstanding events makes
+/// them.
+/// </remarks>
 internal sealed class ChatReplay(ChatWindow window, ReplayState state)
 {
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(20);
@@ -74,7 +77,9 @@ internal sealed class ChatReplay(ChatWindow window, ReplayState state)
             await Task.Delay(s_poll, state.Stopping).ConfigureAwait(false);
     }
 
-    /// <summary>Says when an event is due. Times are precise to the minute, so a minute's events are spread over it.</summary>
+    /// <summary>
+    /// Says when an event is due. Times are precise to the minute, so a minute's events are spread over it.
+    /// </summary>
     private sealed class Pace(ChatWindow window, double speed)
     {
         private readonly long _started = Stopwatch.GetTimestamp();

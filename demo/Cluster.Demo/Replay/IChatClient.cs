@@ -24,6 +24,8 @@ internal interface IChatClient : IAsyncDisposable
     /// <summary>Leaves a room; answers the sequence of the leave.</summary>
     Task<long> LeaveAsync(string room, CancellationToken stopping);
 
-    /// <summary>Says something; answers the message's sequence. Calls take their place in the room's order when they are made.</summary>
+    /// <summary>
+    /// Says something; answers the message's sequence. Calls take their place in the room's order when they are made.
+    /// </summary>
     Task<long> SayAsync(string room, string text, CancellationToken stopping);
 }

@@ -8,7 +8,9 @@ internal static class MessageText
     private const string Filler =
         " – „naïve“ café, Ελλάς, 北京: the quick brown fox jumps over the lazy dog & says <\"hi\\there\">.";
 
-    /// <summary>A text of exactly <paramref name="length"/> characters that begins with its number, as far as the length allows.</summary>
+    /// <summary>
+    /// A text of exactly <paramref name="length"/> characters that begins with its number, as far as the length allows.
+    /// </summary>
     /// <remarks>Short texts cannot be unique: who compares texts must know room and sequence as well.</remarks>
     public static string Of(long number, int length) => string.Create(length, number, static (text, number) =>
         {

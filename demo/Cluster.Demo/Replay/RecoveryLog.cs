@@ -9,12 +9,15 @@ namespace ActorCluster.Demo.Replay;
 /// <param name="Room">Where.</param>
 internal readonly record struct ReplayCommand(string User, string Verb, string Room);
 
-/// <summary>How long commands took to be answered: all of them, and those after a node was taken away or came back.</summary>
+/// <summary>
+/// How long commands took to be answered: all of them, and those after a node was taken away or came back.
+/// </summary>
 /// <remarks>
-/// Recovery counts each command that was unanswered at the moment of the fault or was sent within 10 s after it. Its time runs from the later
-/// of sending and fault to its answer, reconnecting and sending again included: that is what a user waits. <c>max</c> is over all of these;
-/// p50 and p99 over those that felt the fault, that is, took more than 250 ms or changed node, lest the untouched nodes' quick answers hide it.
-/// The longest wait is over every command, from sending to answer. Thread-safe.
+/// Recovery counts each command that was unanswered at the moment of the fault or was sent within 10 s after it. Its
+/// time runs from the later of sending and fault to its answer, reconnecting and sending again included: that is what a
+/// user waits. <c>max</c> is over all of these; p50 and p99 over those that felt the fault, that is, took more than 250
+/// ms or changed node, lest the untouched nodes' quick answers hide it. The longest wait is over every command, from
+/// sending to answer. Thread-safe.
 /// </remarks>
 internal sealed class RecoveryLog
 {

@@ -6,7 +6,10 @@ namespace ActorCluster.Demo.Replay;
 /// <summary>Makes the client of a user: number of the user, name, and the history that its deliveries go to.</summary>
 internal delegate IChatClient ChatClientFactory(int number, string user, ClientHistory history);
 
-/// <summary>What all users of one replay share: the window of outstanding events, the histories, and counts for the progress line.</summary>
+/// <summary>
+/// What all users of one replay share: the window of outstanding events, the histories, and counts for the progress
+/// line.
+/// </summary>
 internal sealed class ReplayState(ChatClientFactory clients, CancellationToken stopping)
 {
     /// <summary>Events that may be under way at once, over all users.</summary>

@@ -5,10 +5,13 @@ using ActorCluster.Demo.Input;
 
 namespace ActorCluster.Demo.Replay;
 
-/// <summary>One user of the replay: takes its events in file order and acts them out through a client of its own.</summary>
+/// <summary>
+/// One user of the replay: takes its events in file order and acts them out through a client of its own.
+/// </summary>
 /// <remarks>
-/// Says are pipelined; joins, leaves and quits are awaited, so that what the user is a member of is always known. A quit, or the part from the
-/// last room, ends the client and the next event begins a fresh one. One loop owns all fields; only the answers of says come from elsewhere.
+/// Says are pipelined; joins, leaves and quits are awaited, so that what the user is a member of is always known. A
+/// quit, or the part from the last room, ends the client and the next event begins a fresh one. One loop owns all
+/// fields; only the answers of says come from elsewhere.
 /// </remarks>
 internal sealed class ReplayUser
 {
@@ -37,14 +40,18 @@ internal sealed class ReplayUser
         _loop = Task.Run(ActAsync);
     }
 
-    /// <summary>Hands the user its next event; the caller has begun it at <see cref="ReplayState.BeginEventAsync"/>.</summary>
+    /// <summary>
+    /// Hands the user its next event; the caller has begun it at <see cref="ReplayState.BeginEventAsync"/>.
+    /// </summary>
     public void Post(ChatEvent e) => _events.Writer.TryWrite(e);
 
     /// <summary>Whether all that the user's present client should have been delivered has arrived.</summary>
     public bool ReachedHeads(IReadOnlyDictionary<string, long> heads) =>
         _client is null || _history!.ReachedHeads(heads);
 
-    /// <summary>Ends the user without leaving its rooms. To be called when its events are done, or the replay was stopped.</summary>
+    /// <summary>
+    /// Ends the user without leaving its rooms. To be called when its events are done, or the replay was stopped.
+    /// </summary>
     public async Task CloseAsync()
     {
         _events.Writer.TryComplete();
@@ -189,7 +196,8 @@ internal sealed class ReplayUser
         try
         {
             var seq = await client.LeaveAsync(name, _state.Stopping).ConfigureAwait(false);
-            // Over another connection the server may have ended the stream before it had told all: docs/client-protocol.md, Opening.
+            // Over another connection the server may have ended the stream before it had told all:
+            // docs/client-protocol.md, Opening.
             var tailKnown = welcomes == client.Welcomes && seq > 0;
             history.Leave(name, seq, tailKnown, tailKnown ? 0 : client.BrokeAtMs(welcomes));
             _state.CountAnswer(sent, moved: node != client.Node, new(_name, "leave", name));

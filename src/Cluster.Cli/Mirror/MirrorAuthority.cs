@@ -34,14 +34,14 @@ internal sealed class MirrorAuthority : IDisposable
     /// <summary>
     /// Issues a host's server and client certificate for etcd, Patroni and PostgreSQL. The results are in PEM format.
     /// </summary>
-    public (string Certificate, string Key) ForHost(IPAddress address) =>
+    public (string Certificate, string Key) IssueForHost(IPAddress address) =>
         Issue(address, $"{address}", [s_serverAuth, s_clientAuth]);
 
     /// <summary>
     /// Issues the HTTPS certificate for browsers. It is not a client certificate, so the node cannot use it to control
     /// etcd or Patroni.
     /// </summary>
-    public (string Certificate, string Key) ForSite(IPAddress address, string site) =>
+    public (string Certificate, string Key) IssueForSite(IPAddress address, string site) =>
         Issue(address, site, [s_serverAuth]);
 
     public void Dispose() => _root.Dispose();

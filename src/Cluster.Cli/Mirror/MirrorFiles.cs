@@ -28,7 +28,7 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
         "actorcluster@.service",
     ];
 
-    private readonly (string Certificate, string Key) _web = authority.ForSite(plan.Address, plan.Site);
+    private readonly (string Certificate, string Key) _web = authority.IssueForSite(plan.Address, plan.Site);
 
     private readonly Dictionary<string, string> _shared = new()
     {
@@ -47,7 +47,7 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
     public static string NewSecret() => RandomNumberGenerator.GetHexString(48, lowercase: true);
 
     /// <summary>Returns the contents of a host's files, by file name.</summary>
-    public Dictionary<string, string> Of(MirrorHost host)
+    public Dictionary<string, string> GenerateFor(MirrorHost host)
     {
         var values = new Dictionary<string, string>(_shared)
         {
@@ -65,7 +65,7 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
             name => name,
             name => Placeholder().Replace(ReadTemplate(name), match => values[match.Groups[1].Value])
         );
-        var hostCredentials = authority.ForHost(host.Address);
+        var hostCredentials = authority.IssueForHost(host.Address);
         files["ca.crt"] = authority.Certificate;
         files["host.crt"] = hostCredentials.Certificate;
         files["host.key"] = hostCredentials.Key;

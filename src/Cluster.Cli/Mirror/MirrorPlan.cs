@@ -27,7 +27,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
     /// <param name="witness">The witness, in the same form as a server.</param>
     /// <param name="address">The virtual IP address. A prefix length after it is ignored.</param>
     /// <param name="site">A DNS name or its URL; null for none.</param>
-    /// <exception cref="RefusalException">A value is invalid.</exception>
+    /// <exception cref="RejectionException">A value is invalid.</exception>
     public static MirrorPlan Parse(IEnumerable<string> servers, string witness, string address, string? site)
     {
         var serverHosts = servers
@@ -35,7 +35,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
             .Select((text, i) => ParseHost("--servers", text, $"server{i + 1}"))
             .ToList();
         if (serverHosts.Count != 2)
-            throw new RefusalException(
+            throw new RejectionException(
                 $"--servers names {serverHosts.Count}; a mirror has two: --servers 10.0.0.1,10.0.0.2"
             );
         var virtualAddress = ParseAddress("--address", address);
@@ -46,11 +46,11 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
             site is null ? $"{virtualAddress}" : ParseSite(site)
         );
         if (FindDuplicate(plan.Hosts.Select(host => $"{host.Address}").Append($"{virtualAddress}")) is { } duplicate)
-            throw new RefusalException(
+            throw new RejectionException(
                 $"{duplicate} is named twice. A mirror needs three machines, and an address that none of them has."
             );
         return FindDuplicate(plan.Hosts.Select(host => host.Name)) is { } name
-            ? throw new RefusalException($"two hosts are called {name}. Give each its own name.")
+            ? throw new RejectionException($"two hosts are called {name}. Give each its own name.")
             : plan;
     }
 
@@ -61,11 +61,13 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
     {
         var parts = text.Split('=', 2, StringSplitOptions.TrimEntries);
         var name = parts.Length == 2 ? parts[0].ToLowerInvariant() : defaultName;
-        if (!PlainName.Is(name) || name.Length > 63) // PostgreSQL would truncate a longer standby name.
-            throw new RefusalException($"{flag} has the name '{name}'; give 1 to 63 letters, digits, '-', '_' or '.'.");
+        if (!PlainName.IsValid(name) || name.Length > 63) // PostgreSQL would truncate a longer standby name.
+            throw new RejectionException(
+                $"{flag} has the name '{name}'; give 1 to 63 letters, digits, '-', '_' or '.'."
+            );
         var address = ParseAddress(flag, parts[^1]);
         return IPAddress.IsLoopback(address)
-            ? throw new RefusalException($"{flag} has {address}, which other machines cannot reach.")
+            ? throw new RejectionException($"{flag} has {address}, which other machines cannot reach.")
             : new MirrorHost(name, address);
     }
 
@@ -78,7 +80,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
         var withoutPrefix = text.Split('/')[0].Trim();
         if (IPAddress.TryParse(withoutPrefix, out var address) && $"{address}" == withoutPrefix && IsUnicastV4(address))
             return address;
-        throw new RefusalException(
+        throw new RejectionException(
             $"{flag} has '{text}'; give a host's IPv4 address, such as 10.0.0.1. A mirror does not depend on DNS."
         );
     }
@@ -91,7 +93,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
         var withScheme = text.Contains("://", StringComparison.Ordinal) ? text.Trim() : $"https://{text.Trim()}";
         if (Uri.TryCreate(withScheme, UriKind.Absolute, out var url) && IsBareHttpsName(url))
             return url.IdnHost;
-        throw new RefusalException(
+        throw new RejectionException(
             $"--site is '{text}'; give a DNS name without a port or a path, such as chat.example.com."
         );
     }

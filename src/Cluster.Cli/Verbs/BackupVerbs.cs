@@ -36,7 +36,7 @@ internal static class BackupVerbs
             + "and copy only the files that they lack.",
     };
 
-    public static IEnumerable<Command> Make() =>
+    public static IEnumerable<Command> Create() =>
         [
             WithAction(
                 new("backup", "Makes a point-in-time copy of the database while nodes run.")
@@ -71,12 +71,12 @@ internal static class BackupVerbs
     private static async Task<int> BackUpAsync(ParseResult parseResult)
     {
         if (parseResult.GetValue(Keep) is < 1)
-            throw new RefusalException($"--keep is {parseResult.GetValue(Keep)}; give 1 or more.");
-        var backups = new BackupShelf(parseResult.GetRequiredValue(BackupsFolder));
-        var store = StoreOption.AddressOf(parseResult);
+            throw new RejectionException($"--keep is {parseResult.GetValue(Keep)}; give 1 or more.");
+        var backups = new BackupDirectory(parseResult.GetRequiredValue(BackupsFolder));
+        var store = StoreOption.GetAddress(parseResult);
         using var connections = store.Postgres;
         using var files = parseResult.GetValue(WithoutFiles) ? null : FileOption.Open(parseResult, store);
-        var tally = new FileTally();
+        var tally = new FileProgress();
         var folder = new BackupFolder(store, parseResult.GetRequiredValue(BackupsFolder));
         Backup? backup = null;
         string? vanishedNote = null;
@@ -84,40 +84,40 @@ internal static class BackupVerbs
         List<string> retirementNotes = [];
         const string NextStep =
             "The backups to keep are intact. Run it again; that also deletes what is left of the others.";
-        await new LongWork(parseResult, tally, NextStep) { HasBegun = () => tally.HasBegun }
+        await new LongOperation(parseResult, tally, NextStep) { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
                 var wasEmpty = backups.IsEmpty;
-                backup = await new NewBackup(store, backups) { Files = files, Tally = tally }
+                backup = await new NewBackup(store, backups) { Files = files, Progress = tally }
                     .MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
                 if (wasEmpty && backups.All.Count() == 1 && backup.Manifest.Rows.ContainsKey(BackupFolder.Table))
                 {
                     await using var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
-                    vanishedNote = await folder.VanishedAsync(db, isOfNode: false).ConfigureAwait(false);
+                    vanishedNote = await folder.VanishedWarningAsync(db, isForNode: false).ConfigureAwait(false);
                 }
 
                 if (backup.Manifest.Files is not null)
-                    retirementNotes = await new FileInventory(files!).RetirementsAsync().ConfigureAwait(false);
+                    retirementNotes = await new FileInventory(files!).RetirementWarningsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {backup.Folder}, which is made");
                 if (parseResult.GetValue(Keep) is { } count && !backup.Manifest.IsStale && retirementNotes.Count == 0)
-                    spared = await BackupPruning.KeepAsync(backups, count, backup, store).ConfigureAwait(false);
+                    spared = await BackupPruning.PruneAsync(backups, count, backup, store).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
 
         // Record the backup for the control centre. A failure is ignored here, because the audit entry below reports a
         // read-only database.
-        await folder.NoteAsync(backup!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await folder.RecordAsync(backup!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var auditError = await ToolAudit.WriteAsync(parseResult, $"backup to {backup!.Folder}").ConfigureAwait(false);
         List<string?> notes =
         [
-            .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
+            .. spared.Select(old => $"kept: {old.Folder}, because {old.Reason}"),
             .. retirementNotes,
             .. tally.Notes,
             .. backups.Warnings,
-            .. backups.DatedAfter(backup.Manifest.MadeAt),
+            .. backups.FutureDateWarnings(backup.Manifest.MadeAt),
             vanishedNote,
-            parseResult.GetValue(Keep) is null ? null : backups.OfOtherOrigins(backup),
+            parseResult.GetValue(Keep) is null ? null : backups.OtherOriginsNote(backup),
             backup.OtherSchemas,
         ];
         var outcome = new Outcome(tally)
@@ -134,13 +134,13 @@ internal static class BackupVerbs
     {
         try
         {
-            var backup = Backup.At(parseResult.GetRequiredValue(OneBackup));
+            var backup = Backup.Open(parseResult.GetRequiredValue(OneBackup));
             await backup.VerifyAsync(default).ConfigureAwait(false);
             return Report(
                 parseResult,
                 "sound",
                 backup,
-                new Outcome(new FileTally())
+                new Outcome(new FileProgress())
                 {
                     LacksFiles = backup.Manifest.MissingFiles > 0,
                     IncompleteAdvice = "It can be restored, but lacks those files. An older backup may have them.",
@@ -150,7 +150,7 @@ internal static class BackupVerbs
         catch (BackupException failure)
         {
             Output
-                .Of(parseResult)
+                .For(parseResult)
                 .Show(new JsonObject { ["sound"] = false, ["reason"] = failure.Message }, printer =>
                     printer.Line(failure.Message)
                 );
@@ -160,8 +160,8 @@ internal static class BackupVerbs
 
     private static async Task<int> RestoreAsync(ParseResult parseResult)
     {
-        var backup = Backup.At(parseResult.GetRequiredValue(OneBackup));
-        var store = StoreOption.AddressOf(parseResult);
+        var backup = Backup.Open(parseResult.GetRequiredValue(OneBackup));
+        var store = StoreOption.GetAddress(parseResult);
         using var connections = store.Postgres;
         using var files = FileOption.Open(parseResult, store);
         var restore = new Restore(backup, store, ClusterSchema.All)
@@ -169,9 +169,9 @@ internal static class BackupVerbs
             Files = new FileRestore(backup, files, parseResult.GetValue(Adopt)),
         };
         IReadOnlyList<string> leftOut = [];
-        await new LongWork(
+        await new LongOperation(
             parseResult,
-            restore.Tally,
+            restore.Progress,
             "Start no node yet. Run restore again: it goes on where it stopped."
         )
         {
@@ -198,7 +198,7 @@ internal static class BackupVerbs
             parseResult,
             "restored",
             backup,
-            new Outcome(restore.Tally)
+            new Outcome(restore.Progress)
             {
                 LeftOut = leftOut,
                 LacksFiles = backup.Manifest.BrokenFiles > 0,
@@ -206,7 +206,7 @@ internal static class BackupVerbs
                 IncompleteAdvice = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",
             }
         );
-        return restore.Files!.HasInheritanceFailed ? 1 : exitCode;
+        return restore.Files!.HasAdoptionFailed ? 1 : exitCode;
     }
 
     /// <summary>Prints what the restore did with the uploaded files, and what the operator still has to do.</summary>
@@ -216,21 +216,21 @@ internal static class BackupVerbs
         if (parseResult.GetValue(Adopt))
         {
             var advice =
-                restore.Tally.Skipped == 0
+                restore.Progress.Skipped == 0
                     ? "With the restored database, check --contents finds damaged ones. "
                         + "To delete what was uploaded after the backup, run: actorcluster files prune"
                     : "If files were moved after the backup, run put-back with their new store too, "
                         + "or restore a later backup";
             await error
                 .WriteLineAsync(
-                    $"the backup's objects are adopted, and {restore.Tally.Files:N0} missing files were put back. "
+                    $"the backup's objects are adopted, and {restore.Progress.Files:N0} missing files were put back. "
                         + advice
                 )
                 .ConfigureAwait(false);
         }
 
-        foreach (var reason in restore.Files!.NotInherited)
-            await error.WriteLineAsync(Output.Plain(reason)).ConfigureAwait(false);
+        foreach (var reason in restore.Files!.AdoptionWarnings)
+            await error.WriteLineAsync(Output.Sanitize(reason)).ConfigureAwait(false);
         if (restore.Files.Target is { } target)
         {
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
@@ -243,7 +243,7 @@ internal static class BackupVerbs
                 .ConfigureAwait(false);
         }
 
-        foreach (var store in restore.Files.Unlisted)
+        foreach (var store in restore.Files.CopiedApplicationStores)
         {
             var advice =
                 $"the application's store '{store}' keeps its old objects, "
@@ -251,13 +251,13 @@ internal static class BackupVerbs
                 + "Start the nodes with an empty one, and delete the old one once no file is missing. "
                 + "Then run: actorcluster files adopt. "
                 + $"If the nodes no longer have such a store, then also run: actorcluster files forget {store}";
-            await error.WriteLineAsync(Output.Plain(advice)).ConfigureAwait(false);
+            await error.WriteLineAsync(Output.Sanitize(advice)).ConfigureAwait(false);
         }
 
-        if (restore.Files.UnneededStoreFault is { } failure)
+        if (restore.Files.UnneededStoreError is { } failure)
             await error
                 .WriteLineAsync(
-                    $"the restore does not need this file store, but the nodes will: {Output.Plain(failure)}"
+                    $"the restore does not need this file store, but the nodes will: {Output.Sanitize(failure)}"
                 )
                 .ConfigureAwait(false);
         if (restore.Files.Borrowed is > 0 and var count)
@@ -300,7 +300,7 @@ internal static class BackupVerbs
         var older =
             backup.Manifest.LostEvents == 0
                 ? null
-                : new BackupShelf(Path.Combine(backup.Folder, "..")).WithMoreEventsThan(backup);
+                : new BackupDirectory(Path.Combine(backup.Folder, "..")).WithMoreEventsThan(backup);
         List<string> notes = [.. outcome.Notes];
         if (backup.Manifest.LostEvents > 0)
             notes.Add(backup.LostEventsNote(older));
@@ -311,7 +311,7 @@ internal static class BackupVerbs
         if (notes.Count > 0)
             json["notes"] = Output.List(notes);
         Output
-            .Of(parseResult)
+            .For(parseResult)
             .Show(json, printer =>
             {
                 printer.Line($"{status}: {backup.Folder}, with {events:N0} events up to {madeAt:u}");
@@ -347,9 +347,9 @@ internal static class BackupVerbs
                 {
                     return await run(parseResult).ConfigureAwait(false);
                 }
-                catch (Exception cause) when (LongWork.IsFailure(cause))
+                catch (Exception cause) when (LongOperation.IsFailure(cause))
                 {
-                    throw new RefusalException($"{verb.Name}: {StoreErrors.WithCauses(cause)}");
+                    throw new RejectionException($"{verb.Name}: {StoreErrors.DescribeWithCauses(cause)}");
                 }
             }
         );
@@ -357,7 +357,7 @@ internal static class BackupVerbs
     }
 
     /// <summary>The information that a verb reports in addition to the backup's manifest.</summary>
-    private sealed record Outcome(FileTally Tally)
+    private sealed record Outcome(FileProgress Tally)
     {
         /// <summary>The tables that were not restored, because they do not belong to this engine.</summary>
         public IReadOnlyList<string> LeftOut { get; init; } = [];

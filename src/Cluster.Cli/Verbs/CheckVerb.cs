@@ -18,7 +18,7 @@ internal static class CheckVerb
         Description = "Reads each uploaded file completely, and compares it with its hash.",
     };
 
-    public static Command Make()
+    public static Command Create()
     {
         var verb = new Command("check", "Checks the database, regions and settings; exits with 1 if it finds a fault.")
         {
@@ -29,51 +29,51 @@ internal static class CheckVerb
         verb.SetAction(
             async (parseResult, _) =>
             {
-                var store = StoreOption.AddressOf(parseResult);
+                var store = StoreOption.GetAddress(parseResult);
                 try
                 {
                     if (parseResult.GetValue(s_contents))
-                        await FileOption.ExpectTablesAsync(store).ConfigureAwait(false);
+                        await FileOption.RequireTablesAsync(store).ConfigureAwait(false);
                     var (findings, events, hasFiles) = await StoreOption
                         .ReadAsync(store, CheckDatabaseAsync)
                         .ConfigureAwait(false);
                     if (hasFiles)
                         findings.AddRange(await CheckFilesAsync(store, parseResult).ConfigureAwait(false));
-                    return Report(store, findings, events, Output.Of(parseResult));
+                    return Report(store, findings, events, Output.For(parseResult));
                 }
-                catch (RefusalException readError) when (StoreErrors.DamageIn(readError) is { } damage)
+                catch (RejectionException readError) when (StoreErrors.DamageIn(readError) is { } damage)
                 {
-                    return Report(store, [Finding.OfDamage(StoreErrors.Describe(damage))], 0, Output.Of(parseResult));
+                    return Report(store, [Finding.ForDamage(StoreErrors.Describe(damage))], 0, Output.For(parseResult));
                 }
             }
         );
         return verb;
     }
 
-    public static JsonArray Listed(IEnumerable<Finding> findings) =>
+    public static JsonArray ToJson(IEnumerable<Finding> findings) =>
         Output.List(
             findings.DistinctBy(f => f.Text).Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text })
         );
 
     private static async Task<(List<Finding> Found, long Events, bool HasFiles)> CheckDatabaseAsync(StoreView store)
     {
-        var checks = StoreChecks.Of(store.Db, store.Address);
+        var checks = StoreChecks.For(store.Db, store.Address);
         var events = 0L;
-        if (await checks.DamageAsync().ConfigureAwait(false) is { Count: > 0 } damage)
+        if (await checks.CheckIntegrityAsync().ConfigureAwait(false) is { Count: > 0 } damage)
             return (damage, 0, false);
         List<Finding> findings =
         [
-            .. await checks.KeysAsync().ConfigureAwait(false),
-            .. await checks.ServerAsync().ConfigureAwait(false),
+            .. await checks.CheckKeysAsync().ConfigureAwait(false),
+            .. await checks.CheckServerAsync().ConfigureAwait(false),
             .. await store.FindingsAsync().ConfigureAwait(false),
         ];
         if (store.Tables.Contains(JournalSchema.Journal) || store.Tables.Contains(JournalSchema.Snapshots))
         {
             findings.AddRange([
-                .. await checks.DoublesAsync().ConfigureAwait(false),
-                .. await checks.GapsAsync().ConfigureAwait(false),
+                .. await checks.FindDuplicateEventsAsync().ConfigureAwait(false),
+                .. await checks.FindGapsAsync().ConfigureAwait(false),
             ]);
-            findings.AddRange(await checks.SequenceAsync().ConfigureAwait(false));
+            findings.AddRange(await checks.CheckSequenceAsync().ConfigureAwait(false));
             events = await store
                 .Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}")
                 .ConfigureAwait(false);
@@ -89,9 +89,9 @@ internal static class CheckVerb
     private static async Task<List<Finding>> CheckFilesAsync(StoreAddress store, ParseResult parseResult)
     {
         using var files = FileOption.Open(parseResult, store);
-        var tally = LongWork.TallyThatNamesAll(parseResult);
+        var tally = LongOperation.CreateVerboseTally(parseResult);
         List<Finding> findings = [];
-        await new LongWork(parseResult, tally, "It has changed nothing.") { HasBegun = () => false }
+        await new LongOperation(parseResult, tally, "It has changed nothing.") { HasBegun = () => false }
             .RunAsync(async cancel =>
                 findings = await new FileInventory(files)
                     .CheckAsync(parseResult.GetValue(s_contents), tally, cancel)
@@ -110,13 +110,13 @@ internal static class CheckVerb
             ["store"] = StoreLocation.Describe(store),
             ["clean"] = faults.Count == 0,
             ["journalRows"] = events,
-            ["violations"] = Listed(faults),
-            ["warnings"] = Listed(warnings),
+            ["violations"] = ToJson(faults),
+            ["warnings"] = ToJson(warnings),
         };
         output.Show(report, printer =>
         {
-            printer.Table("faults", Listed(faults));
-            printer.Table("warnings", Listed(warnings));
+            printer.Table("faults", ToJson(faults));
+            printer.Table("warnings", ToJson(warnings));
             printer.Line($"{(faults.Count == 0 ? "clean" : "faulty")}: {events:N0} events read");
         });
         return faults.Count == 0 ? 0 : 1;

@@ -13,7 +13,7 @@ internal static class DrainVerb
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ExtraWaitTime = TimeSpan.FromMinutes(10);
 
-    public static Command Make()
+    public static Command Create()
     {
         var node = new Argument<string>("node");
         var within = new Option<string>("--within")
@@ -28,12 +28,12 @@ internal static class DrainVerb
         verb.SetAction(
             (parseResult, _) =>
             {
-                var client = new NodeCall(parseResult);
+                var client = new NodeClient(parseResult);
                 var name = parseResult.GetRequiredValue(node);
                 var withinText = parseResult.GetValue(within)?.Trim();
                 // The duration is sent in seconds, which nodes of every release can parse.
                 var time = ParseDuration(withinText ?? "");
-                return client.ActAsync(
+                return client.RunActionAsync(
                     "drain",
                     [
                         new("node", name),
@@ -53,16 +53,16 @@ internal static class DrainVerb
     /// </summary>
     private static TimeSpan? ParseDuration(string text)
     {
-        if (TypedValues.Duration(text) is { } duration)
+        if (TypedValues.ParseDuration(text) is { } duration)
             return duration;
         return TypedValues.Read(typeof(int), text) is int seconds ? TimeSpan.FromSeconds(seconds) : null;
     }
 
-    private static async Task<JsonObject> WaitUntilEmptyAsync(NodeCall client, string name, TimeSpan limit)
+    private static async Task<JsonObject> WaitUntilEmptyAsync(NodeClient client, string name, TimeSpan limit)
     {
         for (var startedAt = Stopwatch.GetTimestamp(); ; await Task.Delay(PollInterval).ConfigureAwait(false))
         {
-            var load = await client.ViewAsync("load", [new("node", name)]).ConfigureAwait(false);
+            var load = await client.GetViewAsync("load", [new("node", name)]).ConfigureAwait(false);
             var remaining = $"{load["shards"]} shards, {load["conferences"]} conferences and {load["jobs"]} jobs";
             if ((bool?)load["empty"] == true)
                 return Outcome(true, $"{name} is empty.");

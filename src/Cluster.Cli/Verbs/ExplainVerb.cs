@@ -53,7 +53,7 @@ internal static class ExplainVerb
     };
     private static readonly Option<string> Html = new("--html") { Description = "Write a page to this file instead." };
 
-    public static Command Make()
+    public static Command Create()
     {
         var verb = new Command("explain", "Shows which nodes survive each network partition, which stop, and how soon.")
         {
@@ -77,11 +77,11 @@ internal static class ExplainVerb
         var variesReachability = parseResult.GetValue(Stores) || parseResult.GetValue(Witness) is not null;
         var nodesMax = variesReachability ? VariedNodesMax : CutWalk.NodesMax;
         if (nodes < 2 || nodes > nodesMax)
-            throw new RefusalException($"--nodes is {nodes}; give 2 to {nodesMax}.");
+            throw new RejectionException($"--nodes is {nodes}; give 2 to {nodesMax}.");
         if (parseResult.GetValue(Html) is not null && parseResult.GetValue(Output.Json))
-            throw new RefusalException("give --json or --html, not both.");
+            throw new RejectionException("give --json or --html, not both.");
         var options = BuildOptions(parseResult, nodes);
-        var resolver = DowningRules.Named(options)!;
+        var resolver = DowningRules.FindResolver(options)!;
         var partitions = CutWalk
             .All(
                 resolver,
@@ -90,7 +90,7 @@ internal static class ExplainVerb
                 resolver is KeepReferee ? options.WitnessList.Length : 0
             )
             .ToList();
-        var scores = Score.OfAll(nodes);
+        var scores = ResolverScore.RateAll(nodes);
         var title = $"{resolver.Name} on {nodes} nodes";
         var advice = $"recommended: {scores[0].Resolver}";
         if (parseResult.GetValue(Html) is { } file)
@@ -111,7 +111,7 @@ internal static class ExplainVerb
             ["recommendation"] = scores[0].Resolver,
         };
         Output
-            .Of(parseResult)
+            .For(parseResult)
             .Show(result, printer =>
             {
                 printer.Table(title, Output.List(partitions.Select(ToTableRow)));
@@ -139,9 +139,9 @@ internal static class ExplainVerb
             Witnesses = string.Join(',', witnesses),
             Strict = parseResult.GetValue(Strict),
         };
-        var errors = DowningOptionsValidator.Faults(options, [.. Enumerable.Range(1, nodes).Select(i => $"n{i}")]);
+        var errors = DowningOptionsValidator.Validate(options, [.. Enumerable.Range(1, nodes).Select(i => $"n{i}")]);
         if (errors is [var error, ..])
-            throw new RefusalException(error);
+            throw new RejectionException(error);
         return options;
     }
 
@@ -215,7 +215,7 @@ internal static class ExplainVerb
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new RefusalException($"--html is '{file}', which cannot be written: {cause.Message}");
+            throw new RejectionException($"--html is '{file}', which cannot be written: {cause.Message}");
         }
 
         static string Table(JsonArray rows)

@@ -45,9 +45,9 @@ internal static class FileRepairVerbs
         Arity = ArgumentArity.OneOrMore,
     };
 
-    public static IEnumerable<Command> Make() =>
+    public static IEnumerable<Command> Create() =>
         [
-            With(
+            WithFileAction(
                 new("put-back", "Restores lost and damaged files from backups, while nodes run.")
                 {
                     s_backups,
@@ -58,7 +58,7 @@ internal static class FileRepairVerbs
                 PutBackAsync,
                 parseResult => $"put-back {parseResult.GetValue(s_backups)}".TrimEnd()
             ),
-            With(
+            WithFileAction(
                 new(
                     "give-up",
                     "Accepts that files stay lost or damaged, so that they are no longer reported as faults."
@@ -74,7 +74,7 @@ internal static class FileRepairVerbs
                         ? $"give-up {string.Join(' ', parseResult.GetRequiredValue(s_ids).Take(10))}"
                         : null
             ),
-            With(
+            WithFileAction(
                 new("prune", "Deletes the objects that the database does not know.")
                 {
                     Yes,
@@ -97,16 +97,16 @@ internal static class FileRepairVerbs
             ? await FindBackupsAsync(parseResult, folder).ConfigureAwait(false)
             : [];
         await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = LongWork.TallyThatNamesAll(parseResult);
+        var tally = LongOperation.CreateVerboseTally(parseResult);
         var replaceable = (parseResult.GetValue(s_replaceChanged) ?? [])
             .Select(id => id.Trim())
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var putBack = new FilePutBack(contents, backups, tally)
         {
             Replaceable = replaceable,
-            Recognised = ParseTakeOption(parseResult),
+            IdentifiedKeys = ParseTakeOption(parseResult),
         };
-        await new LongWork(parseResult, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
+        await new LongOperation(parseResult, tally, ResumeAdvice).RunAsync(putBack.RunAsync).ConfigureAwait(false);
         var json = new JsonObject
         {
             ["putBack"] = tally.Files,
@@ -126,7 +126,7 @@ internal static class FileRepairVerbs
                 pair.ToLowerInvariant().Split('=', StringSplitOptions.TrimEntries) is not [var id, var key]
                 || !keys.TryAdd(id, key)
             )
-                throw new RefusalException($"{s_take.Name} is '{pair}'; give ID=KEY, once for each file.");
+                throw new RejectionException($"{s_take.Name} is '{pair}'; give ID=KEY, once for each file.");
         }
 
         return keys;
@@ -134,28 +134,28 @@ internal static class FileRepairVerbs
 
     private static int ReportRepair(
         ParseResult parseResult,
-        FileTally tally,
+        FileProgress tally,
         JsonObject json,
         string doneLabel,
         string skippedText
     )
     {
-        var exitCode = Told(parseResult, tally, json, doneLabel, skippedText);
+        var exitCode = Report(parseResult, tally, json, doneLabel, skippedText);
         if (tally.Files > 0 && !parseResult.GetValue(Output.Json))
-            Output.Of(parseResult).Line(WarningsLag);
+            Output.For(parseResult).Line(WarningsLagNote);
         return exitCode;
     }
 
     private static async Task<List<Backup>> FindBackupsAsync(ParseResult parseResult, string folder)
     {
         if (File.Exists(Path.Combine(folder, Manifest.Name)) || Manifest.IsDenied(folder))
-            return [Backup.At(folder)];
+            return [Backup.Open(folder)];
         var search = new BackupSearch(folder);
         foreach (var skipped in search.Skipped)
             await NoteAsync(parseResult, skipped).ConfigureAwait(false);
         return search.Found is [_, ..] backups
             ? backups
-            : throw new RefusalException(
+            : throw new RejectionException(
                 $"{folder} has no backup. Name one backup or the folder that has all, "
                     + "or name none to search only the stores."
             );
@@ -165,24 +165,24 @@ internal static class FileRepairVerbs
     {
         var ids = parseResult.GetRequiredValue(s_ids).Select(id => id.Trim().ToLowerInvariant()).Distinct().ToList();
         if (ids.Count > 1 && ids.Contains(FilePutBack.All))
-            throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
+            throw new RejectionException($"give ids or {FilePutBack.All}, not both.");
         await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = new FileTally();
+        var tally = new FileProgress();
         var giveUp = new FileGiveUp(contents, tally);
         tally.Begin("looking for lost files");
-        await new LongWork(parseResult, tally, Resume) { HasBegun = () => tally.Files > 0 }
+        await new LongOperation(parseResult, tally, ResumeAdvice) { HasBegun = () => tally.Files > 0 }
             .RunAsync(async stop =>
             {
                 var chosenIds = ids.Contains(FilePutBack.All) ? null : ids;
                 if (await giveUp.ChooseAsync(chosenIds, stop).ConfigureAwait(false) is { } reason)
-                    throw new RefusalException(reason);
+                    throw new RejectionException(reason);
                 if (parseResult.GetValue(Yes))
                     await giveUp.RunAsync(stop).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
         if (giveUp.Count > tally.Files)
         {
-            throw new RefusalException(
+            throw new RejectionException(
                 $"{giveUp.Count:N0} files would no longer be reported as lost. "
                     + "No sound copy is deleted, and put-back can still bring them back. Confirm with --yes."
             );
@@ -195,9 +195,9 @@ internal static class FileRepairVerbs
 
     private static async Task<int> PruneAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
-        if (contents.Stores.Others.Count == 0)
-            throw new RefusalException("name the store, as in --files Folder=/mnt/chat.");
-        var tally = new FileTally();
+        if (contents.Stores.External.Count == 0)
+            throw new RejectionException("name the store, as in --files Folder=/mnt/chat.");
+        var tally = new FileProgress();
         var isConfirmed = parseResult.GetValue(Yes);
         var prune = new FilePrune(contents, tally)
         {
@@ -205,17 +205,17 @@ internal static class FileRepairVerbs
             DespiteLostFiles = parseResult.GetValue(s_despiteLost),
         };
         tally.Begin("looking for objects that the database does not know");
-        await new LongWork(parseResult, tally, Resume) { HasBegun = () => isConfirmed }
+        await new LongOperation(parseResult, tally, ResumeAdvice) { HasBegun = () => isConfirmed }
             .RunAsync(async stop =>
             {
-                if (await prune.ObstacleAsync(stop).ConfigureAwait(false) is { } reason)
-                    throw new RefusalException(reason);
+                if (await prune.FindRejectionReasonAsync(stop).ConfigureAwait(false) is { } reason)
+                    throw new RejectionException(reason);
                 await prune.RunAsync(isConfirmed, stop).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
         if (!isConfirmed && tally.Files > 0)
         {
-            throw new RefusalException(
+            throw new RejectionException(
                 $"{tally.Files:N0} objects would be deleted permanently. "
                     + "No other cluster may use these stores. Confirm with --yes."
             );

@@ -13,9 +13,9 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class FileVerbSupport
 {
-    public const string Resume = "Run it again: it goes on where it stopped.";
+    public const string ResumeAdvice = "Run it again: it goes on where it stopped.";
 
-    public const string WarningsLag =
+    public const string WarningsLagNote =
         "The nodes' warnings about this may take a minute to end, or longer for large files.";
 
     public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the change." };
@@ -35,7 +35,7 @@ internal static class FileVerbSupport
     /// <param name="verb">The verb, to which the <c>--store</c> option is added.</param>
     /// <param name="run">Runs the verb and returns the exit code.</param>
     /// <param name="describeForAudit">Returns the text for the audit log, or null if this run changes nothing.</param>
-    public static Command With(
+    public static Command WithFileAction(
         Command verb,
         Func<ParseResult, FileContents, CancellationToken, Task<int>> run,
         Func<ParseResult, string?>? describeForAudit = null
@@ -45,15 +45,15 @@ internal static class FileVerbSupport
         verb.SetAction(
             async (parseResult, cancel) =>
             {
-                var store = StoreOption.AddressOf(parseResult);
+                var store = StoreOption.GetAddress(parseResult);
                 using var connections = store.Postgres;
-                await FileOption.ExpectTablesAsync(store).ConfigureAwait(false);
+                await FileOption.RequireTablesAsync(store).ConfigureAwait(false);
                 using var contents = FileOption.Open(parseResult, store);
                 var auditText = describeForAudit?.Invoke(parseResult);
                 try
                 {
                     if (await contents.Owners.IsSecretUnknownAsync().ConfigureAwait(false))
-                        throw new RefusalException(
+                        throw new RejectionException(
                             "no node of this database has used the secret in Cluster__Secret. Correct or unset it."
                         );
                     if (!parseResult.GetValue(SameStore))
@@ -70,7 +70,7 @@ internal static class FileVerbSupport
                 }
                 catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause))
                 {
-                    throw new RefusalException($"{verb.Name}: {cause.Message}");
+                    throw new RejectionException($"{verb.Name}: {cause.Message}");
                 }
             }
         );
@@ -79,13 +79,13 @@ internal static class FileVerbSupport
 
     /// <summary>Prints a note to standard error.</summary>
     public static Task NoteAsync(ParseResult parseResult, string text) =>
-        parseResult.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(text));
+        parseResult.InvocationConfiguration.Error.WriteLineAsync(Output.Sanitize(text));
 
     /// <summary>Prints the result of a file operation.</summary>
     /// <returns>The exit code: 1 if files were skipped or their store was unreachable, and otherwise 0.</returns>
-    public static int Told(
+    public static int Report(
         ParseResult parseResult,
-        FileTally tally,
+        FileProgress tally,
         JsonObject json,
         string doneLabel,
         string skippedText
@@ -98,7 +98,7 @@ internal static class FileVerbSupport
         if (tally.Notes is [_, ..] notes)
             json["notes"] = Output.List(notes);
         Output
-            .Of(parseResult)
+            .For(parseResult)
             .Show(json, printer =>
             {
                 var size = json.ContainsKey("bytes") ? $", {ByteSize.Describe(tally.Bytes)}" : "";
@@ -116,9 +116,11 @@ internal static class FileVerbSupport
 
     private static async Task CheckForStaleCopiesAsync(Command verb, ParseResult parseResult, FileContents contents)
     {
-        var warnings = (await contents.Places.DoubtsAsync().ConfigureAwait(false)).ConvertAll(warning => warning.Text);
+        var warnings = (await contents.Locations.FindMismatchesAsync().ConfigureAwait(false)).ConvertAll(warning =>
+            warning.Text
+        );
         if (warnings.Count > 0 && verb.Options.Contains(SameStore))
-            throw new RefusalException(
+            throw new RejectionException(
                 $"{string.Join(' ', warnings)} If the tool uses the nodes' own files, add {SameStore.Name}."
             );
         foreach (var warning in warnings)

@@ -22,21 +22,21 @@ internal static class FilesVerb
     };
     private static readonly Argument<string> s_store = new("STORE") { Description = "folder or s3." };
 
-    public static Command Make()
+    public static Command Create()
     {
-        var verb = With(
+        var verb = WithFileAction(
             new("files", "Shows how many uploaded files each store has.") { FileOption.Settings },
             ShowAsync
         );
         verb.Add(
-            With(
+            WithFileAction(
                 new("move", "Moves all files to one store while nodes run. Run it again to resume.") { s_to },
                 MoveAsync,
                 parseResult => $"move --to {parseResult.GetValue(s_to)}"
             )
         );
         verb.Add(
-            With(
+            WithFileAction(
                 new("adopt", "Lets this cluster delete the files of the cluster that it was moved or copied from.")
                 {
                     Yes,
@@ -46,13 +46,13 @@ internal static class FilesVerb
             )
         );
         verb.Add(
-            With(
+            WithFileAction(
                 new("forget", "Gives up a file store that is permanently gone, with all its files.") { s_store, Yes },
                 ForgetAsync,
                 parseResult => $"forget {parseResult.GetValue(s_store)}"
             )
         );
-        foreach (var repair in FileRepairVerbs.Make())
+        foreach (var repair in FileRepairVerbs.Create())
             verb.Add(repair);
         return verb;
     }
@@ -69,32 +69,32 @@ internal static class FilesVerb
             .ToDictionaryAsync(cancellationToken: cancel)
             .ConfigureAwait(false);
         var stores = Output.List(
-            (await inventory.UseAsync().ConfigureAwait(false)).Select(use => new JsonObject
+            (await inventory.ReadUsageAsync().ConfigureAwait(false)).Select(use => new JsonObject
             {
                 ["store"] = use.Store,
                 ["files"] = use.Files,
                 ["bytes"] = use.Bytes,
                 ["borrowed"] = use.Borrowed,
                 ["leftovers"] = use.Leftovers,
-                ["lost"] = use.Store == DatabaseFileStore.Called && lost > 0 ? lost : null,
+                ["lost"] = use.Store == DatabaseFileStore.StoreName && lost > 0 ? lost : null,
                 ["givenUp"] = givenUp.TryGetValue(use.Store, out var count) ? count : null,
             })
         );
-        Output.Of(parseResult).ShowTables(new JsonObject { ["stores"] = stores });
+        Output.For(parseResult).ShowTables(new JsonObject { ["stores"] = stores });
         return 0;
     }
 
     private static async Task<int> AdoptAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         if (!parseResult.GetValue(Yes))
-            throw new RefusalException(
+            throw new RejectionException(
                 "this cluster would delete files that the other one may still need. Confirm with --yes."
             );
         await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-        var (errors, hasFailed) = await contents.Stores.InheritAsync().ConfigureAwait(false);
+        var (errors, hasFailed) = await contents.Stores.RecordAdoptionAsync().ConfigureAwait(false);
         await NoteAsync(
                 parseResult,
-                $"adopted: this cluster deletes the objects of its files from now on. {WarningsLag}"
+                $"adopted: this cluster deletes the objects of its files from now on. {WarningsLagNote}"
             )
             .ConfigureAwait(false);
         foreach (var error in errors)
@@ -106,18 +106,20 @@ internal static class FilesVerb
     {
         var name = parseResult.GetRequiredValue(s_store).Trim();
         // A store that has a marker but no files can be forgotten too.
-        var markedNames = await contents.Stores.MarkedAsync().ConfigureAwait(false);
-        var marked = markedNames.Select(store => new StoreUse(store, 0, 0, 0, 0));
-        var use = (await new FileInventory(contents).UseAsync().ConfigureAwait(false))
+        var markedNames = await contents.Stores.ReadMarkedNamesAsync().ConfigureAwait(false);
+        var marked = markedNames.Select(store => new FileStoreUsage(store, 0, 0, 0, 0));
+        var use = (await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false))
             .Concat(marked)
             .FirstOrDefault(used =>
-                used.Store != DatabaseFileStore.Called && used.Store.Equals(name, StringComparison.OrdinalIgnoreCase)
+                used.Store != DatabaseFileStore.StoreName && used.Store.Equals(name, StringComparison.OrdinalIgnoreCase)
             )
-            ?? throw new RefusalException($"no store outside the database is called '{name}'. See: actorcluster files");
+            ?? throw new RejectionException(
+                $"no store outside the database is called '{name}'. See: actorcluster files"
+            );
         var error = await ProbeAsync(contents, use.Store).ConfigureAwait(false);
         if (!parseResult.GetValue(Yes))
         {
-            throw new RefusalException(
+            throw new RejectionException(
                 $"{use.Files:N0} files would be lost, and nothing in {use.Store} is deleted. "
                     + $"{error ?? "That store answers, so it is not gone: move its files instead."} Confirm with --yes."
             );
@@ -142,7 +144,7 @@ internal static class FilesVerb
     {
         try
         {
-            await ((GuardedFileStore)contents.Stores.Named(store)).ProbeAsync().ConfigureAwait(false);
+            await ((GuardedFileStore)contents.Stores.Get(store)).ProbeAsync().ConfigureAwait(false);
             return null;
         }
         catch (HostException cause)
@@ -153,14 +155,14 @@ internal static class FilesVerb
 
     private static async Task<int> MoveAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
-        var target = contents.Stores.Named(parseResult.GetRequiredValue(s_to).Trim());
+        var target = contents.Stores.Get(parseResult.GetRequiredValue(s_to).Trim());
         if (target is GuardedFileStore externalStore)
         {
             if (await FindNodeWithoutAsync(contents, FileStores.Capability).ConfigureAwait(false) is { } node)
-                throw new RefusalException(
+                throw new RejectionException(
                     $"{node} runs a version that reads files only from the database. Update it first."
                 );
-            await externalStore.ExpectChangeableAsync().ConfigureAwait(false);
+            await externalStore.EnsureWritableAsync().ConfigureAwait(false);
         }
 
         if (await FindNodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } olderNode)
@@ -175,8 +177,8 @@ internal static class FilesVerb
         }
 
         await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = LongWork.TallyThatNamesAll(parseResult);
-        await new LongWork(parseResult, tally, Resume)
+        var tally = LongOperation.CreateVerboseTally(parseResult);
+        await new LongOperation(parseResult, tally, ResumeAdvice)
             .RunAsync(new FileMove(contents, target, tally).RunAsync)
             .ConfigureAwait(false);
         var elsewhere = await new FileInventory(contents).NotInAsync(target).ConfigureAwait(false);
@@ -188,7 +190,7 @@ internal static class FilesVerb
         };
         var addedElsewhere =
             await elsewhere
-                .LongCountAsync(file => file is not { IsGivenUp: true, Store: DatabaseFileStore.Called }, cancel)
+                .LongCountAsync(file => file is not { IsGivenUp: true, Store: DatabaseFileStore.StoreName }, cancel)
                 .ConfigureAwait(false)
             - tally.Skipped
             - tally.Unreached;
@@ -204,7 +206,7 @@ internal static class FilesVerb
         var skippedText =
             $"files could not be read, and stay where they are. Run it again. {FileInventory.PutBackAdvice}";
         return Math.Max(
-            Told(parseResult, tally, json, $"moved to {target.Name}", skippedText),
+            Report(parseResult, tally, json, $"moved to {target.Name}", skippedText),
             addedElsewhere > 0 ? 1 : 0
         );
     }

@@ -15,7 +15,7 @@ internal static class ImportVerb
 {
     private const string WitnessesKey = "Cluster:Downing:Witnesses";
 
-    public static Command Make()
+    public static Command Create()
     {
         var files = new Argument<string[]>("file") { Arity = ArgumentArity.OneOrMore };
         var node = new Option<string>("--node")
@@ -32,13 +32,15 @@ internal static class ImportVerb
         };
         verb.SetAction(parseResult =>
         {
-            var imported = Imported.Of([.. parseResult.GetRequiredValue(files).Select(ForeignFile.Read)]);
+            var imported = ImportResult.FromFiles([.. parseResult.GetRequiredValue(files).Select(ForeignFile.Read)]);
             if ((parseResult.GetValue(node) ?? imported.Node) is { } name)
-                imported.BeNode(name);
+                imported.SelectNode(name);
             Validate(imported);
             if (imported.Settings.TryGetValue(WitnessesKey, out var witness))
-                imported.Settings[WitnessesKey] = WitnessAddress.Shown(witness);
-            var folderError = imported.FolderFault(imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") ?? "");
+                imported.Settings[WitnessesKey] = WitnessAddress.Redact(witness);
+            var folderError = imported.ValidateBackupFolder(
+                imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") ?? ""
+            );
             List<string> warnings = [.. imported.Warnings];
             if (folderError is not null)
                 warnings.Add($"A node on this machine would refuse to start: {folderError}");
@@ -47,7 +49,7 @@ internal static class ImportVerb
                 ["settings"] = new JsonObject(
                     imported.Settings.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)s.Value))
                 ),
-                ["keys"] = Shown.Table(imported.Keys, key => new()
+                ["keys"] = ViewFormat.Table(imported.Keys, key => new()
                     {
                         ["key"] = key.Key,
                         ["value"] = key.Value,
@@ -57,13 +59,13 @@ internal static class ImportVerb
                 ["warnings"] = Output.List(warnings),
             };
             Output
-                .Of(parseResult)
+                .For(parseResult)
                 .Show(result, printer =>
                 {
                     printer.Table("keys", result["keys"]);
                     printer.Table(
                         "settings",
-                        Shown.Table(imported.Settings, s => new() { ["key"] = s.Key, ["value"] = s.Value })
+                        ViewFormat.Table(imported.Settings, s => new() { ["key"] = s.Key, ["value"] = s.Value })
                     );
                     if (imported.HasSeveralMachines)
                         printer.Line(
@@ -80,17 +82,17 @@ internal static class ImportVerb
     /// <summary>
     /// Rejects imported settings that a node would reject. Errors that the default options have anyway are ignored.
     /// </summary>
-    private static void Validate(Imported imported)
+    private static void Validate(ImportResult imported)
     {
         var options = new ClusterOptions();
-        var defaultErrors = ClusterOptionsValidator.Faults(options);
+        var defaultErrors = ClusterOptionsValidator.Validate(options);
         string[] errors =
         [
             .. ClusterOptionsBinder.Bind(options, imported.Settings),
-            .. ClusterOptionsValidator.Faults(options).Except(defaultErrors),
+            .. ClusterOptionsValidator.Validate(options).Except(defaultErrors),
         ];
         if (errors.Length > 0)
-            throw new RefusalException(
+            throw new RejectionException(
                 $"a node would reject the settings from these files: {string.Join(' ', errors)}"
             );
     }

@@ -44,7 +44,7 @@ internal static class MirrorVerb
         Description = "A file with the secret of an existing cluster.",
     };
 
-    public static Command Make()
+    public static Command Create()
     {
         var verb = new Command(
             "mirror",
@@ -80,7 +80,7 @@ internal static class MirrorVerb
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new RefusalException($"{folder} cannot be written: {cause.Message}");
+            throw new RejectionException($"{folder} cannot be written: {cause.Message}");
         }
 
         var hosts = Output.List(
@@ -92,7 +92,7 @@ internal static class MirrorVerb
             })
         );
         Output
-            .Of(parseResult)
+            .For(parseResult)
             .Show(new JsonObject { ["url"] = $"https://{plan.Site}", ["hosts"] = hosts }, printer =>
             {
                 printer.Table("hosts", hosts);
@@ -104,7 +104,7 @@ internal static class MirrorVerb
     private static void Write(MirrorPlan plan, string secret, string folder)
     {
         if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
-            throw new RefusalException(
+            throw new RejectionException(
                 $"{folder} is not empty. Name a new folder: each run makes new passwords and keys."
             );
         using var authority = new MirrorAuthority(DateTimeOffset.UtcNow);
@@ -112,7 +112,7 @@ internal static class MirrorVerb
         foreach (var host in plan.Hosts)
         {
             var hostFolder = PrivateFolder.Create(Path.Combine(folder, host.Name));
-            foreach (var (name, text) in files.Of(host))
+            foreach (var (name, text) in files.GenerateFor(host))
                 File.WriteAllText(Path.Combine(hostFolder, name), text);
         }
     }

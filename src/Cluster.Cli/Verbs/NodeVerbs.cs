@@ -11,7 +11,7 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class NodeVerbs
 {
-    public static IEnumerable<Command> Make() =>
+    public static IEnumerable<Command> Create() =>
         new[]
         {
             ViewVerb("nodes", "Shows nodes with mode, health and load; controllers; moves."),
@@ -29,7 +29,7 @@ internal static class NodeVerbs
             ),
             ViewVerb("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
             ViewVerb("audit", "Shows what operators did.", Limit()),
-            DrainVerb.Make(),
+            DrainVerb.Create(),
             ActionVerb("undrain", "Ends a drain, so that the node takes its share of the work again.", Operand("node")),
             ActionVerb("forget", "Removes a retired node from the lists, with its mode and pins.", Operand("node")),
             ActionVerb(
@@ -56,9 +56,9 @@ internal static class NodeVerbs
             ),
             Jobs(),
             Feed(),
-            UserVerb.Make(ViewVerb("erasures", "Shows the newest erasures and their progress.", Limit())),
+            UserVerb.Create(ViewVerb("erasures", "Shows the newest erasures and their progress.", Limit())),
             Bundle(),
-        }.Select(NodeCall.WithOptions);
+        }.Select(NodeClient.WithOptions);
 
     private static Command Tasks() =>
         Verb(
@@ -67,8 +67,8 @@ internal static class NodeVerbs
             [],
             async (parseResult, arguments) =>
             {
-                var view = await new NodeCall(parseResult).ViewAsync("tasks", arguments).ConfigureAwait(false);
-                Output.Of(parseResult).ShowTables(view);
+                var view = await new NodeClient(parseResult).GetViewAsync("tasks", arguments).ConfigureAwait(false);
+                Output.For(parseResult).ShowTables(view);
                 var isFailing =
                     view["tasks"] is JsonArray tasks && tasks.Any(task => (string?)task?["state"] == TaskTable.Failing);
                 return isFailing ? 1 : 0;
@@ -123,7 +123,7 @@ internal static class NodeVerbs
 
         static Command StuckEventVerb(string name, string description) =>
             Verb(name, description, [Operand("handler"), Operand("event")], (parseResult, arguments) =>
-                new NodeCall(parseResult).ActAsync($"feed-{name}", arguments)
+                new NodeClient(parseResult).RunActionAsync($"feed-{name}", arguments)
             );
     }
 
@@ -137,8 +137,8 @@ internal static class NodeVerbs
         verb.SetAction(
             async (parseResult, cancel) =>
             {
-                var bundle = await new NodeCall(parseResult)
-                    .ViewAsync("bundle", [new("limit", "1000")])
+                var bundle = await new NodeClient(parseResult)
+                    .GetViewAsync("bundle", [new("limit", "1000")])
                     .ConfigureAwait(false);
                 var path = parseResult.GetValue(file)
                     ?? $"actorcluster-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}.json";
@@ -150,9 +150,9 @@ internal static class NodeVerbs
                 }
                 catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
                 {
-                    throw new RefusalException($"the bundle cannot be written: {cause.Message}");
+                    throw new RejectionException($"the bundle cannot be written: {cause.Message}");
                 }
-                Output.Of(parseResult).Show(new JsonObject { ["file"] = path }, printer => printer.Line(path));
+                Output.For(parseResult).Show(new JsonObject { ["file"] = path }, printer => printer.Line(path));
             }
         );
         return verb;
@@ -163,15 +163,15 @@ internal static class NodeVerbs
         Verb(name, description, parameters, async (parseResult, arguments) =>
         {
             Output
-                .Of(parseResult)
-                .ShowTables(await new NodeCall(parseResult).ViewAsync(name, arguments).ConfigureAwait(false));
+                .For(parseResult)
+                .ShowTables(await new NodeClient(parseResult).GetViewAsync(name, arguments).ConfigureAwait(false));
             return 0;
         });
 
     /// <summary>Creates a verb that runs the node's action of the same name.</summary>
     private static Command ActionVerb(string name, string description, params Symbol[] parameters) =>
         Verb(name, description, parameters, (parseResult, arguments) =>
-            new NodeCall(parseResult).ActAsync(name, arguments)
+            new NodeClient(parseResult).RunActionAsync(name, arguments)
         );
 
     /// <summary>Creates a verb whose action receives the values of its arguments and options by name.</summary>

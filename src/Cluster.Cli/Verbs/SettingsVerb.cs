@@ -11,7 +11,7 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class SettingsVerb
 {
-    public static Command Make()
+    public static Command Create()
     {
         var pairs = new Argument<string[]>("KEY VALUE") { Arity = ArgumentArity.OneOrMore };
         var keys = new Argument<string[]>("KEY") { Arity = ArgumentArity.OneOrMore };
@@ -46,7 +46,7 @@ internal static class SettingsVerb
                     [.. parseResult.GetRequiredValue(keys).Select(key => new KeyValuePair<string, string?>(key, null))]
                 )
         );
-        return NodeCall.WithOptions(verb);
+        return NodeClient.WithOptions(verb);
     }
 
     /// <summary>
@@ -60,7 +60,7 @@ internal static class SettingsVerb
         foreach (var pair in pairs)
         {
             if (pair is not [var key, var value])
-                throw new RefusalException($"{pair[0]} has no value; give KEY VALUE.");
+                throw new RejectionException($"{pair[0]} has no value; give KEY VALUE.");
             changes.Add(new(key, value));
         }
         return changes;
@@ -69,20 +69,21 @@ internal static class SettingsVerb
     private static async Task<int> RunAsync(ParseResult parseResult, List<KeyValuePair<string, string?>> changes)
     {
         var hasStoreOption = parseResult.GetValue(StoreOption.Store) is not null;
-        if (hasStoreOption && parseResult.GetValue(NodeCall.Url) is not null)
-            throw new RefusalException("give --store or --url, not both.");
+        if (hasStoreOption && parseResult.GetValue(NodeClient.Url) is not null)
+            throw new RejectionException("give --store or --url, not both.");
         var usesDatabase =
-            hasStoreOption || (NodeCall.Named(parseResult) is null && StoreOption.Named(parseResult) is not null);
+            hasStoreOption
+            || (NodeClient.GetConfiguredUrl(parseResult) is null && StoreOption.GetConfigured(parseResult) is not null);
         if (!usesDatabase && changes.Count > 0)
-            return await new NodeCall(parseResult).ActAsync("settings", changes).ConfigureAwait(false);
+            return await new NodeClient(parseResult).RunActionAsync("settings", changes).ConfigureAwait(false);
         Output
-            .Of(parseResult)
+            .For(parseResult)
             .ShowTables(
                 usesDatabase
-                    ? Shown.Settings(
-                        await ApplyInDatabaseAsync(StoreOption.AddressOf(parseResult), changes).ConfigureAwait(false)
+                    ? ViewFormat.Settings(
+                        await ApplyInDatabaseAsync(StoreOption.GetAddress(parseResult), changes).ConfigureAwait(false)
                     )
-                    : await new NodeCall(parseResult).ViewAsync("settings", []).ConfigureAwait(false)
+                    : await new NodeClient(parseResult).GetViewAsync("settings", []).ConfigureAwait(false)
             );
         return 0;
     }
@@ -100,19 +101,21 @@ internal static class SettingsVerb
             .ConfigureAwait(false);
         if (changes.Count == 0)
             return current;
-        await using var connection = new StoreLine(store);
+        await using var connection = new StoreConnection(store);
         try
         {
             return await connection
                 .TransactAsync(async db =>
                 {
-                    var changed = await new SettingTable(store, db).OrderAsync(_ => changes).ConfigureAwait(false);
+                    var changed = await new SettingTable(store, db)
+                        .ApplyOperatorChangesAsync(_ => changes)
+                        .ConfigureAwait(false);
                     await new AuditTable(store, db)
                         .WriteAsync(
                             Guid.CreateVersion7(),
-                            $"tool of {NodeCall.Who}",
+                            $"tool of {NodeClient.OperatorName}",
                             "the database",
-                            Actions.WordsFor(changes),
+                            AdminActions.DescribeChanges(changes),
                             "done."
                         )
                         .ConfigureAwait(false);
@@ -122,7 +125,7 @@ internal static class SettingsVerb
         }
         catch (Exception cause) when (cause is ArgumentException or StoreUnavailableException)
         {
-            throw new RefusalException(cause.Message);
+            throw new RejectionException(cause.Message);
         }
     }
 }

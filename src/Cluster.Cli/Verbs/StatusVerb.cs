@@ -9,8 +9,8 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>The verb <c>status</c>. It shows the cluster's state as the database records it.</summary>
 internal static class StatusVerb
 {
-    public static Command Make() =>
-        StoreOption.Reading(
+    public static Command Create() =>
+        StoreOption.WithReadAction(
             new Command(
                 "status",
                 "Shows members, downed nodes, controllers, leases and background tasks; exits with 1 if no node is up."
@@ -69,7 +69,7 @@ internal static class StatusVerb
                 )
                 .ConfigureAwait(false),
             ["tasks"] = await ReadTasksAsync(store, members).ConfigureAwait(false),
-            ["findings"] = CheckVerb.Listed([
+            ["findings"] = CheckVerb.ToJson([
                 .. replication?.Findings ?? [],
                 .. await store.FindingsAsync().ConfigureAwait(false),
             ]),

@@ -13,7 +13,7 @@ internal static class UserVerb
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(5);
 
-    public static Command Make(Command erasures) =>
+    public static Command Create(Command erasures) =>
         new("user", "Exports or erases a user's data.") { Export(), Erase(), erasures };
 
     private static Argument<string> User() => new("user") { Description = "The user's id, exactly as it is stored." };
@@ -27,7 +27,7 @@ internal static class UserVerb
             async (parseResult, _) =>
             {
                 var path = parseResult.GetRequiredValue(file);
-                await new NodeCall(parseResult)
+                await new NodeClient(parseResult)
                     .DownloadAsync($"export?of={Uri.EscapeDataString(parseResult.GetRequiredValue(user))}", path)
                     .ConfigureAwait(false);
                 await using var zip = await ZipFile.OpenReadAsync(path, CancellationToken.None).ConfigureAwait(false);
@@ -36,7 +36,7 @@ internal static class UserVerb
                 if (missing > 0)
                     json["missing"] = missing;
                 Output
-                    .Of(parseResult)
+                    .For(parseResult)
                     .Show(json, printer =>
                     {
                         printer.Line(path);
@@ -70,9 +70,9 @@ internal static class UserVerb
             (parseResult, _) =>
             {
                 if (!parseResult.GetValue(yes))
-                    throw new RefusalException("an erasure cannot be undone. Add --yes to go ahead.");
-                var client = new NodeCall(parseResult);
-                return client.ActAsync("erase", [new("user", parseResult.GetValue(user))], () =>
+                    throw new RejectionException("an erasure cannot be undone. Add --yes to go ahead.");
+                var client = new NodeClient(parseResult);
+                return client.RunActionAsync("erase", [new("user", parseResult.GetValue(user))], () =>
                     WaitAsync(client, parseResult.GetValue(user), parseResult.InvocationConfiguration.Error)
                 );
             }
@@ -83,22 +83,22 @@ internal static class UserVerb
     /// <summary>
     /// Polls the node until the user's erasure is done, prints the progress, and returns the outcome.
     /// </summary>
-    private static async Task<JsonObject> WaitAsync(NodeCall client, string? user, TextWriter progress)
+    private static async Task<JsonObject> WaitAsync(NodeClient client, string? user, TextWriter progress)
     {
         var sinceProgress = Stopwatch.StartNew();
         while (true)
         {
             await Task.Delay(s_pollInterval).ConfigureAwait(false);
-            var erasure = (await client.ViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]
+            var erasure = (await client.GetViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]
                 ?.AsArray()
                 .FirstOrDefault()
-                ?? throw new RefusalException("the database has lost the request. Run this again.");
+                ?? throw new RejectionException("the database has lost the request. Run this again.");
             if ($"{erasure["state"]}" != "Done")
             {
                 if (sinceProgress.Elapsed < s_progressInterval)
                     continue;
                 var line = await DescribeProgressAsync(client, erasure).ConfigureAwait(false);
-                await progress.WriteLineAsync(Output.Plain(line)).ConfigureAwait(false);
+                await progress.WriteLineAsync(Output.Sanitize(line)).ConfigureAwait(false);
                 sinceProgress.Restart();
                 continue;
             }
@@ -114,12 +114,12 @@ internal static class UserVerb
         }
     }
 
-    private static async Task<string> DescribeProgressAsync(NodeCall client, JsonNode erasure)
+    private static async Task<string> DescribeProgressAsync(NodeClient client, JsonNode erasure)
     {
         var progress = $"erasing: {(double?)erasure["progress"] * 100:0} %. It goes on without this command.";
         try
         {
-            var failing = (await client.ViewAsync("tasks", []).ConfigureAwait(false))["tasks"]
+            var failing = (await client.GetViewAsync("tasks", []).ConfigureAwait(false))["tasks"]
                 ?.AsArray()
                 .FirstOrDefault(task =>
                     (string?)task?["task"] == "erasure" && (string?)task["state"] == TaskTable.Failing
@@ -128,7 +128,7 @@ internal static class UserVerb
                 ? progress
                 : $"{progress} An erasure is failing and being retried: {failing["lastError"]}";
         }
-        catch (RefusalException cause) // Nodes of release 0.3.0 have no tasks view.
+        catch (RejectionException cause) // Nodes of release 0.3.0 have no tasks view.
         {
             return $"{progress} The node does not report whether it is failing: {cause.Message}";
         }

@@ -15,7 +15,7 @@ internal sealed class ComparableJson : IEquatable<ComparableJson>
     /// <summary>
     /// Wraps a copy of the value, which outlives the value's document. Returns null for no value and for JSON null.
     /// </summary>
-    public static ComparableJson? Of(JsonElement? value) =>
+    public static ComparableJson? From(JsonElement? value) =>
         value is { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given
             ? new ComparableJson(given.Clone())
             : null;

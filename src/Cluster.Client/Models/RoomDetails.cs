@@ -20,7 +20,7 @@ public sealed record RoomDetails
     public JsonElement? Data
     {
         get => _data?.Value;
-        init => _data = ComparableJson.Of(value);
+        init => _data = ComparableJson.From(value);
     }
 
     /// <summary>The number of members.</summary>

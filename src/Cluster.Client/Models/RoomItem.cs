@@ -164,7 +164,7 @@ public readonly record struct RoomItem(
     public JsonElement? Data
     {
         get => _data?.Value;
-        init => _data = ComparableJson.Of(value);
+        init => _data = ComparableJson.From(value);
     }
 
     /// <summary>Messages: whether the server posted the message. <see cref="User"/> is then empty.</summary>

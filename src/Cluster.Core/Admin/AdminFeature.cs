@@ -56,7 +56,7 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
                 ("secret", RandomNumberGenerator.GetHexString(64))
             )
             .ConfigureAwait(false);
-        _sharedSecret = (string)(await db.AskAsync($"SELECT secret FROM {table}").ConfigureAwait(false))!;
+        _sharedSecret = (string)(await db.ScalarAsync($"SELECT secret FROM {table}").ConfigureAwait(false))!;
         return null;
     }
 

@@ -20,7 +20,7 @@ internal sealed partial class Audit(NodeState node, ILogger<Audit> log)
     {
         var id = Guid.CreateVersion7();
         var outcome = "begun";
-        await node.AdminLine.TransactAsync(WriteAsync).ConfigureAwait(false);
+        await node.AdminConnection.TransactAsync(WriteAsync).ConfigureAwait(false);
         try
         {
             var result = await action().ConfigureAwait(false);
@@ -37,8 +37,8 @@ internal sealed partial class Audit(NodeState node, ILogger<Audit> log)
         }
         finally
         {
-            Acted(log, OneLine.Of(who), OneLine.Of(what), OneLine.Of(outcome));
-            node.Events.Note(WriteAsync);
+            Acted(log, OneLine.Sanitize(who), OneLine.Sanitize(what), OneLine.Sanitize(outcome));
+            node.Events.Enqueue(WriteAsync);
         }
 
         Task WriteAsync(StoreSession db) =>

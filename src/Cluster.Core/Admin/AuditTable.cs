@@ -34,26 +34,26 @@ internal sealed class AuditTable(StoreAddress store, StoreSession db)
                 ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome
                 """,
                 ("id", $"{id}"),
-                ("who", OneLine.Of(who)),
+                ("who", OneLine.Sanitize(who)),
                 ("node", node),
-                ("what", OneLine.Of(what)),
-                ("outcome", OneLine.Of(outcome))
+                ("what", OneLine.Sanitize(what)),
+                ("outcome", OneLine.Sanitize(outcome))
             ),
             new($"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {RowsMax})"),
         ]);
 
-    public async Task<JsonArray> NewestAsync(int most) =>
+    public async Task<JsonArray> ReadNewestAsync(int limit) =>
         [
             .. await db.ReadAsync(
                     row => new JsonObject
                     {
-                        ["at"] = Shown.Time(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0))),
+                        ["at"] = ViewFormat.Time(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0))),
                         ["who"] = row.GetString(1),
                         ["through"] = row.GetString(2),
                         ["what"] = row.GetString(3),
                         ["outcome"] = row.GetString(4),
                     },
-                    $"SELECT at, who, node, what, outcome FROM {_table} ORDER BY at DESC, id DESC LIMIT {most}"
+                    $"SELECT at, who, node, what, outcome FROM {_table} ORDER BY at DESC, id DESC LIMIT {limit}"
                 )
                 .ConfigureAwait(false),
         ];

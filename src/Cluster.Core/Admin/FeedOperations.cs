@@ -17,26 +17,28 @@ internal sealed class FeedOperations(NodeState node)
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly StuckTable _table = new(node.Store);
+    private readonly StuckEventTable _table = new(node.Store);
 
-    public async Task<JsonObject> ViewAsync(StoreSession db, int most) =>
+    public async Task<JsonObject> ViewAsync(StoreSession db, int limit) =>
         new()
         {
-            ["handlers"] = Shown.Table(await HandlerState.ReadAllAsync(db, node.Store).ConfigureAwait(false), handler =>
-                new()
-                {
-                    ["handler"] = handler.Name,
-                    ["node"] = FindHostOf(handler)?.Name ?? "",
-                    ["since"] = Shown.Time(handler.Since),
-                }
+            ["handlers"] = ViewFormat.Table(
+                await HandlerState.ReadAllAsync(db, node.Store).ConfigureAwait(false),
+                handler =>
+                    new()
+                    {
+                        ["handler"] = handler.Name,
+                        ["node"] = FindHostOf(handler)?.Name ?? "",
+                        ["since"] = ViewFormat.Time(handler.Since),
+                    }
             ),
-            ["stuck"] = Shown.Table(await _table.OldestAsync(db, most).ConfigureAwait(false), stuck => new()
+            ["stuck"] = ViewFormat.Table(await _table.OldestAsync(db, limit).ConfigureAwait(false), stuck => new()
                 {
                     ["handler"] = stuck.Handler,
                     ["room"] = stuck.Event.Room,
                     ["seq"] = stuck.Event.Seq,
                     ["event"] = $"{stuck.Event.Id}",
-                    ["since"] = Shown.Time(stuck.Event.Since),
+                    ["since"] = ViewFormat.Time(stuck.Event.Since),
                     ["attempts"] = stuck.Event.Attempts,
                     ["cause"] = stuck.Event.Cause,
                 }),
@@ -48,10 +50,10 @@ internal sealed class FeedOperations(NodeState node)
     /// <param name="request"><see cref="StuckRequest.Retry"/> or <see cref="StuckRequest.Skip"/>.</param>
     /// <param name="arguments">The arguments <c>handler</c> and <c>event</c>.</param>
     /// <exception cref="ArgumentException">An argument is missing or malformed.</exception>
-    public (string Description, Func<Task<Outcome>> Run) Request(string request, Asked arguments)
+    public (string Description, Func<Task<Outcome>> Run) Prepare(string request, AdminArguments arguments)
     {
-        var handler = arguments.Needed("handler").ToLowerInvariant();
-        var typed = arguments.Needed("event");
+        var handler = arguments.Required("handler").ToLowerInvariant();
+        var typed = arguments.Required("event");
         var text = typed.StartsWith(WebhookIdPrefix, StringComparison.Ordinal)
             ? typed[WebhookIdPrefix.Length..]
             : typed;
@@ -72,7 +74,7 @@ internal sealed class FeedOperations(NodeState node)
     private async Task<string?> CheckReachableAsync(string name)
     {
         var handlers = await node
-            .AdminLine.ReadAsync(db => HandlerState.ReadAllAsync(db, node.Store))
+            .AdminConnection.ReadAsync(db => HandlerState.ReadAllAsync(db, node.Store))
             .ConfigureAwait(false);
         var handler = handlers.Find(candidate => candidate.Name == name)
             ?? throw new ArgumentException(
@@ -89,7 +91,7 @@ internal sealed class FeedOperations(NodeState node)
 
     private async Task<Outcome> RequestAsync(string request, string handler, Guid id)
     {
-        var connection = node.AdminLine;
+        var connection = node.AdminConnection;
         if (await CheckReachableAsync(handler).ConfigureAwait(false) is { } reason)
             return new(false, reason);
         if (await connection.ReadAsync(db => _table.FindAsync(db, handler, id)).ConfigureAwait(false) is not { } stuck)

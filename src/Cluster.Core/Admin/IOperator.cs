@@ -20,8 +20,8 @@ internal interface IOperator
     /// <summary>
     /// Returns a view: a JSON object of named tables, each an array of flat objects, and some single values.
     /// </summary>
-    Task<JsonObject> ViewAsync(string view, Asked arguments);
+    Task<JsonObject> ViewAsync(string view, AdminArguments arguments);
 
     /// <summary>Runs an action, and records it with its caller in the audit log.</summary>
-    Task<Outcome> ActAsync(string caller, string action, Asked arguments);
+    Task<Outcome> ActAsync(string caller, string action, AdminArguments arguments);
 }

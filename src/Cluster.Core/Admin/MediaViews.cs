@@ -14,7 +14,7 @@ internal static class MediaViews
     /// by incarnation id, which is random.
     /// </summary>
     public static JsonArray Servers(IEnumerable<MediaRoom> rooms, PlacementView view) =>
-        Shown.Table(
+        ViewFormat.Table(
             from room in rooms
             from part in room.Parts.OrderBy(part => part.Node, StringComparer.Ordinal)
             join node in view.Nodes on part.IncarnationId equals node.IncarnationId
@@ -49,7 +49,7 @@ internal static class MediaViews
                     Capacity: view.Links.Capacities.GetValueOrDefault(link)
                 )
             );
-        return Shown.Table(
+        return ViewFormat.Table(
             links.Where(link => link.Mbit + link.Capacity > 0).OrderBy(link => link.Name, StringComparer.Ordinal),
             link =>
                 new()

@@ -17,8 +17,8 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     private const int MovesMax = 20;
 
     /// <summary>Returns the nodes from this node's last membership snapshot, without reading the database.</summary>
-    public static JsonArray Remembered(NodeState node) =>
-        Shown.Table(Incarnations(node), incarnation => Row(node, incarnation, []));
+    public static JsonArray FromSnapshot(NodeState node) =>
+        ViewFormat.Table(Incarnations(node), incarnation => Row(node, incarnation, []));
 
     public async Task<JsonObject> ReadAsync()
     {
@@ -26,7 +26,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         var media = new MediaRoomTable(node.Store, db);
         var shards = (await new HomeTable(store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false)).Values;
         var controllerHomes = await new HomeTable(store, db, HomeTable.Controller).ReadAsync().ConfigureAwait(false);
-        var jobs = (await new JobTable(store, db).HeldAsync().ConfigureAwait(false))
+        var jobs = (await new JobTable(store, db).ReadRunningAsync().ConfigureAwait(false))
             .CountBy(job => job.IncarnationId)
             .ToDictionary();
         var findings = await FindingTable.ByIncarnationAsync(db, store).ConfigureAwait(false);
@@ -38,7 +38,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         );
         return new()
         {
-            ["nodes"] = Shown.Table(Incarnations(node), incarnation =>
+            ["nodes"] = ViewFormat.Table(Incarnations(node), incarnation =>
             {
                 var row = Row(
                     node,
@@ -55,23 +55,23 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 row["jobs"] = jobs.GetValueOrDefault(incarnation.Id);
                 return row;
             }),
-            ["controllers"] = Shown.Table(sources.Controllers.Host?.Status() ?? [], status =>
+            ["controllers"] = ViewFormat.Table(sources.Controllers.Host?.Status() ?? [], status =>
                 Row(status, controllerHomes.GetValueOrDefault(status.Name))
             ),
-            ["moves"] = Shown.Table(
+            ["moves"] = ViewFormat.Table(
                 shards
-                    .Where(home => home.Before.Length > 0)
-                    .GroupBy(home => (home.Before, home.Node, home.Why))
+                    .Where(home => home.PreviousNode.Length > 0)
+                    .GroupBy(home => (home.PreviousNode, home.Node, home.Reason))
                     .OrderByDescending(move => move.Max(h => h.Since))
                     .Take(MovesMax),
                 move =>
                     new()
                     {
-                        ["at"] = Shown.Time(move.Max(h => h.Since)),
+                        ["at"] = ViewFormat.Time(move.Max(h => h.Since)),
                         ["shards"] = move.Count(),
-                        ["from"] = move.Key.Before,
+                        ["from"] = move.Key.PreviousNode,
                         ["to"] = move.Key.Node,
-                        ["why"] = move.Key.Why,
+                        ["why"] = move.Key.Reason,
                     }
             ),
         };
@@ -81,7 +81,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     /// Returns the shards, conferences and jobs that one node still hosts. The shards are those that its regions
     /// report.
     /// </summary>
-    public async Task<JsonObject> LoadAsync(string name)
+    public async Task<JsonObject> ReadLoadAsync(string name)
     {
         await node.Membership!.RefreshAsync().ConfigureAwait(false); // A drain may have just been requested.
         var incarnation = node.Membership.Snapshot.Members.LastOrDefault(row =>
@@ -95,7 +95,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         var conferences = (await new MediaRoomTable(node.Store, db).RoomsAsync().ConfigureAwait(false)).Count(room =>
             room.Uses(incarnation?.Id ?? 0)
         );
-        var jobs = (await new JobTable(node.Store, db).HeldAsync().ConfigureAwait(false)).Count(job =>
+        var jobs = (await new JobTable(node.Store, db).ReadRunningAsync().ConfigureAwait(false)).Count(job =>
             job.IncarnationId == incarnation?.Id
         );
         return new()
@@ -155,7 +155,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     {
         if (incarnation.State != IncarnationState.Up || incarnation.DrainBy is null)
             return "";
-        return incarnation.DrainBy == Drains.ByChecker ? "by a checker" : Shown.Time(incarnation.DrainBy);
+        return incarnation.DrainBy == Drains.CheckerDeadline ? "by a checker" : ViewFormat.Time(incarnation.DrainBy);
     }
 
     private JsonObject Row(SingletonStatus status, Home? home)
@@ -174,11 +174,11 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
             ["name"] = status.Name,
             ["node"] = isRunning ? row.Node : "",
             ["term"] = row.Token,
-            ["since"] = Shown.Time(home?.Since),
-            ["before"] = home?.Before ?? "",
+            ["since"] = ViewFormat.Time(home?.Since),
+            ["before"] = home?.PreviousNode ?? "",
             ["why"] = waitsForItsNode
                 ? $"it waits for {row.Node}, or for a switch: see Cluster:Failover"
-                : home?.Why ?? "",
+                : home?.Reason ?? "",
             ["next"] = string.Join(", ", status.Succession.Where(name => name != row.Node).Take(3)),
         };
     }

@@ -10,7 +10,7 @@ namespace ActorCluster.Admin;
 /// Implements <see cref="IOperator"/> on this node. The <c>overview</c> combines several views, and the support
 /// <c>bundle</c> adds the environment and configuration to it.
 /// </summary>
-internal sealed class Operator(NodeState node, AdminSources sources, Actions actions, Audit audit) : IOperator
+internal sealed class Operator(NodeState node, AdminSources sources, AdminActions actions, Audit audit) : IOperator
 {
     private static readonly string[] s_overviewParts =
     [
@@ -27,7 +27,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
 
     public string ClusterId => node.Membership?.Snapshot.Cluster ?? "";
 
-    public async Task<JsonObject> ViewAsync(string view, Asked arguments)
+    public async Task<JsonObject> ViewAsync(string view, AdminArguments arguments)
     {
         var result = new JsonObject { ["node"] = node.Name };
         var isCombined = view is "overview" or "bundle";
@@ -35,20 +35,20 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
         {
             var unavailableReason = node.Membership is null
                 ? node.WaitsFor ?? "this node starts"
-                : node.Membership.StoreFault;
+                : node.Membership.StoreError;
             if (unavailableReason is not null)
                 throw new StoreUnavailableException(unavailableReason, null);
             foreach (var part in isCombined ? s_overviewParts : [view])
                 Add(
                     await node
-                        .AdminLine.ReadAsync(db => new Views(node, sources, db, arguments).OfAsync(part))
+                        .AdminConnection.ReadAsync(db => new AdminViews(node, sources, db, arguments).ReadAsync(part))
                         .ConfigureAwait(false)
                 );
         }
         catch (StoreUnavailableException cause) when (isCombined || view == "nodes")
         {
             // Operators need the list of nodes most during an outage, so fall back to the last snapshot.
-            Add(new JsonObject { ["storeFault"] = cause.Message, ["nodes"] = NodeViews.Remembered(node) });
+            Add(new JsonObject { ["storeFault"] = cause.Message, ["nodes"] = NodeViews.FromSnapshot(node) });
         }
         if (view != "bundle")
             return result;
@@ -62,9 +62,9 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
                     $"{RuntimeInformation.FrameworkDescription} on {RuntimeInformation.OSDescription}, "
                     + $"{Environment.ProcessorCount} cores",
                 ["residentBytes"] = Environment.WorkingSet,
-                ["clock"] = Shown.Time(TimeProvider.System.GetUtcNow()),
+                ["clock"] = ViewFormat.Time(TimeProvider.System.GetUtcNow()),
                 ["store"] = StoreLocation.Describe(node.Store),
-                ["configuration"] = Shown.Configuration(sources.Options),
+                ["configuration"] = ViewFormat.Configuration(sources.Options),
             }
         );
         // The texts of jobs and feed handlers come from the application and may be confidential, so the bundle omits
@@ -86,12 +86,12 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
         }
     }
 
-    public async Task<Outcome> ActAsync(string caller, string action, Asked arguments)
+    public async Task<Outcome> ActAsync(string caller, string action, AdminArguments arguments)
     {
         // The action may name a node that has just joined.
         if (node.Membership is { } membership)
             await membership.RefreshAsync().ConfigureAwait(false);
-        var (description, run) = actions.Read(action, arguments);
+        var (description, run) = actions.Prepare(action, arguments);
         return await audit.RunAsync(caller, description, run, outcome => outcome).ConfigureAwait(false);
     }
 }

@@ -43,7 +43,7 @@ internal static class RetiredNode
             var keys = KeysOf(await settings.ReadAsync().ConfigureAwait(false), name);
             if (keys.Count > 0)
                 await settings
-                    .OrderAsync(_ => keys.Select(key => new KeyValuePair<string, string?>(key, null)))
+                    .ApplyOperatorChangesAsync(_ => keys.Select(key => new KeyValuePair<string, string?>(key, null)))
                     .ConfigureAwait(false);
             changedCount += keys.Count;
         }

@@ -13,7 +13,7 @@ namespace ActorCluster.Admin;
 /// Builds the paged admin views that show which node hosts each room and conference. The arguments <c>find</c> and
 /// <c>node</c> filter them, and <c>after</c> selects the page.
 /// </summary>
-internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments, int most)
+internal sealed class RoomViews(NodeState node, StoreSession db, AdminArguments arguments, int pageSize)
 {
     /// <summary>
     /// The number of rooms that are scanned for one page when filtering by node. The query cannot filter, because the
@@ -21,7 +21,7 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments
     /// </summary>
     private const int ScanLimit = 20_000;
 
-    private readonly string _nameFilter = arguments["find"].Length == 0 ? "" : NameForm.Of(arguments["find"]);
+    private readonly string _nameFilter = arguments["find"].Length == 0 ? "" : NameForm.Normalize(arguments["find"]);
 
     private readonly string _nodeFilter =
         arguments["node"].Length == 0
@@ -38,7 +38,7 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments
     public async Task<JsonObject> RoomsAsync()
     {
         var homes = await new HomeTable(node.Store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false);
-        var limit = _nodeFilter.Length > 0 ? ScanLimit : most + 1;
+        var limit = _nodeFilter.Length > 0 ? ScanLimit : pageSize + 1;
         var position = node.Store.Sql.Position;
         var scanned = await db.ReadAsync(
                 row =>
@@ -63,14 +63,14 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments
             .ConfigureAwait(false);
         var page = scanned
             .Where(room => MatchesNodeFilter(homes.GetValueOrDefault(room.Shard)))
-            .Take(most + 1)
+            .Take(pageSize + 1)
             .ToList();
         var next = "";
-        if (page.Count > most)
-            next = page[most - 1].Id;
+        if (page.Count > pageSize)
+            next = page[pageSize - 1].Id;
         else if (scanned.Count == limit)
             next = scanned[^1].Id; // The scan stopped at its limit before the page was full.
-        var rows = Shown.Table(page.Take(most), room => WithLocation(
+        var rows = ViewFormat.Table(page.Take(pageSize), room => WithLocation(
                 homes.GetValueOrDefault(room.Shard),
                 new()
                 {
@@ -104,22 +104,22 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments
             )
             .Where(room => MatchesNodeFilter(HomeOf(room)) || room.Parts.Any(part => part.Node == _nodeFilter))
             .OrderBy(room => room.Conference, StringComparer.Ordinal)
-            .Take(most + 1)
+            .Take(pageSize + 1)
             .ToList();
         return new()
         {
-            ["conferences"] = Shown.Table(page.Take(most), room => WithLocation(
+            ["conferences"] = ViewFormat.Table(page.Take(pageSize), room => WithLocation(
                     HomeOf(room),
                     new()
                     {
                         ["conference"] = room.Conference,
-                        ["expected"] = room.People,
-                        ["mostPeople"] = room.MostPeople,
+                        ["expected"] = room.ExpectedParticipants,
+                        ["mostPeople"] = room.PeakParticipants,
                     }
                 )),
-            ["servers"] = MediaViews.Servers(page.Take(most), view),
+            ["servers"] = MediaViews.Servers(page.Take(pageSize), view),
             ["links"] = MediaViews.Links(view),
-            ["next"] = page.Count > most ? page[most - 1].Conference : "",
+            ["next"] = page.Count > pageSize ? page[pageSize - 1].Conference : "",
         };
 
         Home HomeOf(MediaRoom room) =>
@@ -128,7 +128,7 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments
                 room.Node,
                 room.IncarnationId,
                 room.Reason,
-                homes.GetValueOrDefault(room.Conference)?.Before ?? "",
+                homes.GetValueOrDefault(room.Conference)?.PreviousNode ?? "",
                 room.PlacedAt
             );
     }
@@ -144,9 +144,9 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments
     {
         var isHosted = IsOnLiveNode(home);
         row["node"] = isHosted ? home!.Node : "";
-        row["since"] = isHosted ? Shown.Time(home!.Since) : "";
-        row["before"] = isHosted ? home!.Before : home?.Node ?? "";
-        row["why"] = isHosted ? home!.Why : "it gets a node when it is used next";
+        row["since"] = isHosted ? ViewFormat.Time(home!.Since) : "";
+        row["before"] = isHosted ? home!.PreviousNode : home?.Node ?? "";
+        row["why"] = isHosted ? home!.Reason : "it gets a node when it is used next";
         return row;
     }
 }

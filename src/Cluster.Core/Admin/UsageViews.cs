@@ -17,11 +17,11 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
     /// <summary>
     /// The maximum age of a current sample. A node whose newest sample is older is shown without values.
     /// </summary>
-    private static readonly TimeSpan s_sampleAgeMax = 3 * UsageFeature.Every;
+    private static readonly TimeSpan s_sampleAgeMax = 3 * UsageFeature.SampleInterval;
 
     private readonly UsageTable _table = new(node.Store, db);
 
-    public async Task<JsonObject> NowAsync()
+    public async Task<JsonObject> CurrentAsync()
     {
         var newest = (await _table.ReadAsync(s_sampleAgeMax).ConfigureAwait(false))
             .GroupBy(sample => sample.IncarnationId)
@@ -29,20 +29,20 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
         var backup = await BackupFolder.LastAsync(node.Store, db).ConfigureAwait(false);
         return new()
         {
-            ["usage"] = Shown.Table(
+            ["usage"] = ViewFormat.Table(
                 node.Snapshot.Members.OrderBy(incarnation => incarnation.Name, StringComparer.Ordinal),
                 incarnation => Row(incarnation.Name, newest.GetValueOrDefault(incarnation.Id))
             ),
             ["databases"] = (await Replication.ReadAsync(db, node.Store).ConfigureAwait(false))?.ToRows() ?? [],
-            ["backup"] = Shown.Table(backup is null ? [] : (LastBackup[])[backup], last =>
-                new() { ["at"] = Shown.Time(last.At), ["folder"] = last.Folder }
+            ["backup"] = ViewFormat.Table(backup is null ? [] : (LastBackup[])[backup], last =>
+                new() { ["at"] = ViewFormat.Time(last.At), ["folder"] = last.Folder }
             ),
         };
     }
 
     public async Task<JsonObject> HistoryAsync() =>
         History(
-            await _table.ReadAsync(UsageTable.Kept).ConfigureAwait(false),
+            await _table.ReadAsync(UsageTable.Retention).ConfigureAwait(false),
             await _table.NowAsync().ConfigureAwait(false)
         );
 
@@ -55,10 +55,10 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
         var samplesPerPoint = Math.Max(1, (samples.Count + PointsMax - 1) / PointsMax);
         return new()
         {
-            ["from"] = nowMs - (long)UsageTable.Kept.TotalMilliseconds,
+            ["from"] = nowMs - (long)UsageTable.Retention.TotalMilliseconds,
             ["to"] = nowMs,
-            ["stepMs"] = samplesPerPoint * (long)UsageFeature.Every.TotalMilliseconds,
-            ["history"] = Shown.Table(
+            ["stepMs"] = samplesPerPoint * (long)UsageFeature.SampleInterval.TotalMilliseconds,
+            ["history"] = ViewFormat.Table(
                 samples.GroupBy(sample => sample.Node).OrderBy(nodeSamples => nodeSamples.Key, StringComparer.Ordinal),
                 nodeSamples =>
                 {

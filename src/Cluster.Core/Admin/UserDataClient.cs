@@ -24,12 +24,12 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     public Task ExportAsync(string user, Stream target, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(target);
-        return TranslateErrorsAsync(ExportAsync(Application, ChatNames.User(user), target, cancel));
+        return TranslateErrorsAsync(ExportAsync(Application, ChatNames.ValidateUser(user), target, cancel));
     }
 
     public async Task<UserErasure> EraseAsync(string user, CancellationToken cancel = default)
     {
-        var (description, run) = Erase(user);
+        var (description, run) = PrepareErasure(user);
         await TranslateErrorsAsync(audit.RunAsync(Application, description, run, outcome => outcome))
             .ConfigureAwait(false);
         while (true)
@@ -48,8 +48,8 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
 
     public Task<UserErasure?> FindErasureAsync(string user, CancellationToken cancel = default)
     {
-        user = ChatNames.User(user);
-        return TranslateErrorsAsync(node.AdminLine.ReadAsync(db => _table.FindAsync(db, user))).WaitAsync(cancel);
+        user = ChatNames.ValidateUser(user);
+        return TranslateErrorsAsync(node.AdminConnection.ReadAsync(db => _table.FindAsync(db, user))).WaitAsync(cancel);
     }
 
     /// <summary>Exports a user's data, and records the given caller in the audit log.</summary>
@@ -58,7 +58,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     public Task<Outcome> ExportAsync(string caller, string user, Stream target, CancellationToken cancel) =>
         audit.RunAsync(
             caller,
-            $"export user {ChatNames.User(user)}",
+            $"export user {ChatNames.ValidateUser(user)}",
             () => WriteAsync(user, target, cancel),
             outcome => outcome
         );
@@ -66,11 +66,11 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     /// <summary>
     /// Prepares an erasure. Returns its description for the audit log, and a function that stores the request.
     /// </summary>
-    public (string Description, Func<Task<Outcome>> Run) Erase(string user) =>
-        ($"erase user {ChatNames.User(user)}", async () =>
+    public (string Description, Func<Task<Outcome>> Run) PrepareErasure(string user) =>
+        ($"erase user {ChatNames.ValidateUser(user)}", async () =>
         {
             await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
-            await node.AdminLine.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
+            await node.AdminConnection.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
             return new Outcome(
                 true,
                 $"The erasure of {user} has begun, and continues on another node if this one fails."
@@ -93,7 +93,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         // After a restore, a file store can hold files of a user that the database does not know.
         throw new UnknownUserException(
             user,
-            await rooms.Journal.Files.Contents.Strays.RemainsAsync(cancel).ConfigureAwait(false)
+            await rooms.Journal.Files.Contents.Strays.DescribeRemainsAsync(cancel).ConfigureAwait(false)
         );
     }
 
@@ -133,7 +133,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         }
         catch (Exception cause) when (cause is StoreUnavailableException or HostException)
         {
-            throw RoomCalls.ForPrograms(cause as HostException ?? HostException.OfStore(cause), isQuestion: true);
+            throw RoomCalls.ToPublicException(cause as HostException ?? HostException.OfStore(cause), isQuery: true);
         }
     }
 }

@@ -13,19 +13,19 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     public bool IsPostgres => Manifest.Schema.Length > 0;
 
     /// <summary>The path of the database copy: an SQLite file or a PostgreSQL dump.</summary>
-    public string Copy => Manifest.CopyIn(Folder, Manifest.Schema);
+    public string DatabaseCopyPath => Manifest.DatabaseCopyPath(Folder, Manifest.Schema);
 
     /// <summary>False once the backup has been deleted or its network share has been unmounted.</summary>
-    public bool IsThere => File.Exists(ManifestFile);
+    public bool Exists => File.Exists(ManifestFile);
 
     private string ManifestFile => Path.Combine(Folder, Manifest.Name);
 
     /// <summary>Opens the backup in a folder by reading its manifest.</summary>
-    /// <inheritdoc cref="Manifest.In" path="/exception" />
-    public static Backup At(string folder) => new(folder, Manifest.In(folder));
+    /// <inheritdoc cref="Manifest.Read" path="/exception" />
+    public static Backup Open(string folder) => new(folder, Manifest.Read(folder));
 
     /// <summary>Returns the warning for a backup whose database has lost events.</summary>
-    /// <param name="older">The result of <see cref="BackupShelf.WithMoreEventsThan"/>.</param>
+    /// <param name="older">The result of <see cref="BackupDirectory.WithMoreEventsThan"/>.</param>
     public string LostEventsNote(Backup? older) =>
         $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
         + (
@@ -42,7 +42,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         await VerifyDatabaseAsync(cancel).ConfigureAwait(false);
         if (Manifest.Files is { } files)
             await new BackupFiles(Folder).VerifyAsync(files, cancel).ConfigureAwait(false);
-        if (await DatabaseFileList.DamageOfAsync(this, cancel).ConfigureAwait(false) is { } damage)
+        if (await DatabaseFileList.FindDamageAsync(this, cancel).ConfigureAwait(false) is { } damage)
             throw new BackupException($"{damage} The backup can still be restored.");
     }
 
@@ -53,10 +53,10 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <exception cref="BackupException">The database copy is missing or damaged.</exception>
     public async Task VerifyDatabaseAsync(CancellationToken cancel)
     {
-        if (!File.Exists(Copy))
-            throw new BackupException($"{Copy} is missing. Take another backup.");
-        if (!Manifest.HashOf(Copy).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase))
-            throw new BackupException($"{Copy} has changed since it was made. Take another backup.");
+        if (!File.Exists(DatabaseCopyPath))
+            throw new BackupException($"{DatabaseCopyPath} is missing. Take another backup.");
+        if (!Manifest.HashOf(DatabaseCopyPath).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase))
+            throw new BackupException($"{DatabaseCopyPath} has changed since it was made. Take another backup.");
         await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);
     }
 
@@ -82,7 +82,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         {
             return false; // A read-only manifest can still be deleted.
         }
-        catch (IOException) when (IsThere)
+        catch (IOException) when (Exists)
         {
             return true;
         }

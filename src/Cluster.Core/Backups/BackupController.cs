@@ -17,8 +17,8 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(10);
 
-    private readonly BackupShelf _directory = new(options.Folder);
-    private readonly ScheduledPruning _pruning = new(store, new BackupShelf(options.Folder), options.Keep);
+    private readonly BackupDirectory _directory = new(options.Folder);
+    private readonly ScheduledPruning _pruning = new(store, new BackupDirectory(options.Folder), options.Keep);
     private volatile string? _vanishedWarning;
     private volatile string? _sameDiskWarning;
     private volatile string? _incompleteWarning;
@@ -57,7 +57,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         using var clearWarningsOnStop = stop.Register(() =>
         {
             _incompleteWarning = _lostEventsWarning = _unreadableWarning = null;
-            _pruning.EndWarning();
+            _pruning.ClearWarning();
         });
         var task = new BackgroundTask(
             Name,
@@ -84,12 +84,12 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     private async Task<NextStep> BackUpIfDueAsync(ILogger log, CancellationToken stop)
     {
         var now = time.GetUtcNow();
-        using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
-        var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
-        var existing = _directory.Of(id, await BackupOrigin.OfAsync(source).ConfigureAwait(false));
+        using var source = await BulkConnection.OpenAsync(store).ConfigureAwait(false);
+        var id = await source.ReadTextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
+        var existing = _directory.ListForDatabase(id, await BackupOrigin.ReadAsync(source).ConfigureAwait(false));
         var folder = new BackupFolder(store, options.Folder);
         if (_directory.IsEmpty)
-            _vanishedWarning ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
+            _vanishedWarning ??= await folder.VanishedWarningAsync(source.Db).ConfigureAwait(false);
 
         // These backups must not postpone the next one: one dated in the future by a wrong clock, one of a stale
         // standby, and one without the files that are wanted.
@@ -103,12 +103,12 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         {
             if (last is not null)
                 await _pruning.MakeRoomAsync(last, existing.Count(), Files, log, stop).ConfigureAwait(false);
-            var progress = new FileTally();
-            last = _awaitingCleanup = await new NewBackup(store, _directory) { Files = Files, Tally = progress }
+            var progress = new FileProgress();
+            last = _awaitingCleanup = await new NewBackup(store, _directory) { Files = Files, Progress = progress }
                 .MakeAsync(now, stop)
                 .ConfigureAwait(false);
             LogBackupMade(log, last.Folder);
-            foreach (var note in ((string?[])[last.OtherSchemas, _directory.OfOtherOrigins(last)]).OfType<string>())
+            foreach (var note in ((string?[])[last.OtherSchemas, _directory.OtherOriginsNote(last)]).OfType<string>())
                 LogNote(log, note);
             foreach (var problem in progress.Problems)
                 LogFileMissing(log, problem);
@@ -122,8 +122,8 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             last is not null && _directory.WithMoreEventsThan(last) is { } older ? last.LostEventsNote(older) : null;
         if (_awaitingCleanup is { } made)
             await PruneAndRecordAsync(made, folder, log).ConfigureAwait(false);
-        _unreadableWarning = _directory.Warnings.Concat(_directory.DatedAfter(now)).FirstOrDefault();
-        _sameDiskWarning = folder.OnTheDatabasesDisk();
+        _unreadableWarning = _directory.Warnings.Concat(_directory.FutureDateWarnings(now)).FirstOrDefault();
+        _sameDiskWarning = folder.SameDiskWarning();
         return NextStep.After(
             TimeSpan.FromMilliseconds(Math.Clamp(wait.TotalMilliseconds, 100, PollInterval.TotalMilliseconds))
         );
@@ -134,7 +134,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         if (Directory.Exists(made.Folder))
         {
             await _pruning.PruneAsync(made, Files, log).ConfigureAwait(false);
-            await folder.NoteAsync(made).ConfigureAwait(false);
+            await folder.RecordAsync(made).ConfigureAwait(false);
         }
 
         _awaitingCleanup = null;

@@ -27,11 +27,11 @@ public sealed class BackupOptions
     internal DateTimeOffset? DueAfter(DateTimeOffset moment) =>
         new Calendar(Schedule, TimeZoneInfo.Local).After(moment);
 
-    internal IEnumerable<string> Faults(DateTimeOffset now)
+    internal IEnumerable<string> Validate(DateTimeOffset now)
     {
         if (Keep is < 1 or > 10_000)
             yield return $"Cluster:Backup:Keep is {Keep}; give 1 to 10,000.";
-        if (Folder.Length > 0 && Calendar.Fault(Schedule, now) is { } error)
+        if (Folder.Length > 0 && Calendar.Validate(Schedule, now) is { } error)
             yield return $"Cluster:Backup:Schedule is {error}";
     }
 }

@@ -19,14 +19,15 @@ internal static class BackupOrigin
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)"];
 
     /// <summary>Returns the database's origin: its identity, followed by the id of its last restore, if any.</summary>
-    public static async Task<string> OfAsync(WholeStore source)
+    public static async Task<string> ReadAsync(BulkConnection source)
     {
         var store = source.Address;
-        var identity = (await ServedPlace.ReadAsync(source.Db, store).ConfigureAwait(false)).Identity;
+        var identity = (await ServedIdentity.ReadAsync(source.Db, store).ConfigureAwait(false)).Identity;
         if (!await Migrations.ExistsAsync(source.Db, store, Table).ConfigureAwait(false))
             return identity;
         return
-            await source.Db.AskAsync($"SELECT id FROM {store.Table(Table)}").ConfigureAwait(false) is string restoreId
+            await source.Db.ScalarAsync($"SELECT id FROM {store.Table(Table)}").ConfigureAwait(false)
+                is string restoreId
             ? $"{identity}#{restoreId}"
             : identity;
     }
@@ -34,7 +35,7 @@ internal static class BackupOrigin
     /// <summary>
     /// Stores a new restore id. It creates the table first, because the backup of an older release lacks it.
     /// </summary>
-    public static Task RenewAsync(WholeStore target) =>
+    public static Task RenewAsync(BulkConnection target) =>
         target.Db.RunAllAsync([
             new(Statements(target.Address).Single()),
             new(

@@ -35,15 +35,15 @@ internal sealed record Manifest(
 )
 {
     /// <summary>The format of a backup whose database refers to no objects in file stores.</summary>
-    public const int First = 1;
+    public const int FirstFormat = 1;
 
     /// <summary>
     /// The format of a backup whose database refers to objects in file stores. An older CLI would neither restore nor
     /// protect them.
     /// </summary>
-    public const int WithFileStores = 2;
+    public const int FileStoresFormat = 2;
 
-    public const int Newest = WithFileStores;
+    public const int NewestFormat = FileStoresFormat;
     public const string Name = "manifest.json";
 
     private const int MaxBytes = 1 << 20;
@@ -77,14 +77,14 @@ internal sealed record Manifest(
 
     /// <summary>Whether the backup was made without files, although some were outside the database.</summary>
     [JsonIgnore]
-    public bool LeavesFilesOut => Format >= WithFileStores && Files is null && !HasNoneOutside;
+    public bool LeavesFilesOut => Format >= FileStoresFormat && Files is null && !HasNoneOutside;
 
     /// <summary>The number of files that were lost, damaged or unreadable when the backup was made.</summary>
     [JsonIgnore]
     public long MissingFiles => BrokenFiles + (Files?.Lost ?? 0);
 
     /// <summary>Returns the path of the database copy in a backup's folder.</summary>
-    public static string CopyIn(string folder, string schema) =>
+    public static string DatabaseCopyPath(string folder, string schema) =>
         Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
 
     public static string HashOf(string file)
@@ -111,7 +111,7 @@ internal sealed record Manifest(
 
     /// <summary>Reads the manifest in a backup's folder.</summary>
     /// <exception cref="BackupException">The folder has no manifest that this release can read.</exception>
-    public static Manifest In(string folder)
+    public static Manifest Read(string folder)
     {
         if (IsDenied(folder))
             throw new BackupException(
@@ -126,10 +126,10 @@ internal sealed record Manifest(
         {
             var manifest = JsonSerializer.Deserialize(File.ReadAllText(file.FullName), ManifestJson.Default.Manifest)
                 ?? throw new JsonException("It is null.");
-            return manifest.Format <= Newest
+            return manifest.Format <= NewestFormat
                 ? manifest
                 : throw new BackupException(
-                    $"{file} has format {manifest.Format}; this release reads up to {Newest}. "
+                    $"{file} has format {manifest.Format}; this release reads up to {NewestFormat}. "
                         + "Use the release that made the backup."
                 );
         }

@@ -6,13 +6,13 @@ using ActorCluster.Storage;
 namespace ActorCluster.Backups;
 
 /// <summary>Makes one backup while the nodes are running.</summary>
-internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
+internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
 {
     /// <summary>The file contents to back up, or null to leave out the files that are outside the database.</summary>
     public FileContents? Files { get; init; }
 
     /// <summary>Receives the progress, and the files that are skipped because they cannot be read.</summary>
-    public FileTally Tally { get; init; } = new();
+    public FileProgress Progress { get; init; } = new();
 
     /// <summary>
     /// Makes the backup. Its folder gets its final name, the time of the snapshot, only once the backup is complete,
@@ -24,7 +24,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
         var sinceNow = Stopwatch.StartNew();
         if (store.File is { } file && !File.Exists(file))
             throw new BackupException($"{file} does not exist, or this user may not see it.");
-        using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+        using var source = await BulkConnection.OpenAsync(store).ConfigureAwait(false);
         var hasFileTables = (await EnsureClusterDatabaseAsync(source).ConfigureAwait(false)).Contains(
             FileTables.ObjectsName
         );
@@ -45,7 +45,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
                     cancel
                 )
                 .ConfigureAwait(false);
-            Tally.Begin("verifying the backup");
+            Progress.Begin("verifying the backup");
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(backup.Folder);
             return backup with { Folder = unfinished.Finish(directory.PathOf(backup.Manifest.MadeAt)) };
@@ -53,7 +53,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
         catch
         {
             unfinished.Dispose();
-            BackupShelf.TryDelete(unfinished.Folder); // If this fails, a later backup deletes or reports the folder.
+            BackupDirectory.TryDelete(unfinished.Folder); // If this fails, a later backup deletes or reports the folder.
             throw;
         }
     }
@@ -65,11 +65,11 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
     /// <summary>
     /// Checks that the database is a cluster's and not half restored, and returns the names of its tables.
     /// </summary>
-    private async Task<IEnumerable<string>> EnsureClusterDatabaseAsync(WholeStore source)
+    private async Task<IEnumerable<string>> EnsureClusterDatabaseAsync(BulkConnection source)
     {
         var tables = await source.TablesAsync().ConfigureAwait(false);
-        if (tables.Contains(StorePreparation.HalfRestored))
-            throw new BackupException(StorePreparation.NotRestored(store));
+        if (tables.Contains(StorePreparation.RestoreMarkerTable))
+            throw new BackupException(StorePreparation.DescribeIncompleteRestore(store));
         return tables.Contains("ac_store")
             ? tables
             : throw new BackupException(
@@ -90,7 +90,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
     /// <param name="now">Returns the current time.</param>
     /// <param name="cancel">Stops the backup.</param>
     private async Task<Backup> CopyAsync(
-        WholeStore source,
+        BulkConnection source,
         FileContents? databaseFiles,
         string folder,
         int serverVersion,
@@ -98,25 +98,27 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
         CancellationToken cancel
     )
     {
-        var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
-        var origin = await BackupOrigin.OfAsync(source).ConfigureAwait(false);
+        var id = await source.ReadTextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
+        var origin = await BackupOrigin.ReadAsync(source).ConfigureAwait(false);
         var files = databaseFiles is null ? null : Files;
-        var copies = new BackupFiles(folder) { Known = new FileHashes(directory.All) };
+        var copies = new BackupFiles(folder) { ExpectedHashes = new FileHashes(directory.All) };
         if (files is not null)
-            await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
+            await copies.CopyAsync(files, Progress, cancel).ConfigureAwait(false);
 
-        Tally.Begin("copying the database");
-        var broken = new FileTally();
+        Progress.Begin("copying the database");
+        var broken = new FileProgress();
         var intact = databaseFiles is null
             ? []
-            : await DatabaseFileList.FindAsync(databaseFiles, copies.Known, broken, cancel).ConfigureAwait(false);
+            : await DatabaseFileList
+                .FindAsync(databaseFiles, copies.ExpectedHashes, broken, cancel)
+                .ConfigureAwait(false);
         var isStale = await PostgresScope.IsStaleAsync(source).ConfigureAwait(false);
         var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
         if (files is not null)
             await copies.DropDeletedAsync(files, cancel).ConfigureAwait(false);
         var hadNoneOutside = await HasNoneOutsideAsync(databaseFiles, cancel).ConfigureAwait(false);
         var madeAt = now(); // Copying the files may have taken hours.
-        var copy = Manifest.CopyIn(folder, store.Schema);
+        var copy = Manifest.DatabaseCopyPath(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
         var lostEvents =
             rows.ContainsKey(JournalSchema.Journal) && rows.ContainsKey(JournalSchema.Snapshots)
@@ -127,8 +129,9 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
             ? null
             : await DatabaseFileList.WriteAsync(folder, databaseFiles, intact, cancel).ConfigureAwait(false);
         if (files is not null)
-            await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
-        var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
+            await copies.CopyAsync(files, Progress, cancel).ConfigureAwait(false);
+        var format =
+            rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.FileStoresFormat : Manifest.FirstFormat;
         var manifest = new Manifest(
             format,
             id,
@@ -138,7 +141,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
             rows,
             origin,
             serverVersion,
-            copies.SummaryOf(Tally)
+            copies.SummaryOf(Progress)
         )
         {
             BrokenFiles = broken.Skipped,
@@ -146,13 +149,15 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
             IsStale = isStale,
             DatabaseFilesSha256 = listHash,
             HasNoneOutside =
-                format > Manifest.First
+                format > Manifest.FirstFormat
                 && hadNoneOutside
                 && await HasNoneOutsideAsync(databaseFiles, cancel).ConfigureAwait(false),
         };
-        if (files is not null && Tally.Skipped > 0)
-            (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(mismatch => Tally.Note(mismatch.Text));
-        Tally.AddSkipped(broken);
+        if (files is not null && Progress.Skipped > 0)
+            (await files.Locations.FindMismatchesAsync().ConfigureAwait(false)).ForEach(mismatch =>
+                Progress.Note(mismatch.Text)
+            );
+        Progress.AddSkipped(broken);
         return new Backup(folder, manifest) { OtherSchemas = otherSchemas };
     }
 }

@@ -27,6 +27,6 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms)
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
     {
         var placement = ShardRegions.NewPlacement(Node, new ShardHomes(Node.Store, Node.Events));
-        return ChatRoomRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Owners, placement);
+        return ChatRoomRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.ActorSetup, placement);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private bool _isClosed;
 
     /// <summary>The messages that are still being streamed.</summary>
-    public OpenMessages Open { get; } = new();
+    public OpenMessages OpenMessages { get; } = new();
 
     int IRoomRules.Members => _members.Count;
 
@@ -91,18 +91,18 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     public IReadOnlyList<MemberChange> Apply(RoomEvent roomEvent, long seq)
     {
-        Open.Apply(roomEvent, seq);
+        OpenMessages.Apply(roomEvent, seq);
         switch (roomEvent)
         {
             case CreatedEvent created:
                 _createdBy = created.User;
                 _isOwned = created.IsOwned;
                 return _kind == RoomKind.Direct
-                    ? [.. RoomKey.PeopleOf(key).Select(user => SetMember(user, seq, RoomRole.Member))]
+                    ? [.. RoomKey.UsersOf(key).Select(user => SetMember(user, seq, RoomRole.Member))]
                     : [SetMember(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
             case JoinedEvent(var user):
                 _invited.Remove(user);
-                Succession.Joins(user);
+                Succession.OnJoining(user);
                 return [SetMember(user, seq, _isOwned && _members.Count == 0 ? RoomRole.Owner : RoomRole.Member)];
             case LeftEvent(var user):
                 return Remove(user, isVoluntary: true);
@@ -132,7 +132,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         new(_createdBy, [.. _members.Values.OrderBy(m => m.Since)], clients)
         {
             State = _pinned.Seqs.IsEmpty ? null : _pinned,
-            Charter = Succession.SaveIn(
+            Metadata = Succession.SaveIn(
                 new(
                     _isOwned,
                     _isClosed,
@@ -148,7 +148,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                     ],
                     Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
                     FirstReadable = _erased?.Save() ?? [],
-                    OpenMessages = Open.Save(),
+                    OpenMessages = OpenMessages.Save(),
                 }
             ),
         };
@@ -157,19 +157,19 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     public void Restore(RoomSnapshot snapshot)
     {
         _createdBy = snapshot.CreatedBy;
-        _isOwned = snapshot.Charter.IsOwned;
-        _isClosed = snapshot.Charter.IsClosed;
+        _isOwned = snapshot.Metadata.IsOwned;
+        _isClosed = snapshot.Metadata.IsClosed;
         foreach (var member in snapshot.Members)
             _members[member.User] = member;
         _pinned = snapshot.State as PinnedMessages ?? PinnedMessages.None;
-        _banned.UnionWith(snapshot.Charter.Banned);
-        _blockers.UnionWith(snapshot.Charter.Blockers);
-        foreach (var (index, user) in snapshot.Charter.Invited.Index())
-            _invited[user] = snapshot.Charter.InvitedBy.ElementAtOrDefault(index) ?? "";
-        Succession.Restore(snapshot.Charter);
-        Open.Restore(snapshot.Charter.OpenMessages);
-        if (snapshot.Charter.FirstReadable.Count > 0)
-            (_erased = new(_members)).Restore(snapshot.Charter);
+        _banned.UnionWith(snapshot.Metadata.Banned);
+        _blockers.UnionWith(snapshot.Metadata.Blockers);
+        foreach (var (index, user) in snapshot.Metadata.Invited.Index())
+            _invited[user] = snapshot.Metadata.InvitedBy.ElementAtOrDefault(index) ?? "";
+        Succession.Restore(snapshot.Metadata);
+        OpenMessages.Restore(snapshot.Metadata.OpenMessages);
+        if (snapshot.Metadata.FirstReadable.Count > 0)
+            (_erased = new(_members)).Restore(snapshot.Metadata);
     }
 
     // The steps of Decide return null to pass a command on. They use statements, because in a switch or conditional
@@ -205,7 +205,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             case EndStreamCommand { How: StreamState.Stopped } stop:
                 return Stop(stop);
             case EndStreamCommand { How: StreamState.Interrupted } end:
-                return Open.End(end);
+                return OpenMessages.End(end);
             default:
                 return null;
         }
@@ -287,8 +287,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             ManageCommand manage => Manage(manage, member.Role),
             SetDataCommand => RoomRefusal.NotAllowed, // Step 5 has accepted it for those who may.
             SayCommand say => Say(say),
-            AppendCommand append => Open.WhyNotAppend(append.User, append.Of),
-            EndStreamCommand end => Open.End(end),
+            AppendCommand append => OpenMessages.CheckAppend(append.User, append.MessageSeq),
+            EndStreamCommand end => OpenMessages.End(end),
             ChangeCommand change => Change(change, member),
             _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
         };
@@ -299,9 +299,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     private RoomDecision Say(SayCommand say, RoomEvent? first = null)
     {
-        if (say.Found.Count < say.Files.Count)
+        if (say.AttachableFiles.Count < say.Files.Count)
             return RoomRefusal.NoSuchFile;
-        if (say.IsStreamed && Open.IsFullFor(say.User))
+        if (say.IsStreamed && OpenMessages.IsFullFor(say.User))
             return RoomRefusal.TooManyOpen;
         return new RoomDecision(say.ToEvent()) { First = first };
     }
@@ -311,19 +311,19 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         var member = stop.IsAdmin ? AsOwner(stop.User) : _members.GetValueOrDefault(stop.User);
         if (member is null || _createdBy is null)
             return RoomRefusal.NotInRoom;
-        if (stop.Original is not { IsDeleted: false } message || stop.Of < ReadsFrom(member.User))
+        if (stop.Original is not { IsDeleted: false } message || stop.MessageSeq < ReadsFrom(member.User))
             return RoomRefusal.NoSuchMessage;
         var mayStop =
             member.User == message.User
             || member.User == stop.Asker
             || member.Role >= RoomRole.Moderator
             || _kind == RoomKind.Direct;
-        return mayStop ? Open.End(stop) : RoomRefusal.NotAllowed;
+        return mayStop ? OpenMessages.End(stop) : RoomRefusal.NotAllowed;
     }
 
     private RoomDecision Block(BlockCommand block)
     {
-        if (RoomKey.PeopleOf(key) is not [_, _] both || !both.Contains(block.User))
+        if (RoomKey.UsersOf(key) is not [_, _] both || !both.Contains(block.User))
             return RoomRefusal.NotAllowed;
         var changesState = _blockers.Contains(block.User) == block.IsOff;
         return changesState ? new BlockedEvent(block.User, block.IsOff) : default(RoomDecision);
@@ -345,7 +345,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     {
         var isDirect = _kind == RoomKind.Direct;
         var needsInvitation = isDirect
-            ? !RoomKey.PeopleOf(key).Contains(command.User)
+            ? !RoomKey.UsersOf(key).Contains(command.User)
             : _kind == RoomKind.Private && command is JoinCommand;
         if (needsInvitation)
             return RoomRefusal.NotInvited;
@@ -371,7 +371,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             return new(null, KnownSeq: known.Since);
         if (_erased?.IsAbsent(join.User) == true)
             return new JoinedEvent(join.User);
-        var reopens = (_isClosed || _members.Count > 0) && Succession.Reclaims(join.User);
+        var reopens = (_isClosed || _members.Count > 0) && Succession.MayReclaim(join.User);
         var mayEnterPrivate = join.IsAdmin || reopens || _invited.ContainsKey(join.User);
         if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !mayEnterPrivate))
             return RoomRefusal.NotInvited;
@@ -403,7 +403,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         var user = erase.User;
         if (erase.KeepsMembership(JoinedSeq(user)))
             yield break;
-        var leave = erase.Keeps(Gains.Invitation) ? default : Leave(user);
+        var leave = erase.Keeps(GainedRights.Invitation) ? default : Leave(user);
         if (leave.Event is { } left)
             yield return left;
         foreach (var later in leave.Then ?? [])
@@ -415,9 +415,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private IEnumerable<RoomEvent> ErasePartner(EraseCommand erase)
     {
         var user = erase.User;
-        if (!RoomKey.PeopleOf(key).Contains(user))
+        if (!RoomKey.UsersOf(key).Contains(user))
             yield break;
-        if (_blockers.Contains(user) && !erase.Keeps(Gains.Block))
+        if (_blockers.Contains(user) && !erase.Keeps(GainedRights.Block))
             yield return new BlockedEvent(user, IsOff: true);
         yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessage) ? erase.UpTo : 0);
     }
@@ -500,7 +500,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     private RoomDecision Change(ChangeCommand change, RoomMember member)
     {
-        if (change.Original is not { IsDeleted: false } message || change.Of < ReadsFrom(member.User))
+        if (change.Original is not { IsDeleted: false } message || change.MessageSeq < ReadsFrom(member.User))
             return RoomRefusal.NoSuchMessage;
         var isOwn = message.User == member.User;
         ChangedEvent changed;
@@ -510,12 +510,12 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 return RoomRefusal.StillOpen;
             case EditCommand edit when isOwn:
                 var data = edit.Data.Length > 0 ? edit.Data : message.Data;
-                changed = new EditedEvent(member.User, edit.Of, edit.Text) { Data = data };
+                changed = new EditedEvent(member.User, edit.MessageSeq, edit.Text) { Data = data };
                 return edit.Text == message.Text && data == message.Data ? default : changed;
             case DeleteCommand delete when isOwn || member.Role >= RoomRole.Moderator:
-                return new DeletedEvent(member.User, delete.Of);
+                return new DeletedEvent(member.User, delete.MessageSeq);
             case ReactCommand react:
-                changed = new ReactedEvent(member.User, react.Of, react.Emoji, react.IsOff);
+                changed = new ReactedEvent(member.User, react.MessageSeq, react.Emoji, react.IsOff);
                 if (changed.Apply(message, 0) == message)
                     return default;
                 var same = message.Reactions.FirstOrDefault(r => r.Emoji == react.Emoji);
@@ -574,8 +574,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     private IReadOnlyList<MemberChange> Remove(string user, bool isVoluntary = false)
     {
-        var successor = Succession.HeirOf(user);
-        Succession.Leaves(user, isVoluntary);
+        var successor = Succession.SuccessorOf(user);
+        Succession.OnLeaving(user, isVoluntary);
         _invited.Remove(user);
         _members.Remove(user);
         return successor is null

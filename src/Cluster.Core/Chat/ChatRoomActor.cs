@@ -16,14 +16,14 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
 {
     private static readonly TimeSpan s_reviewEvery = TimeSpan.FromSeconds(1);
 
-    private readonly RoomOwnerSetup _setup;
+    private readonly RoomActorSetup _setup;
     private readonly ChatRoom _room;
     private RoomDrafts? _drafts;
 
-    public ChatRoomActor(string room, RoomOwnerSetup setup)
+    public ChatRoomActor(string room, RoomActorSetup setup)
         : this(room, setup, new ChatRoom(room)) { }
 
-    private ChatRoomActor(string key, RoomOwnerSetup setup, ChatRoom room)
+    private ChatRoomActor(string key, RoomActorSetup setup, ChatRoom room)
         : base(key, setup, room)
     {
         _setup = setup;
@@ -33,7 +33,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     /// <summary>Akka.NET sets this when it creates the actor.</summary>
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props PropsOf(string room, RoomOwnerSetup setup) =>
+    public static Props PropsOf(string room, RoomActorSetup setup) =>
         EntitySetup.PropsOf(() => new ChatRoomActor(room, setup));
 
     protected override void Serve(object message, IActorRef sender)
@@ -48,12 +48,12 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                 HandleLoaded(loaded);
                 break;
             case Saved saved:
-                _drafts?.Stored(saved.MessageSeq, saved.Draft);
-                Outbox.Answer(saved.Caller, saved.Answer);
+                _drafts?.RecordStored(saved.MessageSeq, saved.Draft);
+                Outbox.Reply(saved.Caller, saved.Answer);
                 break;
             case DraftWanted wanted:
-                if (_drafts?.Find(wanted.Of) is { } draft)
-                    Outbox.Broadcast(WholeTextSignal(wanted.Of, draft));
+                if (_drafts?.Find(wanted.MessageSeq) is { } draft)
+                    Outbox.Broadcast(WholeTextSignal(wanted.MessageSeq, draft));
                 break;
             case EntitySubscribe when _drafts is not null:
                 base.Serve(message, sender);
@@ -76,16 +76,16 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         StartTrackingDrafts();
         if (_drafts is null)
             return;
-        foreach (var messageSeq in _room.Open.Authors.Keys)
+        foreach (var messageSeq in _room.OpenMessages.Authors.Keys)
             Load(messageSeq, null, ActorRefs.Nobody);
     }
 
     protected override RoomCommand WithMemory(RoomCommand found) =>
-        found is EndStreamCommand end ? end with { Draft = end.Draft.OrNewer(_drafts?.Find(end.Of)) } : found;
+        found is EndStreamCommand end ? end with { Draft = end.Draft.OrNewer(_drafts?.Find(end.MessageSeq)) } : found;
 
     private void StartTrackingDrafts()
     {
-        if (_drafts is not null || _room.Open.Authors.Count == 0)
+        if (_drafts is not null || _room.OpenMessages.Authors.Count == 0)
             return;
         _drafts = new RoomDrafts(_room, _setup.Entities.Time);
         Timers.StartPeriodicTimer(nameof(Review), Review.Instance, s_reviewEvery);
@@ -94,20 +94,20 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     /// <summary>Interrupts overdue messages, and stops the timer once no message is open.</summary>
     private void ReviewDrafts()
     {
-        if (_room.Open.Authors.Count == 0)
+        if (_room.OpenMessages.Authors.Count == 0)
         {
             Timers.Cancel(nameof(Review));
             _drafts = null;
         }
-        else if (_setup.Journal.IsAway())
+        else if (_setup.Journal.IsUnavailable())
         {
-            _drafts!.ExcuseSilence();
+            _drafts!.RestartTimeouts();
         }
         else
         {
             // The lookup would not find a message that is yet to be committed.
             foreach (var messageSeq in _drafts!.Review().Where(messageSeq => messageSeq <= LastSequenceNr))
-                ActOnMessage(new EndStreamCommand("", messageSeq, StreamState.Interrupted));
+                ExecuteOwnChange(new EndStreamCommand("", messageSeq, StreamState.Interrupted));
         }
     }
 
@@ -118,8 +118,8 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     private void Append(RoomCall call, IActorRef caller, bool mayLoad)
     {
         var append = (AppendCommand)call.Command;
-        var rejection = append.Of > LastSequenceNr ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
-        var before = _drafts?.Find(append.Of);
+        var rejection = append.MessageSeq > LastSequenceNr ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
+        var before = _drafts?.Find(append.MessageSeq);
         if (rejection == RoomRefusal.None && before is not null)
             rejection = _drafts!.Append(append);
 
@@ -128,24 +128,24 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         var mayLackStoredPiece = rejection == RoomRefusal.WrongPiece && append.IsStored;
         if (mayLoad && (isNotLoaded || mayLackStoredPiece))
         {
-            Load(append.Of, call, caller);
+            Load(append.MessageSeq, call, caller);
             return;
         }
 
-        var reply = new EntityAnswer(call.Number, new RoomReply(rejection, 0, 0));
+        var reply = new CallReply(call.Number, new RoomReply(rejection, 0, 0));
         if (rejection != RoomRefusal.None)
         {
             ReplyAfterConfirmation(caller, reply);
             return;
         }
 
-        var draft = _drafts!.Find(append.Of)!;
+        var draft = _drafts!.Find(append.MessageSeq)!;
         if (!ReferenceEquals(draft, before))
-            Outbox.Broadcast(new DraftChanged(Key, append.Of, LastSequenceNr, append.Piece));
-        if (append.IsStored && !_drafts.IsStored(append.Of))
-            Save(new Saved(append.Of, draft, caller, reply));
+            Outbox.Broadcast(new DraftChanged(Key, append.MessageSeq, LastSequenceNr, append.Piece));
+        if (append.IsStored && !_drafts.IsStored(append.MessageSeq))
+            Save(new Saved(append.MessageSeq, draft, caller, reply));
         else
-            Outbox.Answer(caller, reply);
+            Outbox.Reply(caller, reply);
     }
 
     private void Load(long messageSeq, RoomCall? call, IActorRef caller) =>
@@ -163,12 +163,12 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         if (loaded.Cause is { } cause)
         {
             if (loaded.Call is { } failed)
-                Outbox.Answer(loaded.Caller, EntityAnswer.Failed(failed.Number, EntityFailure.OfStore(cause)));
+                Outbox.Reply(loaded.Caller, CallReply.Failed(failed.Number, EntityFailure.OfStore(cause)));
             return;
         }
 
         var before = _drafts?.Find(loaded.MessageSeq);
-        _drafts?.Stored(loaded.MessageSeq, loaded.Draft);
+        _drafts?.RecordStored(loaded.MessageSeq, loaded.Draft);
         if (_drafts?.Find(loaded.MessageSeq) is { Version: > 0 } draft && draft != before)
             Outbox.Broadcast(WholeTextSignal(loaded.MessageSeq, draft));
         if (loaded.Call is { } call)
@@ -192,7 +192,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                     saved with
                     {
                         MessageSeq = 0,
-                        Answer = EntityAnswer.Failed(saved.Answer.Number, EntityFailure.OfStore(cause)),
+                        Answer = CallReply.Failed(saved.Answer.Number, EntityFailure.OfStore(cause)),
                     }
             );
     }
@@ -211,7 +211,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     }
 
     /// <summary>The result of writing a draft. The message's sequence number is 0 if the write failed.</summary>
-    private sealed record Saved(long MessageSeq, Draft Draft, IActorRef Caller, EntityAnswer Answer)
+    private sealed record Saved(long MessageSeq, Draft Draft, IActorRef Caller, CallReply Answer)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 

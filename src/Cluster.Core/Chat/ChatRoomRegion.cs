@@ -32,7 +32,7 @@ internal static class ChatRoomRegion
         ActorSystem system,
         RegionPlan plan,
         RoomSettings settings,
-        RoomOwnerSetup actorSetup,
+        RoomActorSetup actorSetup,
         IShardAllocationStrategy? placement = null
     ) =>
         ShardRegions.StartAsync(

@@ -41,7 +41,7 @@ internal sealed class ErasedPartners(Dictionary<string, RoomMember> members)
     public IReadOnlyList<(string User, long Seq)> Save() =>
         [.. _firstReadable.Select(first => (first.Key, first.Value))];
 
-    public void Restore(RoomCharter metadata)
+    public void Restore(ChatRoomMetadata metadata)
     {
         foreach (var (user, first) in metadata.FirstReadable)
             _firstReadable[user] = first;

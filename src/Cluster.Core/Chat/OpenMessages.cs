@@ -26,9 +26,9 @@ internal sealed class OpenMessages
     /// <summary>
     /// Returns why a user who may post in the room cannot append to a message, or <see cref="RoomRefusal.None"/>.
     /// </summary>
-    public RoomRefusal WhyNotAppend(string user, long of)
+    public RoomRefusal CheckAppend(string user, long messageSeq)
     {
-        if (!_authors.TryGetValue(of, out var author))
+        if (!_authors.TryGetValue(messageSeq, out var author))
             return RoomRefusal.NotOpen;
         return author == user ? RoomRefusal.None : RoomRefusal.NotAllowed;
     }
@@ -39,7 +39,7 @@ internal sealed class OpenMessages
     public RoomDecision End(EndStreamCommand end)
     {
         var isByWriter = end is { How: not StreamState.Stopped, User.Length: > 0 };
-        if (!_authors.TryGetValue(end.Of, out var author))
+        if (!_authors.TryGetValue(end.MessageSeq, out var author))
         {
             var isRetry = end.Original?.Stream == end.How && end.Original.User == end.User;
             return !isByWriter || isRetry ? RoomRefusal.None : RoomRefusal.NotOpen;
@@ -50,7 +50,7 @@ internal sealed class OpenMessages
             return RoomRefusal.WrongPiece;
 
         // The retention or an erasure may have deleted the message, which then ends without a text.
-        var ended = new EditedEvent(author, end.Of, Text: null) { Stream = end.How };
+        var ended = new EditedEvent(author, end.MessageSeq, Text: null) { Stream = end.How };
         return end.Original is { IsDeleted: false } message
             ? ended with
             {
@@ -65,7 +65,7 @@ internal sealed class OpenMessages
         if (roomEvent is SaidEvent { Stream: StreamState.Open })
             _authors[seq] = roomEvent.User;
         else if (roomEvent is ChangedEvent { EndsStream: true } end)
-            _authors.Remove(end.Of);
+            _authors.Remove(end.MessageSeq);
     }
 
     public IReadOnlyList<(long Seq, string User)> Save() =>

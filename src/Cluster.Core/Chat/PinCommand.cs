@@ -11,26 +11,26 @@ namespace ActorCluster.Chat;
 /// Pins a message or, with <c>IsOff</c>, unpins it. Moderators and owners may do so, and in a direct conversation both
 /// users.
 /// </summary>
-internal sealed record PinCommand(string User, long Of, bool IsOff = false) : ChangeCommand(User, Of)
+internal sealed record PinCommand(string User, long MessageSeq, bool IsOff = false) : ChangeCommand(User, MessageSeq)
 {
-    public override uint Mark => MarkOf(IsOff ? "unpin" : "pin", number: Of);
+    public override uint ContentFingerprint => ComputeFingerprint(IsOff ? "unpin" : "pin", number: MessageSeq);
 
     /// <summary>Decides on the command, given that the message exists and the user may read it.</summary>
     public RoomDecision Decide(RoomKind kind, RoomRole role, PinnedMessages pinned)
     {
         if (role < RoomRole.Moderator && kind != RoomKind.Direct && !IsAdmin)
             return RoomRefusal.NotAllowed;
-        var changesState = pinned.Seqs.Contains(Of) == IsOff;
-        return changesState ? new PinnedEvent(User, Of, IsOff) : default(RoomDecision);
+        var changesState = pinned.Seqs.Contains(MessageSeq) == IsOff;
+        return changesState ? new PinnedEvent(User, MessageSeq, IsOff) : default(RoomDecision);
     }
 }
 
 /// <summary>The user pinned a message, or unpinned it.</summary>
-internal sealed record PinnedEvent(string User, long Of, bool IsOff) : RoomEvent(User)
+internal sealed record PinnedEvent(string User, long MessageSeq, bool IsOff) : RoomEvent(User)
 {
     public override string Kind => "pinned";
 
-    public override EventFacts Describe() => new(RoomEntryKind.Pinned) { Of = Of, IsOff = IsOff };
+    public override EventFacts Describe() => new(RoomEntryKind.Pinned) { MessageSeq = MessageSeq, IsOff = IsOff };
 }
 
 /// <summary>The sequence numbers of a room's pinned messages, in the order in which they were pinned.</summary>
@@ -47,9 +47,9 @@ internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
     public PinnedMessages After(RoomEvent roomEvent) =>
         roomEvent switch
         {
-            PinnedEvent { IsOff: false } pinned => new([.. Seqs.TakeLast(Max - 1), pinned.Of]),
-            PinnedEvent unpinned => new(Seqs.Remove(unpinned.Of)),
-            DeletedEvent deleted when Seqs.Contains(deleted.Of) => new(Seqs.Remove(deleted.Of)),
+            PinnedEvent { IsOff: false } pinned => new([.. Seqs.TakeLast(Max - 1), pinned.MessageSeq]),
+            PinnedEvent unpinned => new(Seqs.Remove(unpinned.MessageSeq)),
+            DeletedEvent deleted when Seqs.Contains(deleted.MessageSeq) => new(Seqs.Remove(deleted.MessageSeq)),
             _ => this,
         };
 }
@@ -63,13 +63,13 @@ internal sealed class PinCodec : IRoomCodec
         codecs.Command<PinCommand>(
             10,
             "Pin",
-            pin => new() { Of = pin.Of, Off = pin.IsOff },
+            pin => new() { Of = pin.MessageSeq, Off = pin.IsOff },
             wire => new(wire.User, wire.Of, wire.Off),
             Capability
         );
         codecs.Event<PinnedEvent>(
             "room.pinned.v1",
-            pinned => new() { Of = pinned.Of, Off = pinned.IsOff },
+            pinned => new() { Of = pinned.MessageSeq, Off = pinned.IsOff },
             wire => new(wire.User, wire.Of, wire.Off)
         );
         codecs.State("room.pins.v1", Write, Read);

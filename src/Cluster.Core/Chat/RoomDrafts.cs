@@ -26,16 +26,17 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
             .Select(open => (open.Key, open.Value.Draft!));
 
     /// <summary>Returns a message's draft; null if it has not been loaded yet, or the message has ended.</summary>
-    public Draft? Find(long of) => IsOpen(of) ? _entries.GetValueOrDefault(of)?.Draft : null;
+    public Draft? Find(long messageSeq) => IsOpen(messageSeq) ? _entries.GetValueOrDefault(messageSeq)?.Draft : null;
 
-    public bool IsStored(long of) => EntryOf(of) is var entry && entry.Draft?.Version <= entry.StoredVersion;
+    public bool IsStored(long messageSeq) =>
+        EntryOf(messageSeq) is var entry && entry.Draft?.Version <= entry.StoredVersion;
 
     /// <summary>Records a draft that was read from or written to the database.</summary>
-    public void Stored(long of, Draft draft)
+    public void RecordStored(long messageSeq, Draft draft)
     {
-        if (!IsOpen(of))
+        if (!IsOpen(messageSeq))
             return;
-        var entry = EntryOf(of);
+        var entry = EntryOf(messageSeq);
         entry.Draft = draft.OrNewer(entry.Draft);
         entry.StoredVersion = Math.Max(entry.StoredVersion, draft.Version);
     }
@@ -43,7 +44,7 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     /// <summary>Appends a piece. The draft must be loaded, and the user must be allowed to append to it.</summary>
     public RoomRefusal Append(AppendCommand append)
     {
-        var entry = EntryOf(append.Of);
+        var entry = EntryOf(append.MessageSeq);
         if (entry.Draft!.Outranks(append.Piece.Version))
             return RoomRefusal.NotAllowed;
         if (entry.Draft.With(append.Piece) is not { } draft)
@@ -56,7 +57,7 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     }
 
     /// <summary>Restarts the timeouts of all writers, because their pieces could not be accepted until now.</summary>
-    public void ExcuseSilence()
+    public void RestartTimeouts()
     {
         foreach (var entry in _entries.Values)
             entry.LastPieceAt = time.GetTimestamp();
@@ -74,12 +75,12 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         return
         [
             .. room
-                .Open.Authors.Where(open => IsOverdue(EntryOf(open.Key)) || !room.MaySpeak(open.Value))
+                .OpenMessages.Authors.Where(open => IsOverdue(EntryOf(open.Key)) || !room.MaySpeak(open.Value))
                 .Select(open => open.Key),
         ];
     }
 
-    private bool IsOpen(long messageSeq) => room.Open.Authors.ContainsKey(messageSeq);
+    private bool IsOpen(long messageSeq) => room.OpenMessages.Authors.ContainsKey(messageSeq);
 
     private bool IsOverdue(Entry entry) =>
         time.GetElapsedTime(entry.LastPieceAt) > SilenceMax || time.GetElapsedTime(entry.KnownSince) > OpenMax;

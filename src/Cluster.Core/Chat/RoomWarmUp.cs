@@ -69,7 +69,7 @@ internal static class RoomWarmUp
         async Task RunActorAsync(int messages, CancellationToken timeout)
         {
             var actor = system.ActorOf(
-                ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new EventRetention(TimeSpan.Zero, 0)))
+                ChatRoomActor.PropsOf(room, new RoomActorSetup(journal, new EventRetention(TimeSpan.Zero, 0)))
             );
             try
             {
@@ -77,10 +77,10 @@ internal static class RoomWarmUp
                 await Task.WhenAll(
                         Enumerable
                             .Range(1, messages + 1)
-                            .Select(number => actor.Ask<EntityAnswers>(Call(client, number), timeout))
+                            .Select(number => actor.Ask<CallReplies>(Call(client, number), timeout))
                     )
                     .ConfigureAwait(false);
-                await actor.Ask<EntityAnswers>(new RoomQuery(room, 0, ""), timeout).ConfigureAwait(false);
+                await actor.Ask<CallReplies>(new RoomQuery(room, 0, ""), timeout).ConfigureAwait(false);
             }
             finally
             {

@@ -24,7 +24,7 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
     /// Returns the member who becomes the owner if this user leaves: the one with the highest role, then the earliest
     /// join. Returns null if no successor is needed or available.
     /// </summary>
-    public RoomMember? HeirOf(string user)
+    public RoomMember? SuccessorOf(string user)
     {
         if (members.GetValueOrDefault(user)?.Role != RoomRole.Owner)
             return null;
@@ -34,14 +34,14 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
     }
 
     /// <summary>Returns whether the user may rejoin as the owner, even if the room is closed.</summary>
-    public bool Reclaims(string user) =>
+    public bool MayReclaim(string user) =>
         user == _lastOwner && !members.Values.Any(member => member.Role == RoomRole.Owner);
 
     /// <summary>
     /// Returns the event that sets the successor's role after a user has left. A guest stays a guest.
     /// </summary>
     public IReadOnlyList<RoomEvent> AfterLeaveOf(string user) =>
-        HeirOf(user) is { } successor
+        SuccessorOf(user) is { } successor
             ? [Appoint(successor.User, successor.Role == RoomRole.Guest ? RoomAct.Guest : RoomAct.Owner)]
             : [];
 
@@ -52,20 +52,20 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
     {
         if (_formerGuests.Contains(user))
             return [Appoint(user, RoomAct.Guest)];
-        return members.Count > 0 && Reclaims(user) ? [Appoint(user, RoomAct.Owner)] : [];
+        return members.Count > 0 && MayReclaim(user) ? [Appoint(user, RoomAct.Owner)] : [];
     }
 
     /// <summary>Called before a member is removed.</summary>
-    public void Leaves(string user, bool isOwnWish)
+    public void OnLeaving(string user, bool isVoluntary)
     {
         var role = members.GetValueOrDefault(user)?.Role;
         if (role == RoomRole.Guest && _formerGuests.Count < ChatRoom.ListedMax)
             _formerGuests.Add(user);
         if (role == RoomRole.Owner && members.Values.All(other => other.User == user || other.Role == RoomRole.Guest))
-            _lastOwner = isOwnWish ? user : "";
+            _lastOwner = isVoluntary ? user : "";
     }
 
-    public void Joins(string user) => _formerGuests.Remove(user);
+    public void OnJoining(string user) => _formerGuests.Remove(user);
 
     /// <summary>Returns whether the user is remembered as a former guest or as the last owner.</summary>
     public bool Remembers(string user) => user == _lastOwner || _formerGuests.Contains(user);
@@ -77,14 +77,14 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
             _lastOwner = "";
     }
 
-    public RoomCharter SaveIn(RoomCharter metadata) =>
+    public ChatRoomMetadata SaveIn(ChatRoomMetadata metadata) =>
         metadata with
         {
             FormerGuests = [.. _formerGuests.Order(StringComparer.Ordinal)],
             LastOwner = _lastOwner,
         };
 
-    public void Restore(RoomCharter metadata)
+    public void Restore(ChatRoomMetadata metadata)
     {
         _formerGuests.UnionWith(metadata.FormerGuests);
         _lastOwner = metadata.LastOwner;

@@ -64,7 +64,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         if (Authorizer is not null)
             return new(AuthorizeAndHandleAsync(caller, request));
         return Handle(
-            request.FavoursAdmins && Authorizer.HasAdminRole(user) ? caller with { IsAdmin = true } : caller,
+            request.DependsOnAdmin && Authorizer.HasAdminRole(user) ? caller with { IsAdmin = true } : caller,
             request
         );
     }
@@ -104,9 +104,9 @@ internal sealed class CommandDispatcher(IChatHost host)
 
     private async Task<Result<bool>> DecideAsync(Caller caller, Request request)
     {
-        var effects = await _effects.OfAsync(caller, request).ConfigureAwait(false);
+        var effects = await _effects.GetEffectsAsync(caller, request).ConfigureAwait(false);
         return await Authorizer!
-            .DecideAsync(caller, effects, request.Room, request.FavoursAdmins)
+            .DecideAsync(caller, effects, request.Room, request.DependsOnAdmin)
             .ConfigureAwait(false);
     }
 
@@ -120,7 +120,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         Rejection rejection
     )
     {
-        var result = await request.RejectAsync(CreateContext(caller), rejection).ConfigureAwait(false);
+        var result = await request.RejectUnlessAppliedAsync(CreateContext(caller), rejection).ConfigureAwait(false);
         if (result.Rejection is not null || !request.Effects.HasFlag(RoomEffects.Read))
             return result;
 

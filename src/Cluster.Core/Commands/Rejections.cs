@@ -10,10 +10,10 @@ namespace ActorCluster.Commands;
 internal static class Rejections
 {
     /// <summary>A retry delay in milliseconds. It is random, so that clients do not all retry at once.</summary>
-    public static int BusyForMs => Random.Shared.Next(250, 1_000);
+    public static int RetryDelayMs => Random.Shared.Next(250, 1_000);
 
     public static Rejection Overloaded() =>
-        new(nameof(HostFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = BusyForMs };
+        new(nameof(HostFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = RetryDelayMs };
 
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 

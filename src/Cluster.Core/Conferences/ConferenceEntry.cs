@@ -105,7 +105,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
                 DataText = message.Data,
                 IsDeleted = message.IsDeleted,
             },
-            DeletedEvent deleted => entry with { Of = deleted.Of },
+            DeletedEvent deleted => entry with { Of = deleted.MessageSeq },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
             ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
             ConferenceEvent.Assigned { Server: var server } => entry with { Node = server.Node, Text = server.Reason },

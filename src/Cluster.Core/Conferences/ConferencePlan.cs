@@ -26,13 +26,13 @@ public sealed record ConferencePlan
     public bool IsWebinar { get; init; }
 
     /// <summary>The maximum number of simultaneous participants, 1 to 1,000 (the default).</summary>
-    public int PeopleMax { get; init; } = Conference.PeopleMax;
+    public int PeopleMax { get; init; } = Conference.ParticipantsMax;
 
     /// <summary>Returns the message for the first invalid setting, or null if the plan is valid.</summary>
-    internal string? Fault()
+    internal string? FindError()
     {
-        if (PeopleMax is < 1 or > Conference.PeopleMax)
-            return $"A conference is for 1 to {Conference.PeopleMax} people, not for {PeopleMax}.";
+        if (PeopleMax is < 1 or > Conference.ParticipantsMax)
+            return $"A conference is for 1 to {Conference.ParticipantsMax} people, not for {PeopleMax}.";
         if (Expected < 0 || Expected > PeopleMax)
             return $"{Expected} people are expected, but 0 to {PeopleMax} may come.";
         if ((Media & ~MediaKinds.All) != 0)

@@ -4,20 +4,20 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Conferences;
 
 /// <summary>An immutable copy of a conference's state, for snapshots and for replies to queries.</summary>
-/// <param name="MadeBy">The user who created the conference; empty if that user was erased.</param>
+/// <param name="CreatedBy">The user who created the conference; empty if that user was erased.</param>
 /// <param name="Plan">The conference's settings.</param>
 /// <param name="IsStarted">Whether a host has opened the conference.</param>
 /// <param name="IsLocked">Whether users who were not admitted before are kept out.</param>
 /// <param name="HasEnded">Whether the conference has ended. A host may schedule it again.</param>
-/// <param name="People">The users whom the conference knows, the earliest first.</param>
+/// <param name="Participants">The users whom the conference knows, the earliest first.</param>
 /// <param name="Media">The conference's media server.</param>
 internal sealed record ConferenceState(
-    string MadeBy,
+    string CreatedBy,
     ConferencePlan Plan,
     bool IsStarted,
     bool IsLocked,
     bool HasEnded,
-    IReadOnlyList<Person> People,
+    IReadOnlyList<Participant> Participants,
     MediaPlace Media
 ) : IPagedState
 {
@@ -45,7 +45,7 @@ internal sealed record ConferenceState(
     /// Returns the participants after a name that fit into one frame, sorted by name, and the next page's cursor, which
     /// is empty after the last page.
     /// </summary>
-    public static (List<Person> People, string Next) PageOf(IEnumerable<Person> participants, string after)
+    public static (List<Participant> People, string Next) PageOf(IEnumerable<Participant> participants, string after)
     {
         var rest = participants
             .Where(participant => string.CompareOrdinal(participant.Name, after) > 0)
@@ -59,16 +59,21 @@ internal sealed record ConferenceState(
     public IPagedState With(IPagedState nextPage) =>
         this with
         {
-            People = [.. People.Concat(((ConferenceState)nextPage).People).OrderBy(participant => participant.Since)],
+            Participants =
+            [
+                .. Participants
+                    .Concat(((ConferenceState)nextPage).Participants)
+                    .OrderBy(participant => participant.Since),
+            ],
             Next = nextPage.Next,
         };
 
-    public Person? Find(string user) => People.FirstOrDefault(participant => participant.Name == user);
+    public Participant? Find(string user) => Participants.FirstOrDefault(participant => participant.Name == user);
 
     /// <summary>Returns the media server that a participant uses; null while that is not decided.</summary>
     public MediaPlace? ServerOf(string user) => Media.For(Find(user));
 
-    private static int SizeOf(Person participant) =>
+    private static int SizeOf(Participant participant) =>
         FrameBudget.OfText(
             participant.Name.Length
                 + (participant.Zone?.Length ?? 0)
@@ -77,7 +82,7 @@ internal sealed record ConferenceState(
 }
 
 /// <summary>Reads a conference's state from a <see cref="MembershipStatus"/>.</summary>
-internal static class ConferenceStandings
+internal static class ConferenceMembershipExtensions
 {
     extension(MembershipStatus membership)
     {

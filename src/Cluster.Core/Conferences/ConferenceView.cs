@@ -23,15 +23,19 @@ public sealed record ConferenceView(
     /// </summary>
     public bool IsPinned { get; init; }
 
-    internal static ConferenceView Of(ConferenceState state, long seq) =>
+    internal static ConferenceView From(ConferenceState state, long seq) =>
         new(
             seq,
             state.Plan,
             state.IsLocked,
             state.HasEnded,
-            [.. state.People.Where(p => p.Standing == PersonStanding.Here).Select(p => ConferencePerson.Of(p, state))],
-            [.. state.People.Where(p => p.Standing == PersonStanding.Waiting).Select(p => p.Name)],
-            [.. state.People.Where(p => p.IsHost).Select(p => p.Name)]
+            [
+                .. state
+                    .Participants.Where(p => p.Status == ParticipantStatus.Here)
+                    .Select(p => ConferencePerson.From(p, state)),
+            ],
+            [.. state.Participants.Where(p => p.Status == ParticipantStatus.Waiting).Select(p => p.Name)],
+            [.. state.Participants.Where(p => p.IsHost).Select(p => p.Name)]
         )
         {
             IsPinned = state.IsPinned,
@@ -49,7 +53,7 @@ public sealed record ConferencePerson(string Name, bool IsHost, bool IsMuted, bo
     /// <summary>Whether the participant is in the audience of a webinar, and cannot send.</summary>
     public bool IsInAudience { get; init; }
 
-    internal static ConferencePerson Of(Person participant, ConferenceState state) =>
+    internal static ConferencePerson From(Participant participant, ConferenceState state) =>
         new(participant.Name, participant.IsHost, participant.IsMuted, participant.HasHandUp, participant.Sends)
         {
             IsInAudience = !Webinar.MaySend(state.Plan, participant),

@@ -63,7 +63,7 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
             context.System,
             plan,
             Rooms.Settings,
-            Rooms.Owners,
+            Rooms.ActorSetup,
             ShardRegions.NewPlacement(Node),
             media
         );
@@ -82,7 +82,7 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
             () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy,
             log
         );
-        MediaMetrics.Show(Node.Meters, keeper, server);
+        MediaMetrics.Register(Node.Meters, keeper, server);
         context.System.ActorOf(Props.Create(() => new MediaKeeperActor(keeper)), MediaKeeperActor.Name);
         CoordinatedShutdown
             .Get(context.System)

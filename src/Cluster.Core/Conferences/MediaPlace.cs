@@ -2,9 +2,9 @@ namespace ActorCluster.Conferences;
 
 /// <summary>The node whose media server a conference or a participant uses, or the reason why there is none.</summary>
 /// <param name="Node">The node's name; empty for none.</param>
-/// <param name="Life">The id of the node's incarnation; 0 for none.</param>
+/// <param name="IncarnationId">The id of the node's incarnation; 0 for none.</param>
 /// <param name="Reason">Why this node was chosen, or why no node was.</param>
-internal sealed record MediaPlace(string Node, long Life, string Reason)
+internal sealed record MediaPlace(string Node, long IncarnationId, string Reason)
 {
     public static readonly MediaPlace None = new("", 0, "");
 
@@ -16,5 +16,5 @@ internal sealed record MediaPlace(string Node, long Life, string Reason)
     /// <summary>
     /// Returns a participant's server, given that this is the conference's; null while that is not decided.
     /// </summary>
-    public MediaPlace? For(Person? participant) => HasRelays ? participant?.Server : this;
+    public MediaPlace? For(Participant? participant) => HasRelays ? participant?.Server : this;
 }

@@ -53,12 +53,14 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
             context.Log
         )
         {
-            Logged = context.Doubts,
+            LoggedWarnings = context.SettingWarnings,
             OnlyReports = !node.OwnsCluster,
         };
         return _diagnostics.StartAsync(node.Times.DiagnosticsInterval);
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
-        node.Meters.Show("node.findings", "finding", "Faults and warnings of the diagnostics.", () => Findings.Length);
+        node.Meters.ObserveCount("node.findings", "finding", "Faults and warnings of the diagnostics.", () =>
+            Findings.Length
+        );
 }

@@ -49,13 +49,13 @@ internal sealed class NodeDiagnostics(
     private long _lastUnstableAt;
     private int _failedWrites;
     private Dictionary<string, int> _roundsWithoutCoordinator = [];
-    private HashSet<RegionChecks.Twin> _previousDuplicates = [];
+    private HashSet<RegionChecks.DuplicateEntity> _previousDuplicates = [];
     private List<Finding> _databaseFindings = [];
     private ImmutableArray<Finding> _findings = [];
     private ImmutableArray<Finding> _storedFindings = [];
 
     /// <summary>Warnings about settings that were logged at the start.</summary>
-    public IReadOnlyList<string> Logged { get; init; } = [];
+    public IReadOnlyList<string> LoggedWarnings { get; init; } = [];
 
     /// <summary>
     /// True if the application runs the cluster. Then only ActorCluster's own regions are checked, and no node is
@@ -71,7 +71,7 @@ internal sealed class NodeDiagnostics(
     /// The findings about failing writes. There are none while the database is unavailable, which the node reports
     /// instead.
     /// </summary>
-    private IEnumerable<Finding> WriteFindings => membership.StoreFault is null ? store.Health.Findings() : [];
+    private IEnumerable<Finding> WriteFindings => membership.StoreError is null ? store.Health.Findings() : [];
 
     /// <summary>
     /// True if the database cannot stop two owners of an entity from both writing, for example because a unique key is
@@ -100,7 +100,7 @@ internal sealed class NodeDiagnostics(
                 catch (Exception cause)
                 {
                     if (!membership.Ended.IsCompleted)
-                        log.NotExamined(cause.Message);
+                        log.DiagnosticsSkipped(cause.Message);
                 }
             }
         });
@@ -112,30 +112,33 @@ internal sealed class NodeDiagnostics(
     /// </summary>
     private async Task PublishFindingsAsync(List<Finding> regionFindings)
     {
-        await using var connection = new StoreLine(store);
+        await using var connection = new StoreConnection(store);
         try
         {
             _databaseFindings = await connection
-                .ReadAsync(db => CheckDatabaseAsync(StoreChecks.Of(db, store)))
+                .ReadAsync(db => CheckDatabaseAsync(StoreChecks.For(db, store)))
                 .ConfigureAwait(false);
         }
         catch (StoreUnavailableException cause)
         {
             // The last findings remain. The membership agent reports an outage.
-            if (membership.StoreFault is null && !StoreErrors.IsOutage(cause))
-                log.NotExamined(cause.Message);
+            if (membership.StoreError is null && !StoreErrors.IsOutage(cause))
+                log.DiagnosticsSkipped(cause.Message);
         }
         ImmutableArray<Finding> nodeFindings =
         [
             .. WriteFindings,
             .. regionFindings,
             .. tasks.Findings,
-            .. warnings().Concat(Logged).Select(Finding.OfSettings),
+            .. warnings().Concat(LoggedWarnings).Select(Finding.ForSettings),
         ];
         foreach (
-            var finding in _databaseFindings.Concat(nodeFindings).Except(_findings).Where(f => !Logged.Contains(f.Text))
+            var finding in _databaseFindings
+                .Concat(nodeFindings)
+                .Except(_findings)
+                .Where(f => !LoggedWarnings.Contains(f.Text))
         )
-            log.Found(finding.IsFault ? LogLevel.Error : LogLevel.Warning, finding.Text);
+            log.FindingReported(finding.IsFault ? LogLevel.Error : LogLevel.Warning, finding.Text);
         _findings = [.. _databaseFindings, .. nodeFindings];
         if (nodeFindings.SequenceEqual(_storedFindings))
             return;
@@ -151,27 +154,27 @@ internal sealed class NodeDiagnostics(
         {
             // The next round tries again. Only the second failure is logged, because the first may be the start of an
             // outage, which is reported elsewhere.
-            if (membership.StoreFault is null && ++_failedWrites == 2)
+            if (membership.StoreError is null && ++_failedWrites == 2)
                 log.FindingsNotStored(cause.Message);
         }
     }
 
     private async Task<List<Finding>> CheckDatabaseAsync(StoreChecks checks)
     {
-        var missingKeys = await checks.KeysAsync().ConfigureAwait(false);
+        var missingKeys = await checks.CheckKeysAsync().ConfigureAwait(false);
 
         // Publish these first, because the next query may take very long on a table without an index.
         if (missingKeys.Count > 0)
             _databaseFindings = missingKeys;
         var duplicateEvents =
-            missingKeys.Count > 0 ? await checks.DoublesAsync(NewestEvents).ConfigureAwait(false) : [];
+            missingKeys.Count > 0 ? await checks.FindDuplicateEventsAsync(NewestEvents).ConfigureAwait(false) : [];
         return
         [
             .. missingKeys,
             .. duplicateEvents
                 .Take(1)
                 .Select(f => f with { Text = "Two owners have written the journal. actorcluster check says where." }),
-            .. await checks.ServerAsync().ConfigureAwait(false),
+            .. await checks.CheckServerAsync().ConfigureAwait(false),
         ];
     }
 
@@ -182,12 +185,12 @@ internal sealed class NodeDiagnostics(
     {
         var members = membership.Snapshot.Members.ToList();
         var isOldest = members.FirstOrDefault()?.Id == membership.Self.Id;
-        var withoutCoordinator = await _regions.WithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
+        var withoutCoordinator = await _regions.FindWithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
         var duplicates =
             isOldest && members.Count > 1 && !OnlyReports
-                ? await _regions.TwinsAsync(members).ConfigureAwait(false)
+                ? await _regions.FindDuplicatesAsync(members).ConfigureAwait(false)
                 : [];
-        var rememberEntitiesFindings = await _regions.ForgettingAsync().ConfigureAwait(false);
+        var rememberEntitiesFindings = await _regions.CheckRememberEntitiesAsync().ConfigureAwait(false);
         var isStable = IsStable(members);
         if (!isStable)
             _lastUnstableAt = clock.GetTimestamp();
@@ -210,7 +213,7 @@ internal sealed class NodeDiagnostics(
         var persistent = duplicates
             .Intersect(_previousDuplicates)
             .GroupBy(t => t with { Entity = "" })
-            .Take(Finding.ToldMax)
+            .Take(Finding.ReportedMax)
             .ToList();
         _previousDuplicates = duplicates;
 
@@ -230,7 +233,7 @@ internal sealed class NodeDiagnostics(
         )
         {
             if (member.Id == membership.Self.Id)
-                Restart(DownReasons.Text(DownReason.DuplicateShard));
+                Restart(DownReasons.ToStoredText(DownReason.DuplicateShard));
             else
                 await membership.Table.DownAsync(member, DownReason.DuplicateShard).ConfigureAwait(false);
         }
@@ -251,7 +254,7 @@ internal sealed class NodeDiagnostics(
     /// inconsistent.
     /// </summary>
     private bool IsStable(List<Incarnation> members) =>
-        membership.StoreFault is null
+        membership.StoreError is null
         && Cluster.Get(system).State is { Unreachable.IsEmpty: true } state
         && state.Members.All(m => m.Status == MemberStatus.Up)
         && (
@@ -284,7 +287,7 @@ internal sealed class NodeDiagnostics(
     /// <summary>
     /// Describes a duplicate entity without its id, because the status is public and room names are not.
     /// </summary>
-    private static Finding DescribeDuplicate(RegionChecks.Twin duplicate, List<Incarnation> members) =>
+    private static Finding DescribeDuplicate(RegionChecks.DuplicateEntity duplicate, List<Incarnation> members) =>
         new(
             Finding.AliveTwice,
             IsFault: true,

@@ -9,7 +9,7 @@ namespace ActorCluster.Diagnostics;
 /// </summary>
 internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) : StoreChecks(db, store)
 {
-    public override async Task<List<Finding>> ServerAsync() =>
+    public override async Task<List<Finding>> CheckServerAsync() =>
         [
             .. await CheckSettingsAsync().ConfigureAwait(false),
             .. (await Replication.ReadAsync(Db, Store).ConfigureAwait(false))?.Findings ?? [],
@@ -18,10 +18,10 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
     private Task<List<Finding>> CheckSettingsAsync() =>
         Db.ReadAsync(
             row =>
-                Finding.OfSettings(
+                Finding.ForSettings(
                     row.GetString(0) switch
                     {
-                        "recovery" => PostgresHosts.ReadOnly,
+                        "recovery" => PostgresHosts.ReadOnlyMessage,
                         "encoding" =>
                             "The database's encoding is not UTF8, so names, titles and topics with other characters "
                                 + "are rejected. Restore a backup into a UTF8 database.",
@@ -34,7 +34,7 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
                 ),
             $"""
             SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'
-            UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresFitness.NarrowEncoding})
+            UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresRequirements.NarrowEncoding})
             UNION ALL SELECT 'recovery' WHERE pg_is_in_recovery()
             UNION ALL SELECT 'connections'
                 WHERE (SELECT sum(numbackends) FROM pg_stat_database)
@@ -42,14 +42,14 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
             """
         );
 
-    public override async Task<List<Finding>> SequenceAsync()
+    public override async Task<List<Finding>> CheckSequenceAsync()
     {
         var sequence = new JournalSequence(Store);
         if (await sequence.IsBehindAsync(Db).ConfigureAwait(false) is not true)
             return [];
         return
         [
-            Finding.OfSettings(
+            Finding.ForSettings(
                 $"The journal's sequence is behind its rows, and nodes before 0.3.0 do not raise it. {sequence.Fix}"
             ),
         ];
@@ -59,7 +59,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
     {
         var tables = await TablesAsync().ConfigureAwait(false);
         foreach (var table in tables.Where(name => name.StartsWith("ac_", StringComparison.Ordinal)))
-            await Db.AskAsync($"SELECT sum(length(CAST(t AS text))) FROM {Store.Table(table)} t").ConfigureAwait(false);
+            await Db.ScalarAsync($"SELECT sum(length(CAST(t AS text))) FROM {Store.Table(table)} t")
+                .ConfigureAwait(false);
         return [];
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RegionChecks(ActorSystem system)
     private readonly ClusterSharding _sharding = ClusterSharding.Get(system);
 
     /// <summary>Returns the entity types whose local region gets no reply from a coordinator.</summary>
-    public async Task<List<string>> WithoutCoordinatorAsync(Func<string, bool> isChecked)
+    public async Task<List<string>> FindWithoutCoordinatorAsync(Func<string, bool> isChecked)
     {
         var types = _sharding.ShardTypeNames.Where(isChecked).Order(StringComparer.Ordinal).ToList();
         var replies = await Task.WhenAll(
@@ -28,9 +28,9 @@ internal sealed class RegionChecks(ActorSystem system)
     /// Returns the entities that run on two members. Each member is asked directly, because a coordinator knows only
     /// the intended allocation. The result may include an entity that has just moved.
     /// </summary>
-    public async Task<HashSet<Twin>> TwinsAsync(IReadOnlyList<Incarnation> members)
+    public async Task<HashSet<DuplicateEntity>> FindDuplicatesAsync(IReadOnlyList<Incarnation> members)
     {
-        var duplicates = new HashSet<Twin>();
+        var duplicates = new HashSet<DuplicateEntity>();
         foreach (var type in _sharding.ShardTypeNames)
         {
             var path = _sharding.ShardRegion(type).Path.ToStringWithoutAddress();
@@ -51,7 +51,7 @@ internal sealed class RegionChecks(ActorSystem system)
                 foreach (var entity in shard.EntityIds)
                     if (!locations.TryAdd(entity, (member.Id, shard.ShardId)))
                         duplicates.Add(
-                            new Twin(
+                            new DuplicateEntity(
                                 type,
                                 entity,
                                 locations[entity].IncarnationId,
@@ -69,7 +69,7 @@ internal sealed class RegionChecks(ActorSystem system)
     /// which is not durable.
     /// </summary>
     /// <remarks>Akka has one replicator for each role, and the first region decides whether it is durable.</remarks>
-    public async Task<List<Finding>> ForgettingAsync()
+    public async Task<List<Finding>> CheckRememberEntitiesAsync()
     {
         const string Replicator = "/system/sharding/replicator";
         var identity = await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null))
@@ -88,7 +88,7 @@ internal sealed class RegionChecks(ActorSystem system)
             return [];
         return
         [
-            Finding.OfSettings(
+            Finding.ForSettings(
                 "A shard region without a role remembers its entities in distributed data, "
                     + "which forgets them when all nodes restart. "
                     + "Set its RememberEntitiesStore to Eventsourced, or give it a role."
@@ -110,5 +110,5 @@ internal sealed class RegionChecks(ActorSystem system)
     }
 
     /// <summary>An entity that runs on two node incarnations, whose ids are <c>First</c> and <c>Second</c>.</summary>
-    internal sealed record Twin(string Type, string Entity, long First, long Second, bool IsSameShard);
+    internal sealed record DuplicateEntity(string Type, string Entity, long First, long Second, bool IsSameShard);
 }

@@ -60,7 +60,7 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
         {
             { Standbys: null } =>
             [
-                Finding.OfSettings(
+                Finding.ForSettings(
                     "The standbys' state is hidden from the database role. Run: GRANT pg_read_all_stats TO the role"
                 ),
             ],

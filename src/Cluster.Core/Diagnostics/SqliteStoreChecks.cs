@@ -9,12 +9,12 @@ namespace ActorCluster.Diagnostics;
 /// </summary>
 internal sealed class SqliteStoreChecks(StoreSession db, StoreAddress store) : StoreChecks(db, store)
 {
-    public override Task<List<Finding>> ServerAsync() => Task.FromResult<List<Finding>>([]);
+    public override Task<List<Finding>> CheckServerAsync() => Task.FromResult<List<Finding>>([]);
 
-    public override Task<List<Finding>> SequenceAsync() => Task.FromResult<List<Finding>>([]);
+    public override Task<List<Finding>> CheckSequenceAsync() => Task.FromResult<List<Finding>>([]);
 
     protected override async Task<List<Finding>> ReadAllAsync() =>
-        await Db.AskAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is string damage and not "ok"
-            ? [Finding.OfDamage(OneLine.Of(damage))]
+        await Db.ScalarAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is string damage and not "ok"
+            ? [Finding.ForDamage(OneLine.Sanitize(damage))]
             : [];
 }

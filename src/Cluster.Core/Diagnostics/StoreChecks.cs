@@ -31,7 +31,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
 
     protected StoreAddress Store { get; } = store;
 
-    public static StoreChecks Of(StoreSession db, StoreAddress store) =>
+    public static StoreChecks For(StoreSession db, StoreAddress store) =>
         store.IsPostgres ? new PostgresStoreChecks(db, store) : new SqliteStoreChecks(db, store);
 
     public Task<HashSet<string>> TablesAsync() => Migrations.TablesAsync(Db, Store);
@@ -40,7 +40,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
     /// Finds tables that have lost their unique key, for example because only their rows were copied. This check is
     /// fast.
     /// </summary>
-    public async Task<List<Finding>> KeysAsync()
+    public async Task<List<Finding>> CheckKeysAsync()
     {
         var columns = await Db.ReadAsync(
                 row => (Table: row.GetString(0), Key: row.GetString(1), Column: row.GetString(2)),
@@ -73,15 +73,15 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
     /// <summary>
     /// Finds server settings that can lose acknowledged messages or make writes fail. This check is fast.
     /// </summary>
-    public abstract Task<List<Finding>> ServerAsync();
+    public abstract Task<List<Finding>> CheckServerAsync();
 
     /// <summary>
     /// Checks that the sequence that assigns journal positions is not behind the journal's rows. This check is fast.
     /// </summary>
-    public abstract Task<List<Finding>> SequenceAsync();
+    public abstract Task<List<Finding>> CheckSequenceAsync();
 
     /// <summary>Finds corruption by making the database read all its data. This check is slow.</summary>
-    public async Task<List<Finding>> DamageAsync()
+    public async Task<List<Finding>> CheckIntegrityAsync()
     {
         try
         {
@@ -89,7 +89,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
         }
         catch (DbException cause) when (StoreErrors.DamageIn(cause) is not null)
         {
-            return [Finding.OfDamage(StoreErrors.Describe(cause))];
+            return [Finding.ForDamage(StoreErrors.Describe(cause))];
         }
     }
 
@@ -97,7 +97,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
     /// Finds duplicate sequence numbers among the given number of newest events. They can occur only in a journal
     /// without its unique key.
     /// </summary>
-    public Task<List<Finding>> DoublesAsync(long newest = long.MaxValue) =>
+    public Task<List<Finding>> FindDuplicateEventsAsync(long newest = long.MaxValue) =>
         Db.ReadAsync(
             row => new Finding(
                 Finding.TwoWriters,
@@ -115,7 +115,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
                 HAVING count(*) > 1) twice
             GROUP BY 1
             ORDER BY 1
-            LIMIT {Finding.ToldMax}
+            LIMIT {Finding.ReportedMax}
             """,
             ("newest", newest)
         );
@@ -123,7 +123,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
     /// <summary>
     /// Finds rooms that have lost events, using the query in <see cref="JournalGaps"/>. This check reads all events.
     /// </summary>
-    public Task<List<Finding>> GapsAsync() =>
+    public Task<List<Finding>> FindGapsAsync() =>
         Db.ReadAsync(
             row => new Finding(
                 Finding.LostEvents,
@@ -131,8 +131,8 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
                 $"{row.GetString(0)} has lost events: there are {row.GetInt64(3)} from {row.GetInt64(1)} "
                     + $"to {row.GetInt64(2)}, and its snapshot holds {row.GetInt64(4)}. Restore a backup."
             ),
-            $"{JournalGaps.Rooms(Store)} ORDER BY id LIMIT {Finding.ToldMax}",
-            JournalGaps.Rehearsal
+            $"{JournalGaps.Rooms(Store)} ORDER BY id LIMIT {Finding.ReportedMax}",
+            JournalGaps.WarmUpParameter
         );
 
     /// <summary>Reads all data. Corruption is either returned as a finding or thrown by the driver.</summary>

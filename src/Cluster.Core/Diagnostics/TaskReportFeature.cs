@@ -38,11 +38,11 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ShowSeconds(
+        node.Meters.ObserveSeconds(
             "task.failing",
             "For how long all steps of a background task have failed.",
             "actorcluster.task.name",
-            () => context.Tasks.Here.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
+            () => context.Tasks.LocalTasks.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
         );
         context.Run(
             new("task-report", "The list of background tasks is out of date", s_pollInterval, _ =>
@@ -53,7 +53,7 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
 
     private async Task<NextStep> WriteAsync(NodeContext context, MembershipAgent membership)
     {
-        foreach (var task in context.Tasks.Here)
+        foreach (var task in context.Tasks.LocalTasks)
             Announce(task);
         var tasks = context.Tasks.Status.ToList();
         var states = tasks.ConvertAll(task =>
@@ -62,7 +62,7 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
         if (states.SequenceEqual(_written) && Stopwatch.GetElapsedTime(_writtenAt) < s_writeEvery)
             return NextStep.AfterPeriod;
         await node
-            .AdminLine.TransactAsync(db => new TaskTable(node.Store, db).WriteAsync(membership.Self.Id, tasks))
+            .AdminConnection.TransactAsync(db => new TaskTable(node.Store, db).WriteAsync(membership.Self.Id, tasks))
             .ConfigureAwait(false);
         _written = states;
         _writtenAt = Stopwatch.GetTimestamp();
@@ -80,6 +80,6 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
         else if (isHealthy && _announced.Remove(task.Name))
             text = $"The background task {task.Name} works again on {node.Name}.";
         if (text is not null)
-            node.Events.Tell(ClusterEvent.New(ClusterEvent.Task, node.Name, text));
+            node.Events.Report(ClusterEvent.New(ClusterEvent.Task, node.Name, text));
     }
 }

@@ -11,12 +11,12 @@ namespace ActorCluster.Diagnostics;
 /// Periodically samples this node's activity and resource usage, for the control centre and the metrics.
 /// </summary>
 /// <param name="node">The node's state.</param>
-/// <param name="data">The node's data folder.</param>
-internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
+/// <param name="dataFolder">The node's data folder.</param>
+internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("usage", 1, UsageTable.Statements)];
 
-    public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan s_firstSampleDelay = TimeSpan.FromSeconds(2);
 
@@ -39,27 +39,30 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ShowGauge(
+        node.Meters.ObserveGauge(
             "disk.free",
             "By",
             "Free space on the disk of the SQLite file, or else of the data folder.",
             () => FreeDiskBytes()
         );
-        node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () =>
+        node.Meters.ObserveGauge("backup.age", "s", "The age of the cluster's last backup.", () =>
             (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds
         );
-        node.Meters.ShowGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () =>
+        node.Meters.ObserveGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () =>
             _replication?.Copies
         );
-        node.Meters.ShowGauge("database.hosts", "{host}", "The hosts that the connection string names.", () =>
+        node.Meters.ObserveGauge("database.hosts", "{host}", "The hosts that the connection string names.", () =>
             _replication?.Hosts
         );
-        node.Meters.ShowGauge("database.standby.lag", "By", "The write-ahead log that the slowest standby lacks.", () =>
-            _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
+        node.Meters.ObserveGauge(
+            "database.standby.lag",
+            "By",
+            "The write-ahead log that the slowest standby lacks.",
+            () => _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
         );
         _previous = ReadCounters();
         context.Run(
-            new("usage", "The control centre's charts have a gap", Every, _ => SampleAsync(membership))
+            new("usage", "The control centre's charts have a gap", SampleInterval, _ => SampleAsync(membership))
             {
                 FirstAfter = s_firstSampleDelay,
                 Clock = node.Clock,
@@ -83,14 +86,18 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
             FreeDiskBytes = FreeDiskBytes(),
         };
         _previous = now;
-        _backup = await node.AdminLine.ReadAsync(db => BackupFolder.LastAsync(node.Store, db)).ConfigureAwait(false);
-        _replication = await node
-            .AdminLine.ReadAsync(db => Replication.ReadAsync(db, node.Store))
+        _backup = await node
+            .AdminConnection.ReadAsync(db => BackupFolder.LastAsync(node.Store, db))
             .ConfigureAwait(false);
-        await node.AdminLine.TransactAsync(db => new UsageTable(node.Store, db).AddAsync(sample)).ConfigureAwait(false);
+        _replication = await node
+            .AdminConnection.ReadAsync(db => Replication.ReadAsync(db, node.Store))
+            .ConfigureAwait(false);
+        await node
+            .AdminConnection.TransactAsync(db => new UsageTable(node.Store, db).AddAsync(sample))
+            .ConfigureAwait(false);
 
         // Wait a full interval instead of keeping a fixed schedule, so that each rate is averaged over a whole period.
-        return NextStep.After(Every);
+        return NextStep.After(SampleInterval);
     }
 
     private (long At, long Messages, TimeSpan Cpu) ReadCounters() =>
@@ -102,7 +109,7 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
         {
             var file = node.Store.File;
             return new DriveInfo(
-                file is null ? Path.GetFullPath(data) : StoreLocation.RealPathOf(file)
+                file is null ? Path.GetFullPath(dataFolder) : StoreLocation.RealPathOf(file)
             ).AvailableFreeSpace;
         }
         catch (Exception cause) when (cause is IOException or ArgumentException or UnauthorizedAccessException)

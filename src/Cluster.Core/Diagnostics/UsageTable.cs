@@ -40,7 +40,7 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
 {
     public const string Name = "ac_usage";
 
-    public static readonly TimeSpan Kept = TimeSpan.FromHours(1);
+    public static readonly TimeSpan Retention = TimeSpan.FromHours(1);
 
     private const string Columns =
         "node, version, life, at, uptime_ms, connections, millimessages, "
@@ -48,7 +48,7 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
 
     private readonly string _table = store.Table(Name);
 
-    private string ExpiryTimeSql => $"{store.Sql.NowMs} - {(long)Kept.TotalMilliseconds}";
+    private string ExpiryTimeSql => $"{store.Sql.NowMs} - {(long)Retention.TotalMilliseconds}";
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
@@ -95,11 +95,11 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
         ]);
 
     /// <summary>Returns the samples up to the given age, oldest first.</summary>
-    public Task<List<UsageSample>> ReadAsync(TimeSpan since) =>
+    public Task<List<UsageSample>> ReadAsync(TimeSpan ageMax) =>
         db.ReadAsync(
             Read,
             $"SELECT {Columns} FROM {_table} WHERE at >= {store.Sql.NowMs} - @since ORDER BY at",
-            ("since", (long)since.TotalMilliseconds)
+            ("since", (long)ageMax.TotalMilliseconds)
         );
 
     public Task<long> NowAsync() => db.CountAsync($"SELECT {store.Sql.NowMs}");

@@ -32,7 +32,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         var outbox = new CallOutbox(Regions.Tell, (home, batch) => home.Actor.Tell(batch, batches.Self));
         var routes = new ShardRoutes(outbox, key => Regions.ShardOf(key));
         _subscriptions = new EntitySubscriptions(routes, limits.PassivateAfter);
-        routes.Ahead = key => _subscriptions.TakeDue(key, EntityCalls.NowMs);
+        routes.MessageToSendFirst = key => _subscriptions.TakeDue(key, EntityCalls.NowMs);
         Limits = limits;
         Setup = new EntitySetup(journal, batches, clock);
         Calls = new EntityCalls(node, limits, Regions, routes, journal.Health, meters, Wake);
@@ -40,7 +40,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         _timer = new RestingTimer(Tick, s_tickEvery, s_idleTickEvery, TimeProvider.System);
     }
 
-    public event Action? WentBack;
+    public event Action? CommitsLost;
 
     /// <summary>
     /// Raised 4 to 20 times a second while the node is a member, with the time of <see cref="EntityCalls.NowMs"/>.
@@ -68,16 +68,16 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     /// <summary>Makes the next tick come soon, because it has work to do.</summary>
     public void Wake() => _timer.Wake();
 
-    public void Follow(string key, IEntityListener listener)
+    public void Subscribe(string key, IEntityListener listener)
     {
-        _subscriptions.Follow(key, listener, EntityCalls.NowMs);
+        _subscriptions.Subscribe(key, listener, EntityCalls.NowMs);
         if (_subscriptions.HasDue)
             Wake();
     }
 
-    public void Unfollow(string key, IEntityListener listener)
+    public void Unsubscribe(string key, IEntityListener listener)
     {
-        if (_subscriptions.Unfollow(key, listener, EntityCalls.NowMs) is { } owner && Regions.Inbox is { } inbox)
+        if (_subscriptions.Unsubscribe(key, listener, EntityCalls.NowMs) is { } owner && Regions.Inbox is { } inbox)
             owner.Tell(new EntitySubscribe(key, Stop: true), inbox);
     }
 
@@ -85,10 +85,10 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     /// Reports that the database may have lost commits. The actors are invalidated first, so that a subscriber that
     /// reads again cannot reach an actor which remembers lost events.
     /// </summary>
-    public void StoreWentBack()
+    public void ReportLostCommits()
     {
-        Setup.Journal.WentBack();
-        WentBack?.Invoke();
+        Setup.Journal.RecordLostCommits();
+        CommitsLost?.Invoke();
     }
 
     public async ValueTask DisposeAsync()
@@ -110,11 +110,11 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
             if (Regions.Inbox is null)
                 return true;
             var isBusy = Calls.Count > 2 * SubscriptionsPerTick;
-            _subscriptions.AskSome(isBusy ? SubscriptionsPerBusyTick : SubscriptionsPerTick, now);
+            _subscriptions.SendRenewals(isBusy ? SubscriptionsPerBusyTick : SubscriptionsPerTick, now);
             if (now >= _batchHeartbeatAtMs)
             {
                 _batchHeartbeatAtMs = now + BatchHeartbeatEveryMs;
-                Setup.Batches.Confirm();
+                Setup.Batches.SendHeartbeats();
             }
 
             Ticked?.Invoke(now);

@@ -81,7 +81,7 @@ internal sealed class EntityInbox(
     {
         var failure = new EntityFailure(HostFailure.Unavailable, "It is moving to another node.");
         foreach (var request in EntityRequest.In(message))
-            batches.Send(from, new EntityAnswers([EntityAnswer.Failed(request.Number, failure)]));
+            batches.Send(from, new CallReplies([CallReply.Failed(request.Number, failure)]));
     }
 
     private void HandleBatch(EntityBatch batch, PeerNode from)
@@ -90,7 +90,7 @@ internal sealed class EntityInbox(
         from.Received = batch.Number;
         HandleAll(from, batch.Items);
         if (followsLoss)
-            subscriptions.Gone(from);
+            subscriptions.OnSubscriptionLost(from);
     }
 
     private void HandleAll(PeerNode from, IReadOnlyList<IWire> items)
@@ -115,36 +115,36 @@ internal sealed class EntityInbox(
     {
         switch (message)
         {
-            case EntityAnswers replies:
+            case CallReplies replies:
                 var now = EntityCalls.NowMs;
                 foreach (var reply in replies.Items)
-                    calls.Answered(reply, from, now);
+                    calls.OnReply(reply, from, now);
                 break;
             case EntityEvents events:
-                foreach (var listener in subscriptions.Of(events.Key))
-                    listener.Committed(events.Items);
+                foreach (var listener in subscriptions.ListenersOf(events.Key))
+                    listener.OnCommitted(events.Items);
                 break;
             case IEntitySignal signal:
-                foreach (var listener in subscriptions.Of(signal.Key))
-                    listener.Signalled(signal);
+                foreach (var listener in subscriptions.ListenersOf(signal.Key))
+                    listener.OnSignal(signal);
                 break;
             case EntityLocated located when from is not null:
-                routes.Found(located.Key, from, EntityCalls.NowMs);
+                routes.OnLocated(located.Key, from, EntityCalls.NowMs);
                 break;
             case EntitySubscribed subscribed:
                 HandleSubscribed(subscribed, from, owner: null);
                 break;
             case SubscriptionEnded ended when from is not null:
-                subscriptions.Gone(ended.Key, from);
+                subscriptions.OnSubscriptionLost(ended.Key, from);
                 break;
         }
     }
 
-    /// <inheritdoc cref="EntitySubscriptions.Answered" path="/summary" />
+    /// <inheritdoc cref="EntitySubscriptions.OnAcknowledged" path="/summary" />
     private IActorRef? HandleSubscribed(EntitySubscribed reply, PeerNode? from, IActorRef? owner)
     {
-        routes.Heard(reply.Key, from, EntityCalls.NowMs);
-        return subscriptions.Answered(reply, from, owner);
+        routes.OnReplyFrom(reply.Key, from, EntityCalls.NowMs);
+        return subscriptions.OnAcknowledged(reply, from, owner);
     }
 
     /// <summary>Handles the termination of an entity's actor, or of another node's inbox actor.</summary>
@@ -152,11 +152,11 @@ internal sealed class EntityInbox(
     {
         if (batches.Remove(actor) is not { } peer)
         {
-            subscriptions.Gone(actor);
+            subscriptions.OnSubscriptionLost(actor);
             return;
         }
 
         routes.Forget(peer);
-        subscriptions.Gone(peer);
+        subscriptions.OnSubscriptionLost(peer);
     }
 }

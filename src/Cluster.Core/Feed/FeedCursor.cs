@@ -8,7 +8,7 @@ namespace ActorCluster.Feed;
 /// One feed handler's position in the journal. It is stored in the same database, so a restore or a failover rolls both
 /// back together.
 /// </summary>
-internal sealed class FeedCursor(StoreLine connection, string name)
+internal sealed class FeedCursor(StoreConnection connection, string name)
 {
     private readonly string _cursors = connection.Store.Table(RoomSchema.FeedCursors);
     private readonly string _journal = connection.Store.Table(JournalSchema.Journal);

@@ -26,7 +26,7 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     /// <summary>
     /// The remaining time for which the receiver has asked not to be called, or zero or less for none.
     /// </summary>
-    public TimeSpan Pause => _receiverPause.Left;
+    public TimeSpan Pause => _receiverPause.Remaining;
 
     public void EndPause() => _receiverPause = new ReceiverPause();
 
@@ -49,14 +49,14 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
         catch (Exception cause)
         {
             cancel.ThrowIfCancellationRequested();
-            _receiverPause.Note(cause);
-            var stuck = StuckEvent.After(turn.Stuck, row, cause, DateTimeOffset.UtcNow);
+            _receiverPause.RecordFailure(cause);
+            var stuck = StuckEvent.AfterFailure(turn.Stuck, row, cause, DateTimeOffset.UtcNow);
             if (_calls.IsTimeToReport())
                 log.FeedFailed(
                     cause,
                     setup.Name,
                     stuck.Id,
-                    OneLine.Of(stuck.Room),
+                    OneLine.Sanitize(stuck.Room),
                     stuck.Seq,
                     stuck.Attempts,
                     stuck.Since
@@ -66,7 +66,7 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     }
 
     public void ReportSkipped(StuckEvent stuck) =>
-        log.FeedSkipped(setup.Name, stuck.Id, OneLine.Of(stuck.Room), stuck.Seq, stuck.Attempts);
+        log.FeedSkipped(setup.Name, stuck.Id, OneLine.Sanitize(stuck.Room), stuck.Seq, stuck.Attempts);
 
     private static ApplicationCalls CreateCalls(FeedSetup setup, IServiceProvider services) =>
         new(services, setup.Options.Timeout, setup.Options.Concurrency + MaxAbandonedCalls);
@@ -77,16 +77,16 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     private async ValueTask<FeedEvent?> BuildEventAsync(FeedRow row)
     {
         var room = row.Room!;
-        var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.Fault}");
+        var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.DecodeError}");
         var isStreamed = item.Event is SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 };
         if (setup.WaitsForStreams && isStreamed)
             return null;
         if (item.Event is EditedEvent edit)
         {
-            var message = await journal.FindAsync(room, edit.Of).ConfigureAwait(false);
+            var message = await journal.FindAsync(room, edit.MessageSeq).ConfigureAwait(false);
             item =
                 setup.WaitsForStreams && edit.EndsStream && message is not null
-                    ? message.ToItem(edit.Of)
+                    ? message.ToItem(edit.MessageSeq)
                     : item with
                     {
                         Event = edit.WithContentOf(message?.Event, item.Seq),
@@ -106,9 +106,9 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
         var readAt = Stopwatch.GetTimestamp();
         foreach (var user in await setup.Recipients!(services, feedEvent, cancel).ConfigureAwait(false))
         {
-            if (turn.Served.Contains(user))
+            if (turn.DeliveredTo.Contains(user))
                 continue;
-            if (Stopwatch.GetElapsedTime(readAt) > FreshRows.FreshFor)
+            if (Stopwatch.GetElapsedTime(readAt) > FeedRowCache.MaxAge)
             {
                 // The message may have been deleted during the calls for other recipients.
                 var seq = feedEvent.Entry.Seq;
@@ -120,7 +120,7 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
             }
 
             await CallAsync(turn, feedEvent, user, cancel).ConfigureAwait(false);
-            turn.Served.Add(user);
+            turn.DeliveredTo.Add(user);
         }
     }
 

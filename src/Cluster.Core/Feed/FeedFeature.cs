@@ -29,13 +29,13 @@ internal sealed class FeedFeature(
 
     public static readonly IReadOnlyList<Migration> Tables =
     [
-        new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckTable(store).Statement]),
+        new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckEventTable(store).Statement]),
     ];
 
     private const int MaxNameLength = 59;
 
     private readonly List<FeedSetup> _setups = [];
-    private readonly Dictionary<string, FeedPump> _controllers = [];
+    private readonly Dictionary<string, FeedController> _controllers = [];
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
@@ -44,8 +44,8 @@ internal sealed class FeedFeature(
     /// <exception cref="ClusterStartException">The handler's name or options are invalid.</exception>
     public void Add(FeedSetup setup)
     {
-        List<string> errors = [.. setup.Options.Faults()];
-        if (!PlainName.Is(setup.Name) || setup.Name.Length > MaxNameLength)
+        List<string> errors = [.. setup.Options.Validate()];
+        if (!PlainName.IsValid(setup.Name) || setup.Name.Length > MaxNameLength)
             errors.Add(
                 $"give a name of 1 to {MaxNameLength} letters, digits, '-', '_' or '.', "
                     + "the first a letter or digit."
@@ -79,13 +79,13 @@ internal sealed class FeedFeature(
             new FeedSetup(name, options, handle)
             {
                 Recipients = (services, message, cancel) =>
-                    MissedMessages.ByWhomAsync(
+                    MissedMessages.FindRecipientsAsync(
                         message,
                         journal.Mentions,
                         services.GetRequiredService<IPresence>(),
                         cancel
                     ),
-                Wants = MissedMessages.MayConcernSomebody,
+                Wants = MissedMessages.MayHaveRecipients,
                 Delay = MissedMessages.Delay,
                 WaitsForStreams = true,
             }
@@ -122,7 +122,7 @@ internal sealed class FeedFeature(
         foreach (var setup in _setups)
         {
             var log = context.Services.GetRequiredService<ILogger<IFeedHandler>>();
-            var controller = _controllers[setup.Name] = new FeedPump(
+            var controller = _controllers[setup.Name] = new FeedController(
                 setup,
                 journal,
                 context.Tasks,
@@ -131,7 +131,7 @@ internal sealed class FeedFeature(
             );
             controllers.Add(ControllerPrefix + setup.Name, null, _ => controller, alwaysFailsOver: true);
         }
-        node.Meters.ShowSeconds(
+        node.Meters.ObserveSeconds(
             "feed.lag",
             "The age of the oldest event that a feed handler has not handled.",
             "actorcluster.feed.name",

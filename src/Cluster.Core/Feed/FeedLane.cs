@@ -58,7 +58,7 @@ internal sealed class FeedTurn(FeedLane lane, FeedSlot slot)
     public bool IsUrgent { get; set; }
 
     /// <summary>The recipients for whom the handler has already succeeded. A retry leaves them out.</summary>
-    public HashSet<string> Served => field ??= new(StringComparer.Ordinal);
+    public HashSet<string> DeliveredTo => field ??= new(StringComparer.Ordinal);
 
     /// <summary>Records a failure, and returns the pause before the next attempt.</summary>
     public TimeSpan Fail(StuckEvent stuck)

@@ -14,7 +14,7 @@ public sealed class FeedOptions
     /// </summary>
     public bool FromBeginning { get; set; }
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         if (Concurrency is < 1 or > 256)
             yield return $"Concurrency is {Concurrency}; give 1 to 256.";

@@ -30,7 +30,7 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
     /// <summary>
     /// Why the event cannot be read, or null if it can. It may be damaged, or written by a later release.
     /// </summary>
-    public string? Fault { get; init; }
+    public string? DecodeError { get; init; }
 
     public long AtUnixMs => Item?.AtUnixMs ?? new DateTimeOffset(Created, TimeSpan.Zero).ToUnixTimeMilliseconds();
 }
@@ -88,17 +88,17 @@ internal sealed class FeedReader(StoreAddress store)
     /// <summary>
     /// Reads the rows at the given positions, in order. If they are large, only the first ones are returned.
     /// </summary>
-    public Task<List<FeedRow>> AtAsync(IEnumerable<long> positions) =>
+    public Task<List<FeedRow>> ReadAtAsync(IEnumerable<long> positions) =>
         ReadRowsAsync($"ordering IN ({ListOf(positions)}) ORDER BY ordering");
 
     /// <summary>Reads all existing rows at the given ascending positions, and drops their content.</summary>
-    public async Task<List<FeedRow>> AllAtAsync(IReadOnlyList<long> positions)
+    public async Task<List<FeedRow>> ReadAllAtAsync(IReadOnlyList<long> positions)
     {
         var all = new List<FeedRow>();
         var after = 0L;
         while (positions.Where(position => position > after).Take(RowsMax).ToList() is { Count: > 0 } next)
         {
-            var rows = await AtAsync(next).ConfigureAwait(false);
+            var rows = await ReadAtAsync(next).ConfigureAwait(false);
             all.AddRange(rows.Select(row => row with { Item = null }));
             after = rows.Count > 0 ? rows[^1].Position : next[^1];
         }
@@ -109,7 +109,7 @@ internal sealed class FeedReader(StoreAddress store)
     /// Reads the next events of one room, up to a position that <see cref="ReadAsync"/> has already passed. The
     /// <c>+ 0</c> in the SQL keeps the database from choosing the index on <c>ordering</c>.
     /// </summary>
-    public Task<List<FeedRow>> OfRoomAsync(string room, long afterSeq, long upTo, int count) =>
+    public Task<List<FeedRow>> ReadRoomAsync(string room, long afterSeq, long upTo, int count) =>
         ReadRowsAsync(
             $"""
             persistence_id = @id AND sequence_number > @seq AND ordering + 0 <= @upTo
@@ -121,7 +121,7 @@ internal sealed class FeedReader(StoreAddress store)
         );
 
     /// <summary>Returns whether the database still has a row that was read earlier.</summary>
-    public async Task<bool> HasAsync(FeedRow row) =>
+    public async Task<bool> ExistsAsync(FeedRow row) =>
         (
             await _reader
                 .ReadAsync(
@@ -159,15 +159,15 @@ internal sealed class FeedReader(StoreAddress store)
         };
         if (isTemporary || row.GetBoolean(4) || !JournalSchema.IsOfARoom(id))
             return read;
-        var content = row.GetFieldValue<byte[]>(6);
-        read = read with { Room = RoomJournal.RoomOf(id), Bytes = content.Length };
+        var eventRow = EventRow.At(row, 5);
+        read = read with { Room = RoomJournal.RoomOf(id), Bytes = eventRow.Bytes.Length };
         try
         {
-            return read with { Item = RoomWire.ReadEvent(row.GetString(5), content).ToItem(read.Seq) };
+            return read with { Item = eventRow.Decode().ToItem(read.Seq) };
         }
         catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException)
         {
-            return read with { Fault = cause.Message };
+            return read with { DecodeError = cause.Message };
         }
     }
 

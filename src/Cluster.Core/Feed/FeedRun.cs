@@ -16,12 +16,12 @@ internal sealed class FeedRun : IAsyncDisposable
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly string _name;
-    private readonly StoreLine _connection;
+    private readonly StoreConnection _connection;
     private readonly FeedDelivery _delivery;
     private readonly ControllerTerm _term;
     private readonly FeedCursor _cursor;
     private readonly FeedProgressTable _progressTable;
-    private readonly StuckTable _stuckTable;
+    private readonly StuckEventTable _stuckTable;
     private readonly FeedReader _reader;
     private readonly FeedWorkers _workers;
 
@@ -36,7 +36,7 @@ internal sealed class FeedRun : IAsyncDisposable
 
     public FeedRun(
         FeedSetup setup,
-        StoreLine connection,
+        StoreConnection connection,
         FeedDelivery delivery,
         ControllerTerm term,
         CancellationToken stop
@@ -48,7 +48,7 @@ internal sealed class FeedRun : IAsyncDisposable
         _term = term;
         _cursor = new FeedCursor(connection, setup.Name);
         _progressTable = new FeedProgressTable(connection.Store);
-        _stuckTable = new StuckTable(connection.Store);
+        _stuckTable = new StuckEventTable(connection.Store);
         _reader = new FeedReader(connection.Store);
         _workers = new FeedWorkers(setup, delivery, _reader, term, stop);
     }
@@ -57,7 +57,7 @@ internal sealed class FeedRun : IAsyncDisposable
     public FeedBacklog Backlog => _workers.Backlog;
 
     /// <summary>When the oldest unhandled event was written, in ticks, or 0 if there is none. Thread-safe.</summary>
-    public long BehindSince =>
+    public long OldestUnhandledAt =>
         Backlog.Heads() is [var oldest, ..] ? oldest.Slot.Created : Volatile.Read(ref _unreadSince);
 
     /// <summary>
@@ -72,7 +72,7 @@ internal sealed class FeedRun : IAsyncDisposable
         var cursor = await _cursor.LoadAsync().ConfigureAwait(false);
         _saved = await _connection.ReadAsync(db => _progressTable.LoadAsync(db, _name, cursor)).ConfigureAwait(false);
         _savedStuck = await _connection.WriteAsync(db => _stuckTable.LoadAsync(db, _name)).ConfigureAwait(false);
-        var heads = await _reader.AllAtAsync(_saved.Waiting).ConfigureAwait(false);
+        var heads = await _reader.ReadAllAtAsync(_saved.Waiting).ConfigureAwait(false);
 
         // A waiting event's room is known only from its row, which the retention deletes if the handler has not run for
         // a long time. In that case, start again from the cursor.
@@ -85,7 +85,7 @@ internal sealed class FeedRun : IAsyncDisposable
         _readTo = _saved.ReadTo;
         if (heads.Count == 0)
             return;
-        RememberNewest([.. heads, .. await _reader.AtAsync([_readTo]).ConfigureAwait(false)]);
+        RememberNewest([.. heads, .. await _reader.ReadAtAsync([_readTo]).ConfigureAwait(false)]);
         await _workers.ResumeAsync(heads, _readTo, _savedStuck).ConfigureAwait(false);
     }
 
@@ -114,7 +114,7 @@ internal sealed class FeedRun : IAsyncDisposable
             // A database that was rolled back reuses positions that were already read. If the cursor is up to date, no
             // check is needed here: it was rolled back too, so the next attempt to move it fails.
             var isSaved = _saved.Cursor == _readTo;
-            if (!isSaved && !await _reader.HasAsync(RollbackCheckRow).ConfigureAwait(false))
+            if (!isSaved && !await _reader.ExistsAsync(RollbackCheckRow).ConfigureAwait(false))
                 throw new FeedOutdatedException();
             _workers.Add(rows);
             RememberNewest(rows);
@@ -176,7 +176,7 @@ internal sealed class FeedRun : IAsyncDisposable
 
         List<StuckEvent> stuck =
         [
-            .. heads.Select(turn => turn.Stuck).OfType<StuckEvent>().Take(StuckTable.RowsPerHandler),
+            .. heads.Select(turn => turn.Stuck).OfType<StuckEvent>().Take(StuckEventTable.RowsPerHandler),
         ];
         await _stuckTable.SaveAsync(db, _name, _savedStuck, stuck).ConfigureAwait(false);
         _saved = progress;

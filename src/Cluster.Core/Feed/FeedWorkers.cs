@@ -16,7 +16,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
     private readonly FeedDelivery _delivery;
     private readonly FeedReader _reader;
     private readonly ControllerTerm _term;
-    private readonly FreshRows _rows;
+    private readonly FeedRowCache _rows;
 
     public FeedWorkers(
         FeedSetup setup,
@@ -32,7 +32,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
         _term = term;
         _stopping = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Backlog = new FeedBacklog(setup.Options.Concurrency);
-        _rows = new FreshRows(reader, Backlog);
+        _rows = new FeedRowCache(reader, Backlog);
     }
 
     public FeedBacklog Backlog { get; }
@@ -135,7 +135,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
         {
             _stopping.Token.ThrowIfCancellationRequested();
             var rows = await _reader
-                .OfRoomAsync(refill.Lane.Room, refill.AfterSeq, refill.UpTo, refill.Count)
+                .ReadRoomAsync(refill.Lane.Room, refill.AfterSeq, refill.UpTo, refill.Count)
                 .ConfigureAwait(false);
             _rows.Add(rows);
             Backlog.Refill(refill, rows, DueAt);

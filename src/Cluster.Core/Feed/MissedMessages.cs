@@ -13,12 +13,12 @@ internal static class MissedMessages
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns whether an event is a chat message that is direct or may contain a mention.</summary>
-    public static bool MayConcernSomebody(FeedEvent feedEvent) =>
+    public static bool MayHaveRecipients(FeedEvent feedEvent) =>
         feedEvent is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
         && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasSign(message.Text));
 
     /// <summary>Returns the users that the message is meant for, and who are offline and have not read it.</summary>
-    public static async Task<List<string>> ByWhomAsync(
+    public static async Task<List<string>> FindRecipientsAsync(
         FeedEvent feedEvent,
         UserMentions mentions,
         IPresence presence,
@@ -33,7 +33,7 @@ internal static class MissedMessages
                 ? mentions.UnreadByAsync(
                     room,
                     message.Seq,
-                    [.. RoomKey.PeopleOf(room).Where(user => user != message.User)]
+                    [.. RoomKey.UsersOf(room).Where(user => user != message.User)]
                 )
                 : mentions.UnreadByAsync(room, message.Seq);
         var addressees = await unread.ConfigureAwait(false);

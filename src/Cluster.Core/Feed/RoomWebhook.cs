@@ -11,10 +11,10 @@ internal sealed class RoomWebhook(RoomWebhookOptions options) : IFeedHandler
     public bool Wants(FeedEvent feedEvent) => _types.Contains(WebhookBody.TypeOf(feedEvent));
 
     public Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel) =>
-        PostAsync(feedEvent.Id, WebhookBody.Of(feedEvent), cancel);
+        PostAsync(feedEvent.Id, WebhookBody.Build(feedEvent), cancel);
 
     public Task HandleMissedAsync(FeedEvent message, string recipient, CancellationToken cancel) =>
-        PostAsync(message.IdFor(recipient), WebhookBody.Of(message, recipient), cancel);
+        PostAsync(message.IdFor(recipient), WebhookBody.Build(message, recipient), cancel);
 
     private Task PostAsync(Guid id, string body, CancellationToken cancel) =>
         StandardWebhook.PostAsync(options.Url, options.Secrets, $"evt_{id:N}", body, DateTimeOffset.UtcNow, cancel);

@@ -38,10 +38,10 @@ public sealed class RoomWebhookOptions
     /// Returns the errors in these settings. They quote neither the URL nor the secret, because both may be
     /// confidential.
     /// </summary>
-    internal IEnumerable<string> Faults(string name, ImmutableArray<string> clusterSecrets)
+    internal IEnumerable<string> Validate(string name, ImmutableArray<string> clusterSecrets)
     {
         var key = $"Cluster:Webhooks:{name}";
-        if (!PlainName.Is(name) || name.Length > 40)
+        if (!PlainName.IsValid(name) || name.Length > 40)
             yield return $"{key} has an invalid name; give 1 to 40 letters, digits, '-', '_' or '.'.";
         if (!StandardWebhook.IsUrl(Url))
             yield return $"{key}:Url cannot be used; give an http or https URL that is not link-local, "
@@ -53,7 +53,7 @@ public sealed class RoomWebhookOptions
             yield return $"{key}:Secret is the cluster's secret, and the receiver would have that; give another one.";
         if (Types.IsEmpty || Types.Except(WebhookBody.Types).Any())
             yield return $"{key}:Events is '{Events}'; give some of {string.Join(", ", WebhookBody.Types)}.";
-        foreach (var error in Feed.Faults())
+        foreach (var error in Feed.Validate())
             yield return $"{key}:{error}";
     }
 }

@@ -33,7 +33,7 @@ internal sealed record StuckEvent(
     /// <summary>
     /// Returns the state after one more failure. <paramref name="before"/> is null for the first failure.
     /// </summary>
-    public static StuckEvent After(StuckEvent? before, FeedRow row, Exception cause, DateTimeOffset now) =>
+    public static StuckEvent AfterFailure(StuckEvent? before, FeedRow row, Exception cause, DateTimeOffset now) =>
         new(
             row.Position,
             FeedEvent.IdOf(row.Room!, row.Seq, row.AtUnixMs, user: ""),
@@ -41,7 +41,7 @@ internal sealed record StuckEvent(
             row.Seq,
             before?.Since ?? now,
             (before?.Attempts ?? 0) + 1,
-            OneLine.Of($"{cause.GetType().Name}: {cause.Message}", MaxCauseLength)
+            OneLine.Sanitize($"{cause.GetType().Name}: {cause.Message}", MaxCauseLength)
         );
 
     /// <summary>

@@ -48,7 +48,7 @@ internal static partial class WebhookBody
 
     /// <param name="feedEvent">An event that the feed has read.</param>
     /// <param name="recipient">The user who missed the message, or null to report the event itself.</param>
-    public static string Of(FeedEvent feedEvent, string? recipient = null)
+    public static string Build(FeedEvent feedEvent, string? recipient = null)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(buffer, s_json))
@@ -87,7 +87,7 @@ internal static partial class WebhookBody
         if (kind == RoomKind.Direct)
         {
             json.WriteStartArray("users");
-            foreach (var user in RoomKey.PeopleOf(room))
+            foreach (var user in RoomKey.UsersOf(room))
                 json.WriteStringValue(user);
             json.WriteEndArray();
         }

@@ -18,16 +18,17 @@ namespace ActorCluster.Files;
 internal sealed class FileContents : IDisposable
 {
     /// <summary>The longest time that a write may take. A pending object that is older counts as abandoned.</summary>
-    public static readonly TimeSpan WriteMax = TimeSpan.FromHours(20);
+    public static readonly TimeSpan MaxWriteDuration = TimeSpan.FromHours(20);
 
-    public const string GivenUp = "The upload was abandoned while the file was being stored. Send the file again.";
+    public const string AbandonedUploadMessage =
+        "The upload was abandoned while the file was being stored. Send the file again.";
 
     public FileContents(StoreAddress store)
     {
         Tables = new FileTables(store);
         Owners = new FileOwners(Tables);
         Stores = new FileStores(Tables, Owners);
-        Places = new StorePlaces(Tables, Stores);
+        Locations = new FileStoreLocations(Tables, Stores);
         Strays = new StrayObjects(Tables, Stores, Owners);
         Sweeper = new FileSweeper(this, Tables, Stores, Owners);
     }
@@ -36,7 +37,7 @@ internal sealed class FileContents : IDisposable
 
     public FileStores Stores { get; }
 
-    public StorePlaces Places { get; }
+    public FileStoreLocations Locations { get; }
 
     public FileOwners Owners { get; }
 
@@ -50,7 +51,7 @@ internal sealed class FileContents : IDisposable
     /// Returns whether all nodes can read files that are outside the database. While they cannot, new files are stored
     /// in the database.
     /// </summary>
-    public Func<bool> MayLeaveDatabase { get; set; } = static () => true;
+    public Func<bool> CanUseExternalStores { get; set; } = static () => true;
 
     /// <summary>
     /// Stores the content of a new file. Returns the statement that records its hash, which the caller includes in the
@@ -65,8 +66,8 @@ internal sealed class FileContents : IDisposable
         // for.
         if (
             Stores.Preferred is GuardedFileStore external
-            && MayLeaveDatabase()
-            && await external.WhyNoChangeAsync().ConfigureAwait(false) is null
+            && CanUseExternalStores()
+            && await external.FindReadOnlyReasonAsync().ConfigureAwait(false) is null
         )
         {
             await WriteObjectAsync(file, hashed, length, external, cancel).ConfigureAwait(false);
@@ -101,7 +102,7 @@ internal sealed class FileContents : IDisposable
     {
         if (target is GuardedFileStore external)
         {
-            await external.ExpectChangeableAsync().ConfigureAwait(false);
+            await external.EnsureWritableAsync().ConfigureAwait(false);
             try
             {
                 await WriteObjectAsync(file, content, length, external, cancel).ConfigureAwait(false);
@@ -109,7 +110,7 @@ internal sealed class FileContents : IDisposable
             catch (HostException cause)
             {
                 // Deleting a file aborts its write. That is not a failure of the store.
-                if (!await IsWantedAsync(file).ConfigureAwait(false))
+                if (!await IsLiveAsync(file).ConfigureAwait(false))
                     return;
                 if (cause.FileStore != external.Name)
                     throw;
@@ -181,17 +182,17 @@ internal sealed class FileContents : IDisposable
         CancellationToken cancel
     )
     {
-        var store = Stores.Recorded(stored.Store);
+        var store = Stores.GetRecorded(stored.Store);
         if (await store.OpenAsync(key, offset, length, cancel).ConfigureAwait(false) is { } content)
         {
             var sha256 = length == stored.Bytes ? stored.Sha256 : "";
-            return new DownloadStream(content, length, store.Name, sha256, lost: () => Lost.Add(stored, key))
+            return new DownloadStream(content, length, store.Name, sha256, onLoss: () => Lost.Add(stored, key))
             {
-                BrokeOff = cause => (store as GuardedFileStore)?.BrokeOff(key, cause),
+                OnReadFailure = cause => (store as GuardedFileStore)?.RecordReadFailure(key, cause),
             };
         }
 
-        if (await IsWantedAsync(stored.Id).ConfigureAwait(false))
+        if (await IsLiveAsync(stored.Id).ConfigureAwait(false))
             Lost.Add(stored, key);
         return null;
     }
@@ -206,7 +207,7 @@ internal sealed class FileContents : IDisposable
         CancellationToken cancel
     )
     {
-        var problem = file.Lost;
+        var problem = file.LostMessage;
         try
         {
             if (await LocateAsync(file.Id).ConfigureAwait(false) is not [var (key, current), ..])
@@ -227,15 +228,15 @@ internal sealed class FileContents : IDisposable
         {
             if (cause.InnerException is HostException databaseError)
                 throw databaseError;
-            if (Stores.Named(file.Store) is GuardedFileStore external)
+            if (Stores.Get(file.Store) is GuardedFileStore external)
                 await external.ProbeAsync().ConfigureAwait(false);
             if (cause.InnerException is not null)
                 problem = $"The file {file.Id} cannot be read. {cause.Message}";
             if (cause.IsDamage)
-                problem = file.Damaged;
+                problem = file.DamagedMessage;
         }
 
-        return await IsWantedAsync(file.Id).ConfigureAwait(false) ? problem : null;
+        return await IsLiveAsync(file.Id).ConfigureAwait(false) ? problem : null;
     }
 
     /// <summary>
@@ -251,7 +252,7 @@ internal sealed class FileContents : IDisposable
             {
                 await end.ReadExactlyAsync(new byte[1], cancel).ConfigureAwait(false);
                 if (
-                    file.Store == DatabaseFileStore.Called
+                    file.Store == DatabaseFileStore.StoreName
                     && await Stores.Database.HasGapAsync(file.Id, file.Bytes).ConfigureAwait(false)
                 )
                     throw new DownloadException("A piece is missing.");
@@ -264,7 +265,7 @@ internal sealed class FileContents : IDisposable
     /// <see cref="CheckAsync"/>.
     /// </summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
-    public Task<string?> CompareAsync(StoredFile file, CancellationToken cancel) =>
+    public Task<string?> VerifyAsync(StoredFile file, CancellationToken cancel) =>
         file.HasHash ? ReadWholeAsync(file, cancel) : CheckAsync(file, cancel);
 
     /// <summary>Reads a whole file, and compares it with its hash if it has one.</summary>
@@ -280,7 +281,7 @@ internal sealed class FileContents : IDisposable
             is [_];
 
     /// <summary>Returns whether the file is completely uploaded, and no erasure has begun to remove it.</summary>
-    public Task<bool> IsWantedAsync(string file) => ExistsAsync(file, "message >= 0");
+    public Task<bool> IsLiveAsync(string file) => ExistsAsync(file, "message >= 0");
 
     public void Dispose()
     {
@@ -324,14 +325,14 @@ internal sealed class FileContents : IDisposable
         if (!await ExistsAsync(file).ConfigureAwait(false))
             await Sweeper.SweepFileAsync(file).ConfigureAwait(false);
         else if (stored is [])
-            throw new HostException(HostFailure.StoreUnavailable, GivenUp);
+            throw new HostException(HostFailure.StoreUnavailable, AbandonedUploadMessage);
     }
 
     /// <summary>
     /// The SQL condition that the object <c>@id</c> is pending, and too recent for the sweeper to delete it.
     /// </summary>
     private string IsPendingCondition =>
-        $"id = @id AND state = {ObjectState.Pending} AND NOT {Tables.IsOlder("at", WriteMax)}";
+        $"id = @id AND state = {ObjectState.Pending} AND NOT {Tables.IsOlder("at", MaxWriteDuration)}";
 
     /// <summary>
     /// Returns the statement that marks a file's current object as replaced, provided that the successor is still

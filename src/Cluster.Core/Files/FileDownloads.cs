@@ -40,8 +40,8 @@ internal sealed class FileDownloads(FileContents contents)
     ) =>
         await contents.OpenAsync(key, file, offset, length, cancel).ConfigureAwait(false)
         ?? (
-            await contents.IsWantedAsync(file.Id).ConfigureAwait(false)
-                ? await new SpareCopies(contents).OpenFormerAsync(file, offset, length, cancel).ConfigureAwait(false)
+            await contents.IsLiveAsync(file.Id).ConfigureAwait(false)
+                ? await new SpareCopies(contents).OpenPreviousAsync(file, offset, length, cancel).ConfigureAwait(false)
                 : null
         );
 

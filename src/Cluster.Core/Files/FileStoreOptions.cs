@@ -12,7 +12,7 @@ public sealed class FileStoreOptions
     /// The store for new files: <c>database</c>, <c>folder</c>, <c>s3</c>, or the name of your own
     /// <see cref="IFileStore"/>. Existing files stay where they are.
     /// </summary>
-    public string Store { get; set; } = DatabaseFileStore.Called;
+    public string Store { get; set; } = DatabaseFileStore.StoreName;
 
     /// <summary>
     /// The maximum size of a file, from 1 KB to 64 GB, such as <c>500 MB</c> or <c>2 GB</c>. A megabyte is 1,048,576
@@ -28,15 +28,15 @@ public sealed class FileStoreOptions
     /// <summary>The settings of the store <c>s3</c>, which needs the package ActorCluster.Files.S3.</summary>
     public S3Options S3 { get; set; } = new();
 
-    internal long BytesMax => ByteSize.Parse(MaxSize) ?? 0;
+    internal long MaxBytes => ByteSize.Parse(MaxSize) ?? 0;
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
-        if (BytesMax is < 1_024 or > MaxSizeLimit)
+        if (MaxBytes is < 1_024 or > MaxSizeLimit)
             yield return $"Cluster:Files:MaxSize is '{MaxSize}'; give 1 KB to 64 GB, such as 500 MB.";
         if (Folder.Length > 0 && !Path.IsPathFullyQualified(Folder))
             yield return $"Cluster:Files:Folder is '{Folder}'; give a full path, such as /mnt/chat.";
-        foreach (var error in S3.Faults())
+        foreach (var error in S3.Validate())
             yield return error;
     }
 }

@@ -22,7 +22,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public const string HashesName = "ac_file_hash";
     public const string GivenUpName = "ac_file_given_up";
 
-    /// <summary>The number of rows that <see cref="EachAsync"/> reads with one query.</summary>
+    /// <summary>The number of rows that <see cref="ReadPagedAsync"/> reads with one query.</summary>
     public const int PageSize = 1_000;
 
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromSeconds(10);
@@ -49,8 +49,8 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public string Owners { get; } = store.Table(OwnersName);
 
     /// <summary>
-    /// The table with the <see cref="StoreMarker"/> of each store. It also holds the rows of <see cref="StoreHeir"/>
-    /// and <see cref="StorePlaces"/>.
+    /// The table with the <see cref="StoreMarker"/> of each store. It also holds the rows of
+    /// <see cref="StoreAdoption"/> and <see cref="FileStoreLocations"/>.
     /// </summary>
     public string Markers { get; } = store.Table(MarkersName);
 
@@ -114,7 +114,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// <summary>
     /// Returns whether a table exists. The CLI also works on databases that no node of this release has migrated.
     /// </summary>
-    public async Task<bool> HasAsync(string table)
+    public async Task<bool> TableExistsAsync(string table)
     {
         if (_tableExists.GetValueOrDefault(table))
             return true;
@@ -126,8 +126,8 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// <summary>
     /// Returns the SQL condition that the row <c>f</c> of <see cref="Files"/> is in <see cref="GivenUp"/>.
     /// </summary>
-    public async Task<string> IsGivenUpAsync() =>
-        await HasAsync(GivenUp).ConfigureAwait(false)
+    public async Task<string> GivenUpConditionAsync() =>
+        await TableExistsAsync(GivenUp).ConfigureAwait(false)
             ? $"EXISTS (SELECT 1 FROM {GivenUp} g WHERE g.file = f.id)"
             : "FALSE";
 
@@ -168,7 +168,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// Streams all rows of a query, page by page. The query's first column must be a unique text, and the query must
     /// select only rows in which that column is greater than <c>@after</c>.
     /// </summary>
-    public async IAsyncEnumerable<T> EachAsync<T>(
+    public async IAsyncEnumerable<T> ReadPagedAsync<T>(
         string sql,
         Func<DbDataReader, T> read,
         params (string Name, object Value)[] values

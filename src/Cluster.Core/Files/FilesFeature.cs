@@ -24,7 +24,7 @@ internal sealed class FilesFeature(
 
     public override IEnumerable<string?> Warnings =>
         [
-            .. contents.Stores.Others.Select(store => store.Warning),
+            .. contents.Stores.External.Select(store => store.Warning),
             contents.Lost.Warning,
             .. _usageWarnings,
             .. SearchesForStrays() ? _strayWarnings : [],
@@ -37,19 +37,19 @@ internal sealed class FilesFeature(
             context.Services.GetService<S3Support>(),
             context.Services.GetServices<IFileStore>()
         );
-        foreach (var store in contents.Stores.Others)
+        foreach (var store in contents.Stores.External)
         {
-            store.MayMark = true;
-            store.ReportedAtLeast = 3 * node.Times.DiagnosticsInterval;
+            store.MayWriteMarker = true;
+            store.MinWarningDuration = 3 * node.Times.DiagnosticsInterval;
         }
 
         contents.Owners.Secrets = secrets;
         contents.Owners.IsNode = true;
-        contents.MayLeaveDatabase = () => node.MemberWithout(FileStores.Capability) is null;
+        contents.CanUseExternalStores = () => node.MemberWithout(FileStores.Capability) is null;
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership) =>
-        membership.StoreLostCommits += contents.Strays.CountAgain;
+        membership.StoreLostCommits += contents.Strays.ClearCache;
 
     /// <summary>
     /// Claims an owner before the node becomes ready, because the CLI uses the seal of the node that claimed last; see
@@ -60,7 +60,7 @@ internal sealed class FilesFeature(
     /// </remarks>
     public override async Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
-        if (contents.Stores.Others.Count > 0)
+        if (contents.Stores.External.Count > 0)
             await ((Task)contents.Owners.ClaimAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
@@ -75,12 +75,12 @@ internal sealed class FilesFeature(
                 Clock = node.Clock,
             }
         );
-        if (contents.Stores.Others.Count == 0)
+        if (contents.Stores.External.Count == 0)
             return;
         context.Run(
             new("file-census", "Objects that the database does not know are not found", interval, FindStraysAsync)
             {
-                IsHere = SearchesForStrays,
+                ShouldRunHere = SearchesForStrays,
                 StepMax = TimeSpan.FromHours(1),
                 FirstAfter = TimeSpan.FromSeconds(1),
                 Clock = node.Clock,
@@ -92,7 +92,7 @@ internal sealed class FilesFeature(
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
-        if (contents.Stores.Others.Count > 0)
+        if (contents.Stores.External.Count > 0)
             await contents.Owners.ClaimAsync().ConfigureAwait(false);
         if (
             _usageWarnings.Length > 0
@@ -104,7 +104,7 @@ internal sealed class FilesFeature(
             await CheckUsageAsync().ConfigureAwait(false);
         }
 
-        await Task.WhenAll(contents.Stores.Others.Select(ProbeAsync)).ConfigureAwait(false);
+        await Task.WhenAll(contents.Stores.External.Select(ProbeAsync)).ConfigureAwait(false);
         await contents.Lost.CheckAsync(contents, node.Clock, stop).ConfigureAwait(false);
         return NextStep.AfterPeriod;
     }
@@ -112,18 +112,18 @@ internal sealed class FilesFeature(
     private async Task ProbeAsync(GuardedFileStore store)
     {
         await store.ProbeAsync().ConfigureAwait(false);
-        await contents.Places.RecordAsync(store.Name).ConfigureAwait(false);
+        await contents.Locations.RecordAsync(store.Name).ConfigureAwait(false);
     }
 
     /// <summary>Refreshes the warnings about stores that are not configured and files of another cluster.</summary>
     private async Task CheckUsageAsync()
     {
         contents.Stores.WasAskedForUnknown = false;
-        var usage = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        var usage = await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false);
         _usageWarnings =
         [
             .. usage
-                .Select(store => contents.Stores.FaultOf(store.Store))
+                .Select(store => contents.Stores.DescribeIfMissing(store.Store))
                 .Append(FileInventory.BorrowedWarning(usage))
                 .OfType<string>(),
         ];
@@ -136,7 +136,7 @@ internal sealed class FilesFeature(
     /// </summary>
     private async Task<NextStep> FindStraysAsync(CancellationToken stop)
     {
-        var usable = contents.Stores.Others.Where(store => store.IsUsable);
+        var usable = contents.Stores.External.Where(store => store.IsUsable);
         _strayWarnings = await Task.WhenAll(usable.Select(store => contents.Strays.WarningAsync(store, stop)))
             .ConfigureAwait(false);
         return NextStep.AfterPeriod;

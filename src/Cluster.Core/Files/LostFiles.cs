@@ -30,8 +30,9 @@ internal sealed class LostFiles
             var (file, oldest) = _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault();
             if (oldest is null)
                 return null;
-            var subject = oldest.Store == DatabaseFileStore.Called ? "The cluster" : $"The file store '{oldest.Store}'";
-            var advice = FileStores.IsOfApplication(oldest.Store)
+            var subject =
+                oldest.Store == DatabaseFileStore.StoreName ? "The cluster" : $"The file store '{oldest.Store}'";
+            var advice = FileStores.IsApplicationStore(oldest.Store)
                 ? $"To repair it, copy files/{file} of a backup to the key {oldest.Key}. Or delete its message."
                 : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}";
             return $"{subject} has lost the content of a file, or damaged it. {advice}";
@@ -67,7 +68,7 @@ internal sealed class LostFiles
                     continue;
                 _budgetUsedUntil += TimeSpan.FromSeconds(file.Bytes / VerifiedBytesPerSecond);
                 entry.LastVerification = ++_verificationCount;
-                if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null)
+                if (await contents.VerifyAsync(file, stop).ConfigureAwait(false) is not null)
                     continue;
             }
 

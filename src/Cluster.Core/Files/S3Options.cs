@@ -37,7 +37,7 @@ public sealed class S3Options
     /// </summary>
     public bool FindCredentials { get; set; }
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         const string Section = "Cluster:Files:S3";
         if (Bucket.Length == 0)

@@ -13,20 +13,20 @@ namespace ActorCluster.Files;
 internal sealed record StoredFile(string Id, long Bytes, string Store, string Sha256, bool IsGivenUp = false)
 {
     /// <summary>The SQL expression for <see cref="Store"/> in <see cref="FileTables.FilesWithObjects"/>.</summary>
-    public const string StoreColumn = $"coalesce(o.store, '{DatabaseFileStore.Called}')";
+    public const string StoreColumn = $"coalesce(o.store, '{DatabaseFileStore.StoreName}')";
 
     public bool HasHash => Sha256.Length > 0;
 
     /// <summary>
     /// The problem text for content that is missing or truncated, as opposed to content that a retry might read.
     /// </summary>
-    public string Lost =>
-        Store == DatabaseFileStore.Called
+    public string LostMessage =>
+        Store == DatabaseFileStore.StoreName
             ? $"Neither the database nor another store has the content of the file {Id}."
             : $"The file store '{Store}' has lost the content of the file {Id}.";
 
     /// <summary>The problem text for content that does not match its hash.</summary>
-    public string Damaged =>
+    public string DamagedMessage =>
         $"The file {Id} in the store '{Store}' is damaged"
         + (
             HasHash
@@ -35,9 +35,10 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
         );
 
     /// <summary>
-    /// Returns whether a problem text is <see cref="Lost"/> or <see cref="Damaged"/>, which no retry can fix.
+    /// Returns whether a problem text is <see cref="LostMessage"/> or <see cref="DamagedMessage"/>, which no retry can
+    /// fix.
     /// </summary>
-    public bool IsLoss(string? problem) => problem == Lost || problem == Damaged;
+    public bool IsLoss(string? problem) => problem == LostMessage || problem == DamagedMessage;
 
     /// <summary>Returns whether a problem text is a loss that the operator has accepted.</summary>
     public bool IsAccepted(string? problem) => IsGivenUp && IsLoss(problem);
@@ -47,9 +48,9 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
     /// </summary>
     public static async Task<string> ColumnsAsync(FileTables tables)
     {
-        var hasHashes = await tables.HasAsync(tables.Hashes).ConfigureAwait(false);
+        var hasHashes = await tables.TableExistsAsync(tables.Hashes).ConfigureAwait(false);
         var sha256 = hasHashes ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)" : "NULL";
-        var isGivenUp = await tables.IsGivenUpAsync().ConfigureAwait(false);
+        var isGivenUp = await tables.GivenUpConditionAsync().ConfigureAwait(false);
         return $"f.id, f.bytes, {StoreColumn}, {sha256}, {isGivenUp}";
     }
 

@@ -8,7 +8,7 @@ namespace ActorCluster.Hooks;
 /// <summary>
 /// Runs one configured health check (<see cref="CheckerOptions"/>), and tracks whether it counts as failed.
 /// </summary>
-internal sealed class Checker(string name, CheckerOptions options, Script script, StoreAddress store)
+internal sealed class Checker(string name, CheckerOptions options, ScriptRunner script, StoreAddress store)
 {
     private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(10);
 
@@ -22,7 +22,7 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
     public CheckerOptions Options { get; } = options;
 
     /// <summary>The reason why the check counts as failed; null while it counts as passed.</summary>
-    public string? Fault { get; private set; }
+    public string? Failure { get; private set; }
 
     /// <summary>
     /// Returns the name by which .NET finds a process. Windows shows names with <c>.exe</c>, which .NET omits.
@@ -33,22 +33,22 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
             : given;
 
     /// <summary>
-    /// Records the result of a check, and returns true if it changes <see cref="Fault"/>. That takes
+    /// Records the result of a check, and returns true if it changes <see cref="Failure"/>. That takes
     /// <see cref="CheckerOptions.Times"/> consecutive results, except for the first check.
     /// </summary>
-    public bool Saw(string? failure, bool isFirst = false)
+    public bool Record(string? failure, bool isFirst = false)
     {
-        var confirmsState = (failure is null) == (Fault is null);
+        var confirmsState = (failure is null) == (Failure is null);
         _contraryResults = confirmsState ? 0 : _contraryResults + 1;
         if (_contraryResults < (isFirst ? 1 : Options.Times))
             return false;
-        Fault = failure;
+        Failure = failure;
         _contraryResults = 0;
         return true;
     }
 
     /// <summary>Runs the check once. Returns the reason for a failure, or null if it passes.</summary>
-    public async Task<string?> LookAsync(CancellationToken stop)
+    public async Task<string?> CheckAsync(CancellationToken stop)
     {
         if (Options.Run.Count > 0)
             return await script.RunAsync(Options.Run, stop: stop).ConfigureAwait(false);
@@ -70,7 +70,7 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
     {
         if (Options.Store)
         {
-            await using var connection = new StoreLine(store);
+            await using var connection = new StoreConnection(store);
             await connection
                 .ReadAsync(db => db.CountAsync($"SELECT count(*) FROM {store.Table("ac_cluster")}"))
                 .ConfigureAwait(false);

@@ -47,15 +47,15 @@ public sealed class CheckerOptions
     /// <summary>The action that the node takes while the checker fails.</summary>
     public CheckerDeed Does { get; set; }
 
-    internal IEnumerable<string> Faults(string name)
+    internal IEnumerable<string> Validate(string name)
     {
         var key = $"Cluster:Checkers:{name}";
-        if (!PlainName.Is(name))
-            yield return $"{key} has no plain name; {PlainName.Mend}.";
+        if (!PlainName.IsValid(name))
+            yield return $"{key} has no plain name; {PlainName.FixHint}.";
         var targetCount = new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet);
         if (targetCount != 1)
             yield return $"{key} has {targetCount} of Process, Disk, Store and Run; give one.";
-        if (Script.Fault($"{key}:Run", Run) is { } error)
+        if (ScriptRunner.Validate($"{key}:Run", Run) is { } error)
             yield return error;
         if (Every < TimeSpan.FromMilliseconds(100) || Every > TimeSpan.FromDays(1))
             yield return $"{key}:Every is {Every}; give 00:00:00.1 to 1.00:00:00.";

@@ -11,7 +11,8 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
     private static readonly TimeSpan s_drainUpdateInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>A warning for each failing checker, for the node's diagnostics.</summary>
-    public IEnumerable<string> Warnings => checkers.Where(c => c.Fault is not null).Select(c => Describe(c, c.Fault));
+    public IEnumerable<string> Warnings =>
+        checkers.Where(c => c.Failure is not null).Select(c => Describe(c, c.Failure));
 
     private IEnumerable<Checker> DrainingCheckers => checkers.Where(c => c.Options.Does == CheckerDeed.Drain);
 
@@ -19,21 +20,21 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
     /// Runs the checks before the node joins. It waits until each checker that would make the node leave passes. It
     /// runs each draining checker once, so that the node can start out drained.
     /// </summary>
-    public async Task PassAsync(Action<string> waits, CancellationToken stop)
+    public async Task CheckBeforeJoiningAsync(Action<string> reportWait, CancellationToken stop)
     {
         foreach (var checker in checkers.Where(c => c.Options.Does == CheckerDeed.Leave))
         {
             var hasFailed = false;
-            for (; await checker.LookAsync(stop).ConfigureAwait(false) is { } failure; hasFailed = true)
+            for (; await checker.CheckAsync(stop).ConfigureAwait(false) is { } failure; hasFailed = true)
             {
-                waits(Describe(checker, failure));
+                reportWait(Describe(checker, failure));
                 await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false);
             }
             if (hasFailed)
                 Report(checker);
         }
         foreach (var checker in DrainingCheckers)
-            if (checker.Saw(await checker.LookAsync(stop).ConfigureAwait(false), isFirst: true))
+            if (checker.Record(await checker.CheckAsync(stop).ConfigureAwait(false), isFirst: true))
                 Report(checker);
     }
 
@@ -41,14 +42,15 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
     /// Requests or cancels this node's drain according to its checkers. A checker's drain is also cancelled if no other
     /// node can host rooms. An operator's drain request is never changed.
     /// </summary>
-    public async Task DrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
+    public async Task UpdateDrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
         var shouldDrain =
-            DrainingCheckers.Any(c => c.Fault is not null) && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
+            DrainingCheckers.Any(c => c.Failure is not null)
+            && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
         var drainDeadline = membership.Snapshot.Find(membership.Self.Id)?.DrainBy;
-        var needsChange = shouldDrain ? drainDeadline is null : drainDeadline == Drains.ByChecker;
+        var needsChange = shouldDrain ? drainDeadline is null : drainDeadline == Drains.CheckerDeadline;
         if (needsChange)
-            await drains.RequestAsync(node, shouldDrain ? Drains.ByChecker : null, stop).ConfigureAwait(false);
+            await drains.RequestAsync(node, shouldDrain ? Drains.CheckerDeadline : null, stop).ConfigureAwait(false);
     }
 
     public Task RunAsync(MembershipAgent membership, Drains drains, Action<string> leave, CancellationToken stop) =>
@@ -61,8 +63,8 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
     {
         for (; ; await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false))
         {
-            var failure = await checker.LookAsync(stop).ConfigureAwait(false);
-            if (stop.IsCancellationRequested || !checker.Saw(failure))
+            var failure = await checker.CheckAsync(stop).ConfigureAwait(false);
+            if (stop.IsCancellationRequested || !checker.Record(failure))
                 continue;
             Report(checker);
             if (failure is not null && checker.Options.Does == CheckerDeed.Leave)
@@ -73,11 +75,11 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
     private async Task KeepDrainUpdatedAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
         for (; DrainingCheckers.Any(); await Task.Delay(s_drainUpdateInterval, stop).ConfigureAwait(false))
-            await DrainAsync(membership, drains, stop).ConfigureAwait(false);
+            await UpdateDrainAsync(membership, drains, stop).ConfigureAwait(false);
     }
 
     private void Report(Checker checker) =>
-        events.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Describe(checker, checker.Fault)));
+        events.Report(ClusterEvent.New(ClusterEvent.Checker, node, Describe(checker, checker.Failure)));
 
     private string Describe(Checker checker, string? failure) =>
         $"The checker {checker.Name} on {node} {(failure is null ? "passes again" : $"fails: {failure}")}";

@@ -28,15 +28,15 @@ public sealed class HookOptions
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The extra time that stopping the controller may take because of its stop hook.</summary>
-    internal TimeSpan ControllerStopsWithin => ControllerStop.Count > 0 ? Timeout : TimeSpan.Zero;
+    internal TimeSpan ControllerStopTimeout => ControllerStop.Count > 0 ? Timeout : TimeSpan.Zero;
 
-    internal IEnumerable<string> Faults() =>
+    internal IEnumerable<string> Validate() =>
         new[]
         {
-            Script.Fault("Cluster:Hooks:NodeStart", NodeStart),
-            Script.Fault("Cluster:Hooks:NodeStop", NodeStop),
-            Script.Fault("Cluster:Hooks:ControllerStart", ControllerStart),
-            Script.Fault("Cluster:Hooks:ControllerStop", ControllerStop),
+            ScriptRunner.Validate("Cluster:Hooks:NodeStart", NodeStart),
+            ScriptRunner.Validate("Cluster:Hooks:NodeStop", NodeStop),
+            ScriptRunner.Validate("Cluster:Hooks:ControllerStart", ControllerStart),
+            ScriptRunner.Validate("Cluster:Hooks:ControllerStop", ControllerStop),
             Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromMinutes(10)
                 ? $"Cluster:Hooks:Timeout is {Timeout}; give 00:00:01 to 00:10:00."
                 : null,

@@ -19,7 +19,7 @@ internal sealed class HooksFeature : NodeFeature, IController
     private readonly ControllerRegistry _controllers;
     private readonly HookOptions _options;
     private readonly JobsFeature _jobs;
-    private readonly Script _script;
+    private readonly ScriptRunner _script;
     private readonly Checkers _checkers;
     private NodeHooks? _hooks;
 
@@ -35,7 +35,7 @@ internal sealed class HooksFeature : NodeFeature, IController
         _controllers = controllers;
         _options = options;
         _jobs = jobs;
-        _script = new Script(node.Name, options.Timeout);
+        _script = new ScriptRunner(node.Name, options.Timeout);
         _checkers = new Checkers(
             node.Name,
             [.. checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))],
@@ -43,7 +43,7 @@ internal sealed class HooksFeature : NodeFeature, IController
         );
         controllers.Times = controllers.Times with
         {
-            SwitchWithin = controllers.Times.SwitchWithin + options.ControllerStopsWithin,
+            SwitchTimeout = controllers.Times.SwitchTimeout + options.ControllerStopTimeout,
         };
     }
 
@@ -63,17 +63,17 @@ internal sealed class HooksFeature : NodeFeature, IController
         _hooks = new NodeHooks(
             _options,
             _script,
-            text => _node.Events.Tell(ClusterEvent.New(ClusterEvent.Checker, _node.Name, text)),
+            text => _node.Events.Report(ClusterEvent.New(ClusterEvent.Checker, _node.Name, text)),
             context.Log
         );
         return _hooks.StartAsync(context.Stopping);
     }
 
     public override Task BeforeJoiningAsync(NodeContext context) =>
-        _checkers.PassAsync(context.Waits, context.Stopping);
+        _checkers.CheckBeforeJoiningAsync(context.ReportWait, context.Stopping);
 
     public override Task JoinedAsync(NodeContext context, MembershipAgent membership) =>
-        _checkers.DrainAsync(membership, new Drains(_node, TimeProvider.System), context.Stopping);
+        _checkers.UpdateDrainAsync(membership, new Drains(_node, TimeProvider.System), context.Stopping);
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.WhileServing.Start(
@@ -85,14 +85,14 @@ internal sealed class HooksFeature : NodeFeature, IController
         _hooks is null || IsDuplicateStart() ? Task.CompletedTask : _hooks.StopAsync();
 
     Task IController.RunAsync(ControllerTerm term, CancellationToken stop) =>
-        _hooks!.AroundAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
+        _hooks!.RunControllerAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
 
     /// <summary>
     /// Returns true if the start was rejected because a node of the same name runs on this machine. The stop hook must
     /// then not run, because it would stop that node's services.
     /// </summary>
     private bool IsDuplicateStart() =>
-        _node.Membership is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } membership
+        _node.Membership is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Rejected } } membership
         && membership.Snapshot.Incarnations.Any(other =>
             other.State != IncarnationState.Down
             && other.Id != membership.Self.Id

@@ -9,7 +9,12 @@ namespace ActorCluster.Hooks;
 /// Runs the start and stop hooks of one node incarnation. Each start hook that was attempted is followed by its stop
 /// hook.
 /// </summary>
-internal sealed partial class NodeHooks(HookOptions options, Script script, Action<string> reportEvent, ILogger log)
+internal sealed partial class NodeHooks(
+    HookOptions options,
+    ScriptRunner script,
+    Action<string> reportEvent,
+    ILogger log
+)
 {
     private const int FailuresMax = 3;
 
@@ -50,7 +55,7 @@ internal sealed partial class NodeHooks(HookOptions options, Script script, Acti
     }
 
     /// <summary>Runs the controller's work between its start and stop hooks.</summary>
-    public async Task AroundAsync(ControllerTerm term, Func<Task> work, CancellationToken stop)
+    public async Task RunControllerAsync(ControllerTerm term, Func<Task> work, CancellationToken stop)
     {
         await _controllerStop.WaitAsync(stop).ConfigureAwait(false);
         try

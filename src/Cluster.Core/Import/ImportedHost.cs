@@ -6,11 +6,11 @@ namespace ActorCluster.Import;
 /// <summary>A node that an imported file lists.</summary>
 /// <param name="Name">The node's name.</param>
 /// <param name="Machine">The node's host name or address.</param>
-/// <param name="Own">The settings that apply only to that node.</param>
-internal sealed record ImportedHost(string Name, string Machine, Dictionary<string, string> Own)
+/// <param name="NodeSettings">The settings that apply only to that node.</param>
+internal sealed record ImportedHost(string Name, string Machine, Dictionary<string, string> NodeSettings)
 {
     /// <summary>The name in the file. It differs from <see cref="Name"/> if it is not a valid node name.</summary>
-    public string Called { get; init; } = Name;
+    public string OriginalName { get; init; } = Name;
 
     public bool IsLoopback =>
         Machine.Equals("localhost", StringComparison.OrdinalIgnoreCase)
@@ -22,7 +22,7 @@ internal sealed record ImportedHost(string Name, string Machine, Dictionary<stri
     /// </summary>
     public static ImportedHost? Find(IReadOnlyList<ImportedHost> hosts, string name)
     {
-        return SingleMatch(h => Same(Normalized(h.Called), Normalized(name)))
+        return SingleMatch(h => Same(Normalized(h.OriginalName), Normalized(name)))
             ?? SingleMatch(h => Same(h.Name, name.Replace(':', '-')))
             ?? SingleMatch(h => Same(h.Machine, WithoutPort(name)))
             ?? SingleMatch(h =>
@@ -31,7 +31,7 @@ internal sealed record ImportedHost(string Name, string Machine, Dictionary<stri
 
         ImportedHost? SingleMatch(Func<ImportedHost, bool> matches) =>
             hosts.Where(matches).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
-        static string Normalized(string text) => Rooms.ChatNames.TryForm(text) ?? text;
+        static string Normalized(string text) => Rooms.ChatNames.TryNormalize(text) ?? text;
         static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
         static string WithoutPort(string host) => NodeLink.TryParse(host, out var link) ? link.Host : host;
         static string WithoutDomain(string host) =>

@@ -8,7 +8,7 @@ namespace ActorCluster.Import;
 /// </summary>
 internal static partial class IniKeys
 {
-    public static IEnumerable<ForeignKey> Of(ForeignFile file)
+    public static IEnumerable<ForeignEntry> Parse(ForeignFile file)
     {
         var lines = file.Text.Split('\n');
         for (var i = 0; i < lines.Length; i++)
@@ -28,11 +28,11 @@ internal static partial class IniKeys
             }
             var entry = Entry().Match(string.Concat(parts));
             if (!entry.Groups["value"].Success)
-                throw file.Fault(number, column + entry.Length, "key=value is expected, or # before a comment.");
-            yield return new ForeignKey(
+                throw file.ErrorAt(number, column + entry.Length, "key=value is expected, or # before a comment.");
+            yield return new ForeignEntry(
                 entry.Groups["key"].Value,
                 [ParseValue(entry.Groups["key"].Value, entry.Groups["value"].Value)],
-                file.Place(number, column)
+                file.DescribePosition(number, column)
             );
         }
     }

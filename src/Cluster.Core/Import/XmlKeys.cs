@@ -19,7 +19,7 @@ internal static class XmlKeys
         XmlResolver = null,
     };
 
-    public static List<ForeignKey> Of(ForeignFile file)
+    public static List<ForeignEntry> Parse(ForeignFile file)
     {
         var text = file.Text.TrimStart(); // XML allows nothing before its declaration.
         var skippedLines = file.Text.AsSpan(0, file.Text.Length - text.Length).Count('\n');
@@ -29,7 +29,7 @@ internal static class XmlKeys
             {
                 while (depthCheck.Read())
                     if (depthCheck is IXmlLineInfo at && depthCheck.Depth > MaxDepth)
-                        throw file.Fault(
+                        throw file.ErrorAt(
                             at.LineNumber + skippedLines,
                             at.LinePosition,
                             $"more than {MaxDepth} elements are nested in each other."
@@ -40,21 +40,21 @@ internal static class XmlKeys
         }
         catch (XmlException cause)
         {
-            throw file.Fault(
+            throw file.ErrorAt(
                 Math.Max(1, cause.LineNumber + skippedLines),
                 Math.Max(1, cause.LinePosition),
                 cause.Message.Split(" Line ")[0]
             );
         }
 
-        ForeignKey ToEntry(XElement entry)
+        ForeignEntry ToEntry(XElement entry)
         {
             var values = entry.DescendantsAndSelf().Where(e => !e.HasElements).ToList();
             var at = (IXmlLineInfo)entry;
             return new(
                 NameOf(entry)!,
                 values.ConvertAll(e => Attribute(e, "default") ?? e.Value.Trim()),
-                file.Place(at.LineNumber + skippedLines, at.LinePosition)
+                file.DescribePosition(at.LineNumber + skippedLines, at.LinePosition)
             )
             {
                 Labels = values.ConvertAll(e => Attribute(e, "name") ?? ""),

@@ -11,7 +11,7 @@ internal sealed class Calendar(string cron, TimeZoneInfo zone)
     /// Returns the end of an error message, with the expression and how to fix it, or null if the expression is valid
     /// and has a time after <paramref name="now"/>.
     /// </summary>
-    public static string? Fault(string cron, DateTimeOffset now)
+    public static string? Validate(string cron, DateTimeOffset now)
     {
         try
         {

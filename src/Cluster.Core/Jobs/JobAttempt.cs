@@ -30,7 +30,7 @@ internal sealed class JobAttempt
     public (Guid Id, int Attempt) Key => (Job.Run.Id, Job.Run.Attempt);
 
     /// <summary>Completes with the outcome to record. It never throws.</summary>
-    public Task<JobEnd> Ended { get; }
+    public Task<JobOutcome> Ended { get; }
 
     /// <summary>
     /// The task of the application's code. If that hangs, it keeps running after <see cref="Ended"/> has completed.
@@ -38,20 +38,20 @@ internal sealed class JobAttempt
     public Task Work { get; private set; } = Task.CompletedTask;
 
     /// <summary>How long the attempt took. It is set when the attempt has ended.</summary>
-    public TimeSpan Took { get; private set; }
+    public TimeSpan Duration { get; private set; }
 
     /// <summary>
     /// Cancels the attempt without waiting, because the application's cancellation callbacks may be slow.
     /// </summary>
     public void Stop() => _ = _stop.CancelAsync();
 
-    private async Task<JobEnd> RunAsync(
+    private async Task<JobOutcome> RunAsync(
         JobOptions options,
         TimeProvider clock,
         Func<JobRun, CancellationToken, Task<string>> run
     )
     {
-        using var span = Spans.OfJob("process", Job.Kind, Job.Run.Id, ActivityKind.Consumer, Job.Trace);
+        using var span = Spans.StartJob("process", Job.Kind, Job.Run.Id, ActivityKind.Consumer, Job.Trace);
         var startedAt = clock.GetTimestamp();
 
         // The job gets its own thread up to its first await, because jobs that block the thread pool would stop the
@@ -74,15 +74,15 @@ internal sealed class JobAttempt
             Stop();
             await Work.WaitAsync(GracePeriod, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        Took = clock.GetElapsedTime(startedAt);
+        Duration = clock.GetElapsedTime(startedAt);
         var cause = work.Exception?.InnerException;
-        JobEnd outcome;
+        JobOutcome outcome;
         if (work.IsCompletedSuccessfully)
-            outcome = JobEnd.Returned(work.Result ?? "");
+            outcome = JobOutcome.Returned(work.Result ?? "");
         else if (wasStopped)
-            outcome = JobEnd.GivenBack;
+            outcome = JobOutcome.Requeued;
         else
-            outcome = JobEnd.Failed(DescribeFailure(isUnfinished, cause, options), Job.Failures, options);
+            outcome = JobOutcome.Failed(DescribeFailure(isUnfinished, cause, options), Job.Failures, options);
 
         if (outcome.IsFailure)
             span?.Fail(cause?.GetType().FullName ?? "_OTHER");

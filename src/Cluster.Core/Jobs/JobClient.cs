@@ -20,10 +20,10 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(input);
-        if (JobText.Fault(input) is { } error)
+        if (JobText.Validate(input) is { } error)
             throw new ArgumentException($"The input {error}");
         var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input);
-        using var span = Spans.OfJob("send", job.Kind, job.Id, ActivityKind.Producer);
+        using var span = Spans.StartJob("send", job.Kind, job.Id, ActivityKind.Producer);
         await (await WaitForIntakeAsync(cancel).ConfigureAwait(false))
             .AddAsync(job with { Trace = span?.Id ?? "" })
             .WaitAsync(cancel)
@@ -61,7 +61,7 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     /// <summary>Waits until this node has joined the cluster, for the same time as a call to a room would.</summary>
     private async Task<JobIntake> WaitForIntakeAsync(CancellationToken cancel)
     {
-        if (node.Membership?.StoreFault is { } error)
+        if (node.Membership?.StoreError is { } error)
             throw new JobException($"The database is unavailable: {error}", mayHaveTakenEffect: false);
         try
         {
@@ -76,7 +76,7 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     private async Task<T> CallAsync<T>(bool writes, Func<JobTable, Task<T>> call, CancellationToken cancel)
     {
         await WaitForIntakeAsync(cancel).ConfigureAwait(false);
-        var connection = node.AdminLine;
+        var connection = node.AdminConnection;
         try
         {
             var result = writes

@@ -11,12 +11,12 @@ namespace ActorCluster.Jobs;
 /// </summary>
 /// <param name="connection">The connection to the database.</param>
 /// <param name="snapshot">Returns the membership snapshot, which has the cluster's settings.</param>
-/// <param name="own">The kinds of jobs of this application, which the database may not know yet.</param>
+/// <param name="localKinds">The kinds of jobs of this application, which the database may not know yet.</param>
 /// <param name="onQueued">Called after each commit.</param>
 internal sealed class JobIntake(
-    StoreLine connection,
+    StoreConnection connection,
     Func<MembershipSnapshot> snapshot,
-    IEnumerable<string> own,
+    IEnumerable<string> localKinds,
     Action onQueued
 )
 {
@@ -26,7 +26,7 @@ internal sealed class JobIntake(
     private static readonly TimeSpan CountInterval = TimeSpan.FromSeconds(1);
 
     private readonly Channel<Submission> _submissions = Channel.CreateBounded<Submission>(MaxWaiting);
-    private readonly SortedSet<string> _kinds = new(own, StringComparer.Ordinal);
+    private readonly SortedSet<string> _kinds = new(localKinds, StringComparer.Ordinal);
     private long _queueLength;
     private long _countedAt;
 

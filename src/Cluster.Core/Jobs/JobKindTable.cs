@@ -53,7 +53,7 @@ internal sealed class JobKindTable(StoreAddress store, StoreSession db)
     }
 
     /// <summary>Adds a duration to a kind's moving average, in which it has a weight of one fifth.</summary>
-    public Task<int> TookAsync(string kind, double ms) =>
+    public Task<int> RecordDurationAsync(string kind, double ms) =>
         db.RunAsync(
             $"""
             UPDATE {_kinds} SET mean_ms = CASE WHEN mean_ms = 0 THEN @ms ELSE 0.8 * mean_ms + 0.2 * @ms END

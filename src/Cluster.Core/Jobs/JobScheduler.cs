@@ -15,7 +15,7 @@ namespace ActorCluster.Jobs;
 /// same time would do no harm.
 /// </remarks>
 internal sealed class JobScheduler(
-    StoreLine connection,
+    StoreConnection connection,
     IReadOnlyDictionary<string, ScheduleOptions> schedules,
     Func<JobOptions> options,
     TimeProvider clock

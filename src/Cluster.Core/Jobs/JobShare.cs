@@ -19,7 +19,7 @@ internal sealed record JobShare(JobOptions Options, long Controller, int OnContr
     /// Returns an incarnation's limit for a kind. It takes jobs of this kind while it runs fewer jobs of all kinds than
     /// the limit.
     /// </summary>
-    public int Of(long incarnationId, JobKind kind)
+    public int LimitFor(long incarnationId, JobKind kind)
     {
         if (Options.AtOnce == 0 || !kind.Takers.Contains(incarnationId))
             return 0;

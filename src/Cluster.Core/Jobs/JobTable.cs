@@ -11,7 +11,7 @@ internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace =
 internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
 
 /// <summary>An attempt that is running according to the job table.</summary>
-internal sealed record HeldJob(Guid Id, int Attempt, long IncarnationId, bool IsMember, double Progress);
+internal sealed record RunningJob(Guid Id, int Attempt, long IncarnationId, bool IsMember, double Progress);
 
 /// <summary>
 /// Reads and writes the job table. Only the incarnation and attempt that a row names can end the job, so a job is
@@ -77,7 +77,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     /// <summary>
     /// Takes the oldest due jobs for an incarnation. An incarnation that is no longer a member gets none.
     /// </summary>
-    public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, IEnumerable<string> kinds, int most) =>
+    public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, IEnumerable<string> kinds, int limit) =>
         db.ReadAsync(
             row => new TakenJob(
                 row.GetString(1),
@@ -93,7 +93,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             UPDATE {_jobs}
             SET state = 'Running', since = {store.Sql.NowMs}, life = @life, node = @node,
                 attempt = attempt + 1, progress = 0
-            WHERE {Unlocked($"SELECT id {FromDueJobs} LIMIT {most}")} AND @life IN {_members}
+            WHERE {Unlocked($"SELECT id {FromDueJobs} LIMIT {limit}")} AND @life IN {_members}
             RETURNING id, kind, input, attempt, due, failures, trace
             """,
             ("life", incarnation.Id),
@@ -101,7 +101,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             ("kinds", store.Sql.List(kinds))
         );
 
-    public Task EndAsync(long incarnationId, IEnumerable<(Guid Id, int Attempt, JobEnd End)> ended) =>
+    public Task EndAsync(long incarnationId, IEnumerable<(Guid Id, int Attempt, JobOutcome End)> ended) =>
         db.RunAllAsync(
             ended.Select(job => new StoreStatement(
                 $"""
@@ -120,7 +120,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             ))
         );
 
-    public Task NoteProgressAsync(long incarnationId, IEnumerable<JobRun> runs) =>
+    public Task SaveProgressAsync(long incarnationId, IEnumerable<JobRun> runs) =>
         db.RunAllAsync(
             runs.Select(run => new StoreStatement(
                 $"UPDATE {_jobs} SET progress = @progress WHERE {IsAttempt}",
@@ -132,9 +132,9 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         );
 
     /// <summary>Reads the running attempts of all nodes.</summary>
-    public Task<List<HeldJob>> HeldAsync() =>
+    public Task<List<RunningJob>> ReadRunningAsync() =>
         db.ReadAsync(
-            row => new HeldJob(
+            row => new RunningJob(
                 Guid.Parse(row.GetString(0)),
                 row.GetInt32(1),
                 row.GetInt64(2),
@@ -148,7 +148,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     /// Returns the jobs of downed incarnations to their old place in the queue. From the third loss on, each waits for
     /// a random time, which separates a job that crashes its node from the others.
     /// </summary>
-    public Task<int> FreeLostAsync() =>
+    public Task<int> RequeueLostAsync() =>
         db.RunAsync(
             $"""
             UPDATE {_jobs}
@@ -170,12 +170,12 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             )
             .ConfigureAwait(false) > 0;
 
-    /// <summary>Cancels up to <paramref name="most"/> queued jobs of a kind, and returns their number.</summary>
-    public Task<int> CancelAsync(string kind, int most) =>
+    /// <summary>Cancels up to <paramref name="limit"/> queued jobs of a kind, and returns their number.</summary>
+    public Task<int> CancelAsync(string kind, int limit) =>
         db.RunAsync(
             $"""
             UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs}
-            WHERE {Unlocked($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {most}")}
+            WHERE {Unlocked($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {limit}")}
             """,
             ("kind", kind)
         );
@@ -197,13 +197,13 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         ).FirstOrDefault();
 
     /// <summary>Reads the newest jobs in a state. Their results and errors are truncated to 200 characters.</summary>
-    public Task<List<Job>> NewestAsync(JobState state, int most) =>
+    public Task<List<Job>> NewestAsync(JobState state, int limit) =>
         db.ReadAsync(
             Read,
             $"""
             SELECT {Columns}, substr(said, 1, 200) FROM {_jobs}
             WHERE state = '{state}'
-            ORDER BY since DESC LIMIT {most}
+            ORDER BY since DESC LIMIT {limit}
             """
         );
 
@@ -211,15 +211,15 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = '{state}'");
 
     /// <summary>
-    /// Deletes up to <paramref name="most"/> jobs in a state, beyond the newest <paramref name="keep"/>. Returns their
+    /// Deletes up to <paramref name="limit"/> jobs in a state, beyond the newest <paramref name="keep"/>. Returns their
     /// number.
     /// </summary>
-    public Task<int> TrimAsync(JobState state, int keep, int most) =>
+    public Task<int> TrimAsync(JobState state, int keep, int limit) =>
         db.RunAsync(
             $"""
             DELETE FROM {_jobs}
             WHERE state || '' = '{state}' AND id IN (
-                SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most} OFFSET {keep})
+                SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {limit} OFFSET {keep})
             """
         );
 
@@ -228,8 +228,8 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     /// </summary>
     private string Unlocked(string ids) => store.Sql.AmongUnlocked("id", ids);
 
-    private string NextSince(JobEnd end) =>
-        end == JobEnd.GivenBack ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";
+    private string NextSince(JobOutcome end) =>
+        end == JobOutcome.Requeued ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";
 
     private static Job Read(DbDataReader row)
     {

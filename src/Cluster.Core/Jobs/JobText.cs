@@ -13,7 +13,7 @@ internal static class JobText
     /// <summary>
     /// Returns the rest of an error sentence whose subject is the text, or null if the text can be stored.
     /// </summary>
-    public static string? Fault(string text)
+    public static string? Validate(string text)
     {
         if (text.Length > MaxLength)
             return $"has {text.Length} characters, and the limit is {MaxLength}; "

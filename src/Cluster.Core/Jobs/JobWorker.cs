@@ -21,7 +21,7 @@ namespace ActorCluster.Jobs;
 /// <param name="log">The logger for failed jobs.</param>
 internal sealed partial class JobWorker(
     MembershipAgent membership,
-    StoreLine connection,
+    StoreConnection connection,
     IReadOnlyDictionary<string, Type> kinds,
     Func<long> controller,
     IServiceProvider services,
@@ -103,13 +103,13 @@ internal sealed partial class JobWorker(
                 // next reconciliation returns them to the queue.
                 pause = PollInterval;
             }
-            await ((Task)_wake.WaitAsync(pause == PollInterval ? Beat.Until(pause) : pause, stop)).ConfigureAwait(
-                ConfigureAwaitOptions.SuppressThrowing
-            );
+            await (
+                (Task)_wake.WaitAsync(pause == PollInterval ? TimerAlignment.UntilNextTick(pause) : pause, stop)
+            ).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         _attempts.ForEach(attempt => attempt.Stop());
         await Task.WhenAll(_attempts.Select(attempt => attempt.Ended)).ConfigureAwait(false);
-        while (membership.StoreFault is null && _attempts.Count > 0)
+        while (membership.StoreError is null && _attempts.Count > 0)
             await RunRoundAsync([]).ConfigureAwait(false);
     }
 
@@ -120,7 +120,7 @@ internal sealed partial class JobWorker(
         return
         [
             .. _kinds
-                .GroupBy(kind => share.Of(membership.Self.Id, kind), kind => kind.Name)
+                .GroupBy(kind => share.LimitFor(membership.Self.Id, kind), kind => kind.Name)
                 .OrderBy(group => group.Key),
         ];
     }
@@ -182,13 +182,13 @@ internal sealed partial class JobWorker(
         _areKindsPublished = acceptsJobs;
         foreach (var (kind, (ms, count)) in _durations)
             await connection
-                .WriteAsync(db => new JobKindTable(connection.Store, db).TookAsync(kind, ms / count))
+                .WriteAsync(db => new JobKindTable(connection.Store, db).RecordDurationAsync(kind, ms / count))
                 .ConfigureAwait(false);
         _durations.Clear();
         _kinds = await connection
             .ReadAsync(db => new JobKindTable(connection.Store, db).ReadAsync(membership.Snapshot))
             .ConfigureAwait(false);
-        var allRunning = await connection.ReadAsync(db => Table(db).HeldAsync()).ConfigureAwait(false);
+        var allRunning = await connection.ReadAsync(db => Table(db).ReadRunningAsync()).ConfigureAwait(false);
         _jobsOnController = allRunning.Count(job => job.IncarnationId == controllerId);
         _reconciledAt = clock.GetTimestamp();
         _hung.RemoveAll(work => work.IsCompleted);
@@ -208,10 +208,10 @@ internal sealed partial class JobWorker(
             .TransactAsync(async db =>
             {
                 await Table(db)
-                    .EndAsync(self, unknown.Keys.Select(job => (job.Id, job.Attempt, JobEnd.GivenBack)))
+                    .EndAsync(self, unknown.Keys.Select(job => (job.Id, job.Attempt, JobOutcome.Requeued)))
                     .ConfigureAwait(false);
-                await Table(db).NoteProgressAsync(self, progressed).ConfigureAwait(false);
-                await Table(db).FreeLostAsync().ConfigureAwait(false);
+                await Table(db).SaveProgressAsync(self, progressed).ConfigureAwait(false);
+                await Table(db).RequeueLostAsync().ConfigureAwait(false);
             })
             .ConfigureAwait(false);
     }
@@ -246,8 +246,8 @@ internal sealed partial class JobWorker(
         if (!attempt.Work.IsCompleted)
             _hung.Add(attempt.Work);
         var (ms, count) = _durations.GetValueOrDefault(kind);
-        _durations[kind] = (ms + attempt.Took.TotalMilliseconds, count + 1);
-        meters.JobEnded(kind, $"{outcome.State}".ToLowerInvariant(), attempt.Took);
+        _durations[kind] = (ms + attempt.Duration.TotalMilliseconds, count + 1);
+        meters.JobEnded(kind, $"{outcome.State}".ToLowerInvariant(), attempt.Duration);
         if (outcome.State == JobState.Failed)
             LogJobFailed(log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, outcome.Text);
     }

@@ -21,7 +21,7 @@ internal sealed class JobsFeature(
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("jobs", 1, store => JobSchema.Statements(store))];
 
-    private readonly StoreLine _connection = new(node.Store);
+    private readonly StoreConnection _connection = new(node.Store);
     private readonly TaskCompletionSource<JobIntake> _intake = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TaskRunner? _tasks;
     private JobWorker? _worker;
@@ -59,7 +59,7 @@ internal sealed class JobsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () =>
+        node.Meters.ObserveCount("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () =>
             _scheduler?.Queued ?? 0
         );
         if (Kinds.Count == 0)

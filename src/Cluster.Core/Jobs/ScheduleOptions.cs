@@ -32,18 +32,18 @@ public sealed class ScheduleOptions
     /// </summary>
     public TimeSpan CatchUp { get; set; } = TimeSpan.FromDays(1);
 
-    internal IEnumerable<string> Faults(string name)
+    internal IEnumerable<string> Validate(string name)
     {
         var key = $"Cluster:Schedules:{name}";
-        if (!PlainName.Is(name))
-            yield return $"{key} has an invalid name; {PlainName.Mend}.";
+        if (!PlainName.IsValid(name))
+            yield return $"{key} has an invalid name; {PlainName.FixHint}.";
 
         // Validated as of 1970, because a schedule whose last time has passed must not prevent a restart.
-        if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } cronError)
+        if (Calendar.Validate(Cron, DateTimeOffset.UnixEpoch) is { } cronError)
             yield return $"{key}:Cron is {cronError}";
         if (ZoneNames.Find(Zone) is null)
-            yield return $"{key}:Zone is {ZoneNames.Fault(Zone)}";
-        if (JobText.Fault(Input) is { } inputError)
+            yield return $"{key}:Zone is {ZoneNames.DescribeNotFound(Zone)}";
+        if (JobText.Validate(Input) is { } inputError)
             yield return $"{key}:Input {inputError}";
         if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366))
             yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";

@@ -21,7 +21,7 @@ internal static class ZoneNames
     /// <summary>
     /// Returns the end of an error message, with the name and how to fix it, for a zone that was not found.
     /// </summary>
-    public static string Fault(string name) =>
+    public static string DescribeNotFound(string name) =>
         Spellings(name.Trim()).Skip(1).Any()
             ? $"'{name}', which is missing from this machine's time zone data; "
                 + "install or update that (on Linux, tzdata), or give UTC."

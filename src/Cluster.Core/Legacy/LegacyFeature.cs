@@ -17,11 +17,16 @@ internal sealed class LegacyFeature(NodeState node, ChatHost host) : NodeFeature
     public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override IPreparationStep Schema(NodeContext context) =>
-        _takeOver = FormerRoom.All(node.Store, progress => node.WaitsFor = progress, context.Log, TimeProvider.System);
+        _takeOver = ClassicRoom.CreateTakeOver(
+            node.Store,
+            progress => node.WaitsFor = progress,
+            context.Log,
+            TimeProvider.System
+        );
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {
-        host.FormerNames = _takeOver!.Renamed;
+        host.ClassicNames = _takeOver!.Renamed;
         return Task.CompletedTask;
     }
 }

@@ -26,7 +26,7 @@ namespace ActorCluster.Legacy;
 internal sealed class TakeOver(
     StoreAddress store,
     string type,
-    Func<IFormerEntity> createConverter,
+    Func<IClassicEntity> createConverter,
     Func<string, int, string> nameOf,
     Action<string> progress,
     ILogger log,
@@ -39,7 +39,7 @@ internal sealed class TakeOver(
     private static readonly string[] TransientTypes = ["presence"];
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(3);
 
-    private readonly FormerNodes _nodes = new(time);
+    private readonly ClassicNodes _nodes = new(time);
 
     /// <summary>Logs the result. It is set by a migration, and called once that has been committed.</summary>
     private Action? _logResult;
@@ -89,8 +89,8 @@ internal sealed class TakeOver(
         _logResult = null;
         if (await db.CountAsync($"SELECT count(*) FROM {store.Table("ac_taken_over")}").ConfigureAwait(false) > 0)
             return null;
-        var classic = FormerStore.At(store, db);
-        if (!await classic.IsThereAsync().ConfigureAwait(false))
+        var classic = ClassicStore.Create(store, db);
+        if (!await classic.ExistsAsync().ConfigureAwait(false))
             return null;
         if (
             await db.CountAsync($"SELECT count(*) FROM (SELECT 1 FROM {store.Table(JournalSchema.Journal)} LIMIT 1) j")
@@ -102,15 +102,15 @@ internal sealed class TakeOver(
                     + "Give the classic engine's tables a database of their own, without any that begin with ac_."
             );
         var members = await classic.MembersAsync().ConfigureAwait(false);
-        var leaseDuration = await classic.LeaseLastsAsync().ConfigureAwait(false);
+        var leaseDuration = await classic.ReadLeaseDurationAsync().ConfigureAwait(false);
         if (
-            await _nodes.WaitForAsync(members, leaseDuration, classic.HoldsAsync).ConfigureAwait(false) is
+            await _nodes.FindWaitReasonAsync(members, leaseDuration, classic.HoldsLockAsync).ConfigureAwait(false) is
             { } waitReason
         )
             return waitReason;
 
         var started = Stopwatch.GetTimestamp();
-        await classic.CloseAsync().ConfigureAwait(false);
+        await classic.FenceNodesAsync().ConfigureAwait(false);
         var (entities, events) = await CopyAsync(classic, db).ConfigureAwait(false);
         await VerifyCopyAsync(classic, db, entities, events).ConfigureAwait(false);
         await db.RunAsync(
@@ -120,12 +120,12 @@ internal sealed class TakeOver(
                 ("at", time.GetUtcNow().ToUnixTimeMilliseconds())
             )
             .ConfigureAwait(false);
-        var others = await classic.OthersAsync([type, .. TransientTypes]).ConfigureAwait(false);
+        var others = await classic.DescribeOtherDataAsync([type, .. TransientTypes]).ConfigureAwait(false);
         _logResult = () =>
         {
-            log.TakenOver(entities, events, Stopwatch.GetElapsedTime(started).TotalSeconds);
+            log.MigrationCompleted(entities, events, Stopwatch.GetElapsedTime(started).TotalSeconds);
             if (others is not null)
-                log.Left(others);
+                log.DataNotMigrated(others);
         };
         return null;
     }
@@ -136,25 +136,25 @@ internal sealed class TakeOver(
         if (_logResult is null)
             return;
         _logResult();
-        await FormerStore.At(store, db).TakenOverAsync().ConfigureAwait(false);
+        await ClassicStore.Create(store, db).AfterTakeOverAsync().ConfigureAwait(false);
     }
 
-    private async Task<(long Entities, long Events)> CopyAsync(FormerStore classic, StoreSession db)
+    private async Task<(long Entities, long Events)> CopyAsync(ClassicStore classic, StoreSession db)
     {
-        var writer = KeptRows.At(store, db);
+        var writer = MigratedRowWriter.Create(store, db);
         var total = await classic.CountAsync(type).ConfigureAwait(false);
         var entities = 0L;
         var events = 0L;
         var reportedAt = Stopwatch.GetTimestamp();
 
         // The entity that is being converted, its new persistence id, and the last row that was read.
-        IFormerEntity? current = null;
+        IClassicEntity? current = null;
         var id = "";
-        FormerRow? last = null;
+        ClassicRow? last = null;
 
         // These are written after each page.
-        var rows = new List<KeptRow>(PageRows);
-        var snapshots = new List<KeptRow>();
+        var rows = new List<MigratedRow>(PageRows);
+        var snapshots = new List<MigratedRow>();
         var related = new List<StoreStatement>();
         do
         {
@@ -173,7 +173,9 @@ internal sealed class TakeOver(
                         current.Begin(await FindInitialSnapshotAsync(classic, row).ConfigureAwait(false));
                 }
                 last = row;
-                rows.Add(new KeptRow(id, row.Seq, row.StoredUnixMs, ConvertOrThrow(row, () => current!.Take(row))));
+                rows.Add(
+                    new MigratedRow(id, row.Seq, row.StoredUnixMs, ConvertOrThrow(row, () => current!.Convert(row)))
+                );
             }
             if (page.Count < PageRows)
                 FinishEntity();
@@ -193,7 +195,7 @@ internal sealed class TakeOver(
                     $"migrating the classic engine's database: {events:N0} of {total:N0} events"
                 )
             );
-            log.TakesOver(events, total);
+            log.MigrationProgress(events, total);
         } while (current is not null);
         return (entities, events);
 
@@ -201,8 +203,8 @@ internal sealed class TakeOver(
         {
             if (current is null)
                 return;
-            snapshots.Add(new KeptRow(id, last!.Seq, last.StoredUnixMs, ConvertOrThrow(last, current.Save)));
-            related.AddRange(current.Beside(id));
+            snapshots.Add(new MigratedRow(id, last!.Seq, last.StoredUnixMs, ConvertOrThrow(last, current.Save)));
+            related.AddRange(current.RelatedStatements(id));
             current = null;
         }
     }
@@ -212,7 +214,7 @@ internal sealed class TakeOver(
     /// <summary>
     /// Returns an entity's persistence id in this engine. It is usually unchanged; a new id is recorded and logged.
     /// </summary>
-    private async Task<string> AssignIdAsync(FormerStore classic, StoreSession db, string entity)
+    private async Task<string> AssignIdAsync(ClassicStore classic, StoreSession db, string entity)
     {
         for (var number = 1; ; number++)
         {
@@ -240,14 +242,14 @@ internal sealed class TakeOver(
     /// <summary>
     /// Returns an intact snapshot that covers the deleted events before an entity's first remaining row.
     /// </summary>
-    private async Task<FormerSnapshot> FindInitialSnapshotAsync(FormerStore classic, FormerRow first)
+    private async Task<ClassicSnapshot> FindInitialSnapshotAsync(ClassicStore classic, ClassicRow first)
     {
         var snapshots = await classic.SnapshotsAsync(first.Entity, first.Seq - 1).ConfigureAwait(false);
-        return snapshots.Find(s => s.IsSound)
+        return snapshots.Find(s => s.IsIntact)
             ?? throw DamageError(first, $"{first.Seq - 1} events before it are gone, and no sound snapshot holds them");
     }
 
-    private T ConvertOrThrow<T>(FormerRow row, Func<T> read)
+    private T ConvertOrThrow<T>(ClassicRow row, Func<T> read)
     {
         try
         {
@@ -259,7 +261,7 @@ internal sealed class TakeOver(
         }
     }
 
-    private ClusterStartException DamageError(FormerRow row, string problem, Exception? cause = null) =>
+    private ClusterStartException DamageError(ClassicRow row, string problem, Exception? cause = null) =>
         new(
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -274,7 +276,7 @@ internal sealed class TakeOver(
     /// Verifies the copy by having the database count and compare both journals, instead of trusting the counters of
     /// the copy loop.
     /// </summary>
-    private async Task VerifyCopyAsync(FormerStore classic, StoreSession db, long entities, long events)
+    private async Task VerifyCopyAsync(ClassicStore classic, StoreSession db, long entities, long events)
     {
         var bytewise = store.Sql.Bytewise;
         var found = await db.ReadAsync(
@@ -319,7 +321,7 @@ internal sealed class TakeOver(
     {
         if (!store.IsPostgres || await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false))
             return;
-        if (!await FormerStore.At(store, db).IsThereAsync().ConfigureAwait(false))
-            await PostgresFitness.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
+        if (!await ClassicStore.Create(store, db).ExistsAsync().ConfigureAwait(false))
+            await PostgresRequirements.ExpectUnicodeAsync(db, store).ConfigureAwait(false);
     }
 }

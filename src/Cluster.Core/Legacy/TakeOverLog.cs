@@ -11,7 +11,7 @@ internal static partial class TakeOverLog
         "Migrating the classic engine's database: {Events:N0} of {Total:N0} events",
         EventName = "TakesOver"
     )]
-    public static partial void TakesOver(this ILogger log, long events, long total);
+    public static partial void MigrationProgress(this ILogger log, long events, long total);
 
     [LoggerMessage(
         1102,
@@ -20,7 +20,7 @@ internal static partial class TakeOverLog
             + "that data is unchanged and will not receive new messages",
         EventName = "TakenOver"
     )]
-    public static partial void TakenOver(this ILogger log, long rooms, long events, double seconds);
+    public static partial void MigrationCompleted(this ILogger log, long rooms, long events, double seconds);
 
     [LoggerMessage(
         1103,
@@ -28,7 +28,7 @@ internal static partial class TakeOverLog
         "Left in the classic engine's database: {What}. The classic engine can still read them there",
         EventName = "Left"
     )]
-    public static partial void Left(this ILogger log, string what);
+    public static partial void DataNotMigrated(this ILogger log, string what);
 
     [LoggerMessage(1104, LogLevel.Information, "{Former} of the classic engine is called {Id} here")]
     public static partial void Renamed(this ILogger log, string former, string id);

@@ -24,7 +24,7 @@ internal interface IRelayServer
 
     /// <summary>Asks the senders of these sources for a key frame.</summary>
     /// <exception cref="MediaException">Some senders were not asked.</exception>
-    Task RefreshAsync(string room, IReadOnlyCollection<string> sources);
+    Task RequestKeyFramesAsync(string room, IReadOnlyCollection<string> sources);
 
     /// <summary>Prepares to receive exactly these streams from another server.</summary>
     /// <returns>The address to which the other server must send each stream.</returns>
@@ -66,6 +66,7 @@ internal sealed record RelayTarget(string Source, string Address, int Port, int 
 }
 
 /// <summary>
-/// A receiver of a relayed stream needs a key frame. Pass it to <see cref="IRelayServer.RefreshAsync"/> of the origin.
+/// A receiver of a relayed stream needs a key frame. Pass it to <see cref="IRelayServer.RequestKeyFramesAsync"/> of the
+/// origin.
 /// </summary>
 internal sealed record MediaKeyFrameWanted(string Room, long Origin, string Source) : MediaEvent(Room);

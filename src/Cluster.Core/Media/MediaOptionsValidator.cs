@@ -8,7 +8,7 @@ internal static class MediaOptionsValidator
 {
     public const int PortMin = 1024;
 
-    public static IEnumerable<string> Faults(MediaOptions options)
+    public static IEnumerable<string> FindErrors(MediaOptions options)
     {
         if (options.Janus.Length > 0 && options.Sockets.Length > 0)
             yield return $"Cluster:Media has both Janus ({options.Janus}) and Sockets ({options.Sockets}); "

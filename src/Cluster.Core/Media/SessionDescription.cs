@@ -20,7 +20,7 @@ internal sealed record SessionDescription(
     public const int CharactersMax = 60_000;
 
     /// <exception cref="MediaException">The text is not a valid session description, or is too long.</exception>
-    public static SessionDescription Read(string sdp, Candidates candidates)
+    public static SessionDescription Read(string sdp, CandidateFilter candidates)
     {
         if (sdp.Length > CharactersMax)
             throw Invalid(
@@ -49,7 +49,7 @@ internal sealed record SessionDescription(
             else if (line.StartsWith("a=mid:", StringComparison.Ordinal) && sections.Count > 0)
                 sections[^1] = (sections[^1].Type, line["a=mid:".Length..]);
             else if (line.StartsWith("a=candidate:", StringComparison.OrdinalIgnoreCase))
-                outputLine = candidates.Take(line[2..]) is { } candidate ? "a=" + candidate : "";
+                outputLine = candidates.Accept(line[2..]) is { } candidate ? "a=" + candidate : "";
             else if (line.StartsWith("a=remote-candidates", StringComparison.OrdinalIgnoreCase))
                 outputLine = "";
             if (outputLine.Length > 0)
@@ -64,7 +64,7 @@ internal sealed record SessionDescription(
 
     /// <summary>Pairs each section's <c>mid</c> with the kind that the client has given for it.</summary>
     /// <exception cref="MediaException">The kinds do not fit the sections.</exception>
-    public ImmutableArray<(string Mid, MediaKind Kind)> Name(IReadOnlyList<MediaKind> kinds)
+    public ImmutableArray<(string Mid, MediaKind Kind)> AssignKinds(IReadOnlyList<MediaKind> kinds)
     {
         if (kinds.Count != Sections.Length)
             throw Invalid(

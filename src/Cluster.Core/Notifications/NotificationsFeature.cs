@@ -16,7 +16,7 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
     {
         if (!options.IsOn)
             return;
-        _notifier = new Notifier(options, node.AdminLine, context.Tasks, TimeProvider.System);
+        _notifier = new Notifier(options, node.AdminConnection, context.Tasks, TimeProvider.System);
         controllers.Add(Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
     }
 

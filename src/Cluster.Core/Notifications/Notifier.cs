@@ -15,7 +15,7 @@ namespace ActorCluster.Notifications;
 /// The controller that sends cluster events to operators. The database records which events were sent, so a message is
 /// duplicated only if its sender fails between sending and recording it.
 /// </summary>
-internal sealed class Notifier(NotifyOptions options, StoreLine connection, TaskRunner tasks, TimeProvider time)
+internal sealed class Notifier(NotifyOptions options, StoreConnection connection, TaskRunner tasks, TimeProvider time)
     : IController
 {
     public const string Name = "notifications";
@@ -49,12 +49,14 @@ internal sealed class Notifier(NotifyOptions options, StoreLine connection, Task
     /// database there is no controller and no event table.
     /// </summary>
     /// <param name="membership">This node's membership agent.</param>
-    /// <param name="isFirst">Returns true if this is the oldest reachable node that can send notifications.</param>
+    /// <param name="isOldestReachableHost">
+    /// Returns true if this is the oldest reachable node that can send notifications.
+    /// </param>
     /// <param name="eventWriter">Records an event when the database is available again.</param>
     /// <param name="stop">Stops the watch.</param>
     public async Task WatchStoreAsync(
         MembershipAgent membership,
-        Func<bool> isFirst,
+        Func<bool> isOldestReachableHost,
         EventWriter eventWriter,
         CancellationToken stop
     )
@@ -68,9 +70,12 @@ internal sealed class Notifier(NotifyOptions options, StoreLine connection, Task
                 continue;
             }
 
-            if (membership.StoreFault is not null)
+            if (membership.StoreError is not null)
                 since = Math.Min(since, membership.ReadAt);
-            if (Stopwatch.GetElapsedTime(since) < options.Gather || (membership.StoreFault is not null && !isFirst()))
+            if (
+                Stopwatch.GetElapsedTime(since) < options.Gather
+                || (membership.StoreError is not null && !isOldestReachableHost())
+            )
                 continue;
             var outage = ClusterEvent.New(ClusterEvent.Store, node, problem) with { At = time.GetUtcNow() };
             using var recovered = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -84,7 +89,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine connection, Task
             await recovered.CancelAsync().ConfigureAwait(false);
             await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _failures.Clear();
-            eventWriter.Tell(
+            eventWriter.Report(
                 ClusterEvent.New(
                     ClusterEvent.Store,
                     node,
@@ -99,11 +104,11 @@ internal sealed class Notifier(NotifyOptions options, StoreLine connection, Task
         // Failed writes and corruption are visible only to the nodes that encounter them, so each such node reports
         // them.
         string? DescribeDatabaseProblem() =>
-            membership.StoreFault is { } error
-                ? $"The database is unavailable to {node}: {OneLine.Of(error)}"
+            membership.StoreError is { } error
+                ? $"The database is unavailable to {node}: {OneLine.Sanitize(error)}"
                 : connection
                     .Store.Health.Findings()
-                    .Select(finding => $"{node}: {OneLine.Of(finding.Text)}")
+                    .Select(finding => $"{node}: {OneLine.Sanitize(finding.Text)}")
                     .FirstOrDefault();
     }
 
@@ -137,7 +142,7 @@ internal sealed class Notifier(NotifyOptions options, StoreLine connection, Task
             }
 
             await connection
-                .WriteAsync(db => new EventTable(connection.Store, db).ToldAsync(channel.Bit, sent))
+                .WriteAsync(db => new EventTable(connection.Store, db).MarkDeliveredAsync(channel.Bit, sent))
                 .ConfigureAwait(false);
             sent = [];
             return NextStep.After(options.Pause + s_pollInterval);
@@ -165,24 +170,29 @@ internal sealed class Notifier(NotifyOptions options, StoreLine connection, Task
             try
             {
                 if (await channel.SendAsync(id, events, timeout.Token).ConfigureAwait(false) is { } partialFailure)
-                    _failures[channel.Name] = OneLine.Of(partialFailure);
+                    _failures[channel.Name] = OneLine.Sanitize(partialFailure);
                 else
                     _failures.TryRemove(channel.Name, out _);
                 return;
             }
             catch (Exception cause) when (!stop.IsCancellationRequested)
             {
-                receiverPause.Note(cause);
+                receiverPause.RecordFailure(cause);
                 _failures[channel.Name] = timeout.IsCancellationRequested
                     ? $"no answer within {s_sendTimeout}"
-                    : OneLine.Of(cause.Message, 200);
+                    : OneLine.Sanitize(cause.Message, 200);
             }
         }
     }
 
     private Task<List<ClusterEvent>> ReadUndeliveredAsync(IChannel channel, int maxCount) =>
         connection.ReadAsync(db =>
-            new EventTable(connection.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), s_eventAgeMax, maxCount)
+            new EventTable(connection.Store, db).ReadUndeliveredAsync(
+                channel.Bit,
+                KindsOf(channel),
+                s_eventAgeMax,
+                maxCount
+            )
         );
 
     private static IEnumerable<string> KindsOf(IChannel channel) => CommaList.Split(channel.Events.ToLowerInvariant());

@@ -28,9 +28,9 @@ public sealed class NotifyOptions
 
     internal bool IsOn => Mail.To.Length + Webhook.Url.Length > 0;
 
-    internal IEnumerable<string> Faults() =>
-        Mail.Faults()
-            .Concat(Webhook.Faults())
+    internal IEnumerable<string> Validate() =>
+        Mail.Validate()
+            .Concat(Webhook.Validate())
             .Concat(ValidateCommonSettings())
             .Select(error => $"Cluster:Notify:{error}");
 
@@ -90,14 +90,14 @@ public sealed class MailOptions
             ? url
             : null;
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         if (To.Length == 0)
             yield break;
         if (Receivers.Length == 0 || !Receivers.All(IsAddress))
-            yield return $"Mail:To is '{OneLine.Of(To)}'; give addresses like ops@example.com, separated by commas.";
+            yield return $"Mail:To is '{OneLine.Sanitize(To)}'; give addresses like ops@example.com, separated by commas.";
         if (From.Length > 0 && !IsAddress(From))
-            yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
+            yield return $"Mail:From is '{OneLine.Sanitize(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
             yield return "Mail:Server names no server; "
                 + "give smtp://host:port or smtps://host:port, and User and Password beside it.";
@@ -140,7 +140,7 @@ public sealed class WebhookOptions
     /// <inheritdoc cref="MailOptions.Events" />
     public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         if (Url.Length == 0)
             yield break;

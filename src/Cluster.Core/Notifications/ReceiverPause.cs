@@ -12,7 +12,7 @@ internal sealed class ReceiverPause
     private TimeSpan _until;
 
     /// <summary>The remaining pause; zero or less if requests may be sent.</summary>
-    public TimeSpan Left
+    public TimeSpan Remaining
     {
         get
         {
@@ -22,7 +22,7 @@ internal sealed class ReceiverPause
     }
 
     /// <summary>Extends the pause if the failure is a response with a <c>Retry-After</c> header.</summary>
-    public void Note(Exception failure)
+    public void RecordFailure(Exception failure)
     {
         if (failure is not WebhookRejectedException rejected)
             return;
@@ -34,7 +34,7 @@ internal sealed class ReceiverPause
     public async Task WaitAsync(CancellationToken cancel)
     {
         // Task.Delay truncates to whole milliseconds. Add one, so that this loop does not spin for the remainder.
-        while (Left is { Ticks: > 0 } remaining)
+        while (Remaining is { Ticks: > 0 } remaining)
             await Task.Delay(remaining + TimeSpan.FromMilliseconds(1), cancel).ConfigureAwait(false);
     }
 }

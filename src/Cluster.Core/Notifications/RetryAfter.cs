@@ -19,7 +19,7 @@ internal static class RetryAfter
     /// The response's headers. A date is measured against the response's own <c>Date</c>, because clocks differ.
     /// </param>
     /// <param name="now">The current time, which is used if the response has no <c>Date</c>.</param>
-    public static TimeSpan Of(HttpResponseHeaders headers, DateTimeOffset now)
+    public static TimeSpan Read(HttpResponseHeaders headers, DateTimeOffset now)
     {
         if (!headers.NonValidated.TryGetValues("Retry-After", out var values))
             return TimeSpan.Zero;

@@ -10,10 +10,10 @@ namespace ActorCluster.Notifications;
 /// </summary>
 internal static class StandardWebhook
 {
-    internal static HttpClient Http { get; } = Outbound.Client(connectWithin: TimeSpan.FromSeconds(10));
+    internal static HttpClient Http { get; } = Outbound.CreateClient(connectTimeout: TimeSpan.FromSeconds(10));
 
     public static bool IsUrl(string url) =>
-        url.StartsWith("http", StringComparison.OrdinalIgnoreCase) && WitnessAddress.Fault(url) is null;
+        url.StartsWith("http", StringComparison.OrdinalIgnoreCase) && WitnessAddress.FindError(url) is null;
 
     /// <summary>Posts the body once, signed with each of the secrets.</summary>
     /// <exception cref="HttpRequestException">The receiver cannot be reached.</exception>
@@ -35,14 +35,14 @@ internal static class StandardWebhook
             {
                 { "webhook-id", id },
                 { "webhook-timestamp", time },
-                { "webhook-signature", WebhookSignature.Of(secrets, id, time, body) },
+                { "webhook-signature", WebhookSignature.Compute(secrets, id, time, body) },
             },
         };
         using var response = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel)
             .ConfigureAwait(false);
         if (response.IsSuccessStatusCode)
             return;
-        var wait = RetryAfter.Of(response.Headers, now);
+        var wait = RetryAfter.Read(response.Headers, now);
         var hint = response.StatusCode switch
         {
             >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest =>

@@ -16,7 +16,7 @@ internal static class WebhookSignature
     /// Returns one signature for each secret, in order, followed by one more for each secret that is unpadded or
     /// URL-safe Base64.
     /// </summary>
-    public static string Of(IReadOnlyList<string> secrets, string id, string time, string body)
+    public static string Compute(IReadOnlyList<string> secrets, string id, string time, string body)
     {
         var signed = Encoding.UTF8.GetBytes($"{id}.{time}.{body}");
         var keys = secrets.Select(KeyOf).Concat(secrets.Select(IrregularKeyOf).OfType<byte[]>());

@@ -46,7 +46,7 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.WhileServing.Start(
-            new WriteWatch(Store.EndingWith(context.System), node.Name, context.Log).RunAsync,
+            new WriteWatch(Store.DisposeWith(context.System), node.Name, context.Log).RunAsync,
             context.Log
         );
 }

@@ -28,16 +28,16 @@ internal sealed class JournalStore : Setup
 
     /// <summary>Queues a write. The task completes when the write is committed.</summary>
     public Task WriteAsync(StoreWork work) =>
-        Address.Reach() is { IsCompletedSuccessfully: false } reached
+        Address.BeforeAccess() is { IsCompletedSuccessfully: false } reached
             ? WriteLaterAsync(reached, work)
             : Writer.WriteAsync(work);
 
     /// <summary>Returns the instance of a system that <see cref="JournalSetup"/> has configured.</summary>
     public static JournalStore Of(ActorSystem system) =>
-        system.Settings.Setup.Get<JournalStore>().Value.EndingWith(system);
+        system.Settings.Setup.Get<JournalStore>().Value.DisposeWith(system);
 
     /// <summary>Registers the writer and the connections for disposal when the actor system terminates.</summary>
-    public JournalStore EndingWith(ActorSystem system)
+    public JournalStore DisposeWith(ActorSystem system)
     {
         if (_writer.IsValueCreated)
             return this;

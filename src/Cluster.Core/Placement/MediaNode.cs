@@ -33,13 +33,13 @@ internal sealed record MediaNode(
     /// <summary>
     /// The reason why the node is excluded from the current decision, such as a move away from it; otherwise null.
     /// </summary>
-    public string? Barred { get; init; }
+    public string? ExclusionReason { get; init; }
 
     /// <summary>The reason why the node can take no conference, however small; null if it can.</summary>
     public string? Obstacle =>
         this switch
         {
-            { Barred: not null } => Barred,
+            { ExclusionReason: not null } => ExclusionReason,
             { IsUp: false } => "is not up",
             { Server: MediaServerState.None } => "has no media server",
             { Server: MediaServerState.Drains } => "drains",

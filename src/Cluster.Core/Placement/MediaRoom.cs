@@ -12,19 +12,19 @@ internal sealed record MediaRoom
     /// The half-life of the reservation for announced participants who have not come, counted from the first
     /// participant's arrival.
     /// </summary>
-    public static readonly TimeSpan ComeWithin = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan AnnouncedHalfLife = TimeSpan.FromMinutes(5);
 
     /// <summary>
     /// The half-life of that reservation if the size was only estimated. It is short, because the actual participants
     /// soon tell more than the estimate, and a lasting estimate would hide which node is the fullest.
     /// </summary>
-    public static readonly TimeSpan GuessHolds = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan EstimateHalfLife = TimeSpan.FromMinutes(1);
 
     /// <summary>How long the full reservation holds while no participant comes. It then decays.</summary>
-    public static readonly TimeSpan WaitsFor = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan FullReservationPeriod = TimeSpan.FromMinutes(15);
 
     /// <summary>The half-life of the confidence in a node's last report.</summary>
-    public static readonly TimeSpan ReportHolds = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan ReportHalfLife = TimeSpan.FromMinutes(2);
 
     public required string Conference { get; init; }
 
@@ -35,22 +35,22 @@ internal sealed record MediaRoom
     public required long IncarnationId { get; init; }
 
     /// <summary>The expected number of participants.</summary>
-    public required int People { get; init; }
+    public required int ExpectedParticipants { get; init; }
 
     /// <summary>The load that is reserved for the expected participants.</summary>
-    public required double Reserved { get; init; }
+    public required double ReservedUnits { get; init; }
 
     /// <summary>Whether the conference's creator gave the expected size, which is otherwise an estimate.</summary>
     public bool IsAnnounced { get; init; }
 
     /// <summary>The participants' zones.</summary>
-    public PeopleByZone Zones { get; init; } = PeopleByZone.Unknown;
+    public ZoneDistribution Zones { get; init; } = ZoneDistribution.Unknown;
 
     /// <summary>The reason why this node was chosen.</summary>
     public string Reason { get; init; } = "";
 
     /// <summary>The load of the participants who were present in the last report.</summary>
-    public double Present { get; init; }
+    public double PresentUnits { get; init; }
 
     /// <summary>When the room was placed on its node.</summary>
     public DateTimeOffset PlacedAt { get; init; }
@@ -59,10 +59,10 @@ internal sealed record MediaRoom
     public DateTimeOffset? OpenedAt { get; init; }
 
     /// <summary>The highest reported number of participants, including on earlier nodes.</summary>
-    public int MostPeople { get; init; }
+    public int PeakParticipants { get; init; }
 
     /// <summary>The highest reported load.</summary>
-    public double Most { get; init; }
+    public double PeakUnits { get; init; }
 
     /// <summary>One part for each server that the participants use; empty without media relays.</summary>
     public ImmutableArray<MediaPart> Parts { get; init; } = [];
@@ -75,24 +75,24 @@ internal sealed record MediaRoom
 
     /// <summary>
     /// Returns the room's load on one of the nodes that it <see cref="Uses"/>: <see cref="UnitsAt"/>, or with
-    /// <paramref name="onlySure"/> <see cref="SureAt"/>.
+    /// <paramref name="onlyGuaranteed"/> <see cref="GuaranteedUnitsAt"/>.
     /// </summary>
-    public double UnitsOn(MediaNode node, DateTimeOffset now, bool onlySure = false)
+    public double UnitsOn(MediaNode node, DateTimeOffset now, bool onlyGuaranteed = false)
     {
         if (IsSpread)
             return Parts.Where(part => part.IncarnationId == node.IncarnationId).Sum(part => part.Units);
-        return onlySure ? SureAt(now, node.ReportedAt) : UnitsAt(now, node.ReportedAt);
+        return onlyGuaranteed ? GuaranteedUnitsAt(now, node.ReportedAt) : UnitsAt(now, node.ReportedAt);
     }
 
     /// <summary>
     /// Returns this room's size as a sample for estimating others of its series: its peak once most participants have
     /// come, else its announced size, else null.
     /// </summary>
-    public ExpectedSize? TellsAt(DateTimeOffset now)
+    public ExpectedSize? SizeSampleAt(DateTimeOffset now)
     {
-        if (now - OpenedAt >= ComeWithin)
-            return new(MostPeople, Most, "");
-        return IsAnnounced ? new(People, Reserved, "") : null;
+        if (now - OpenedAt >= AnnouncedHalfLife)
+            return new(PeakParticipants, PeakUnits, "");
+        return IsAnnounced ? new(ExpectedParticipants, ReservedUnits, "") : null;
     }
 
     /// <summary>
@@ -106,19 +106,19 @@ internal sealed record MediaRoom
     public double UnitsAt(DateTimeOffset now, DateTimeOffset reportedAt)
     {
         if (OpenedAt is not { } opened)
-            return Reserved * Decay(now - PlacedAt - WaitsFor, ComeWithin);
-        var confidence = Decay(now - reportedAt, ReportHolds);
-        var stillExpected = Decay(now - opened, IsAnnounced ? ComeWithin : GuessHolds);
-        var unusedReservation = Math.Max(0, Reserved - Present);
-        return Present + (unusedReservation * (1 - confidence + (confidence * stillExpected)));
+            return ReservedUnits * Decay(now - PlacedAt - FullReservationPeriod, AnnouncedHalfLife);
+        var confidence = Decay(now - reportedAt, ReportHalfLife);
+        var stillExpected = Decay(now - opened, IsAnnounced ? AnnouncedHalfLife : EstimateHalfLife);
+        var unusedReservation = Math.Max(0, ReservedUnits - PresentUnits);
+        return PresentUnits + (unusedReservation * (1 - confidence + (confidence * stillExpected)));
     }
 
     /// <summary>
     /// Returns the part of <see cref="UnitsAt"/> that no other conference may take: the load of present and announced
     /// participants.
     /// </summary>
-    public double SureAt(DateTimeOffset now, DateTimeOffset reportedAt) =>
-        IsAnnounced ? UnitsAt(now, reportedAt) : Present;
+    public double GuaranteedUnitsAt(DateTimeOffset now, DateTimeOffset reportedAt) =>
+        IsAnnounced ? UnitsAt(now, reportedAt) : PresentUnits;
 
     /// <summary>Creates the record of a conference on the node that was chosen for it.</summary>
     /// <param name="decision">A decision that names a node.</param>
@@ -127,7 +127,7 @@ internal sealed record MediaRoom
     /// <param name="now">The current time.</param>
     public static MediaRoom Of(
         PlacementDecision decision,
-        PeopleByZone zones,
+        ZoneDistribution zones,
         MediaRoom? previous,
         DateTimeOffset now
     ) =>
@@ -137,16 +137,16 @@ internal sealed record MediaRoom
             Conference = decision.Conference,
             Node = decision.Node!,
             IncarnationId = decision.IncarnationId,
-            People = decision.People,
-            Reserved = decision.Units,
+            ExpectedParticipants = decision.People,
+            ReservedUnits = decision.Units,
             IsAnnounced = decision.IsAnnounced || previous?.IsAnnounced == true,
             Zones = zones,
             Reason = decision.Reason,
 
             // The present participants move along, so their load stays reserved until the next report.
-            Present = previous?.Present ?? 0,
-            MostPeople = previous?.MostPeople ?? 0,
-            Most = previous?.Most ?? 0,
+            PresentUnits = previous?.PresentUnits ?? 0,
+            PeakParticipants = previous?.PeakParticipants ?? 0,
+            PeakUnits = previous?.PeakUnits ?? 0,
         };
 
     /// <summary>Creates the record of a conference with media relays, after its participants were assigned.</summary>
@@ -163,8 +163,8 @@ internal sealed record MediaRoom
                 Conference = conference,
                 Node = "",
                 IncarnationId = 0,
-                People = assignment.Servers.Count,
-                Reserved = 0,
+                ExpectedParticipants = assignment.Servers.Count,
+                ReservedUnits = 0,
             };
         if (room.IncarnationId != home.IncarnationId)
             room = room with
@@ -185,13 +185,13 @@ internal sealed record MediaRoom
     }
 
     /// <summary>Returns the record updated with a report of the room's current use.</summary>
-    public MediaRoom Seen(MediaUse use, DateTimeOffset now) =>
+    public MediaRoom WithReportedUse(MediaUse use, DateTimeOffset now) =>
         this with
         {
-            Present = use.Units,
-            OpenedAt = use.People > 0 ? OpenedAt ?? now : OpenedAt,
-            MostPeople = Math.Max(MostPeople, use.People),
-            Most = Math.Max(Most, use.Units),
+            PresentUnits = use.Units,
+            OpenedAt = use.Participants > 0 ? OpenedAt ?? now : OpenedAt,
+            PeakParticipants = Math.Max(PeakParticipants, use.Participants),
+            PeakUnits = Math.Max(PeakUnits, use.Units),
         };
 
     /// <summary>Returns the fraction that remains after exponential decay.</summary>

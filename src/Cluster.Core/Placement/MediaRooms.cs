@@ -27,7 +27,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                 var decision = await DecideAsync(table, request, existing, view).ConfigureAwait(false);
                 if (decision.Node is null)
                     return decision;
-                await table.DeleteLostAsync(now).ConfigureAwait(false);
+                await table.DeleteStaleRoomsAsync(now).ConfigureAwait(false);
                 await table.Parts.DeleteOrphansAsync().ConfigureAwait(false);
                 await table
                     .WriteAsync(MediaRoom.Of(decision, ZonesOf(request, existing, view), existing, now), now)
@@ -62,9 +62,9 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                     return DescribeExisting(existing, view);
                 var decision = Placer.Decide(
                     conference,
-                    ExpectedSize.OfPeopleIn(existing, now),
+                    ExpectedSize.FromRoom(existing, now),
                     existing.Zones,
-                    view.Without(existing, to),
+                    view.ForMove(existing, to),
                     rules.Policy,
                     random
                 );
@@ -114,15 +114,16 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                     // elsewhere.
                     if (rooms[i].IncarnationId != report.IncarnationId || report.Server == MediaServerState.None)
                         continue;
-                    var updated = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
+                    var updated = rooms[i]
+                        .WithReportedUse(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
                     if (updated == rooms[i])
                         continue;
-                    await table.WriteSeenAsync(updated).ConfigureAwait(false);
+                    await table.WriteReportedUseAsync(updated).ConfigureAwait(false);
                     rooms[i] = updated;
                 }
                 var nodes = await table.NodesAsync().ConfigureAwait(false);
                 var view = new PlacementView(rules.Order(nodes), rooms, rules.Links, now);
-                return Balance.Leaving(report.IncarnationId, view, rules.Policy, report.Staying);
+                return Rebalancer.SelectConferencesToMove(report.IncarnationId, view, rules.Policy, report.Staying);
             }
         );
 
@@ -134,14 +135,14 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                 if (rooms.Find(r => r.Conference == conference && r.IncarnationId == incarnationId) is not { } room)
                     return false;
                 await table.DeleteAsync(conference).ConfigureAwait(false);
-                if (room.MostPeople == 0)
+                if (room.PeakParticipants == 0)
                     return true; // A conference without participants tells nothing about its series.
-                await table.DeleteForgottenAsync(now).ConfigureAwait(false);
+                await table.DeleteStaleSeriesAsync(now).ConfigureAwait(false);
                 foreach (var series in new[] { ConferenceSeries.All, ConferenceSeries.Of(conference) }.Distinct())
                 {
                     var typical = await table.TypicalAsync(series).ConfigureAwait(false);
                     await table
-                        .WriteTypicalAsync(series, typical.With(room.MostPeople, room.Most), now)
+                        .WriteTypicalAsync(series, typical.With(room.PeakParticipants, room.PeakUnits), now)
                         .ConfigureAwait(false);
                 }
                 return true;
@@ -151,7 +152,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     public ValueTask DisposeAsync() => _store.DisposeAsync();
 
     private Task<T> RunAsync<T>(Func<MediaRoomTable, DateTimeOffset, Task<T>> work) =>
-        _store.RunAloneAsync(db => work(new MediaRoomTable(store, db), time.GetUtcNow()));
+        _store.RunExclusiveAsync(db => work(new MediaRoomTable(store, db), time.GetUtcNow()));
 
     private async Task<(PlacementView View, MediaRoom? Present)> ReadAsync(
         MediaRoomTable table,
@@ -187,11 +188,11 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     {
         // Participants who are present count, whatever was announced.
         if (previous is { OpenedAt: not null })
-            return ExpectedSize.OfPeopleIn(previous, view.Now);
-        if (request.People is { } announced)
-            return ExpectedSize.Said(announced, request.HasCameras, request.IsWebinar);
+            return ExpectedSize.FromRoom(previous, view.Now);
+        if (request.ExpectedParticipants is { } announced)
+            return ExpectedSize.Announced(announced, request.HasCameras, request.IsWebinar);
         if (previous is not null)
-            return ExpectedSize.OfPeopleIn(previous, view.Now);
+            return ExpectedSize.FromRoom(previous, view.Now);
 
         var series = ConferenceSeries.Of(request.Conference);
         var ofSeries = await table.TypicalAsync(series).ConfigureAwait(false);
@@ -199,13 +200,14 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         return TypicalSize.Expect(series, ofSeries, ofAll, view);
     }
 
-    private static PeopleByZone ZonesOf(PlacementRequest request, MediaRoom? previous, PlacementView view) =>
-        previous?.Zones ?? PeopleByZone.In(view.Nodes.LastOrDefault(n => n.Address == request.CameBy)?.Zone ?? "");
+    private static ZoneDistribution ZonesOf(PlacementRequest request, MediaRoom? previous, PlacementView view) =>
+        previous?.Zones
+        ?? ZoneDistribution.In(view.Nodes.LastOrDefault(n => n.Address == request.OriginAddress)?.Zone ?? "");
 
     /// <summary>Describes an existing placement, with its original reason and the current figures.</summary>
     private static PlacementDecision DescribeExisting(MediaRoom room, PlacementView view)
     {
-        var size = ExpectedSize.OfPeopleIn(room, view.Now);
+        var size = ExpectedSize.FromRoom(room, view.Now);
         return new()
         {
             Conference = room.Conference,
@@ -213,9 +215,9 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
             IncarnationId = room.IncarnationId,
             HasRelays = view.Nodes.Any(node => node.IncarnationId == room.IncarnationId && node.HasRelays),
             Reason = room.Reason,
-            People = size.People,
+            People = size.Participants,
             Units = size.Units,
-            Candidates = view.Weigh(room.Conference, size, room.Zones),
+            Candidates = view.EvaluateCandidates(room.Conference, size, room.Zones),
         };
     }
 }

@@ -6,11 +6,11 @@ namespace ActorCluster.Placement;
 /// <remarks>
 /// Measurements with Janus show that the load grows with senders times receivers, not with the number of participants.
 /// </remarks>
-/// <param name="People">The number of participants who are present, whether they send or not.</param>
+/// <param name="Participants">The number of participants who are present, whether they send or not.</param>
 /// <param name="Audio">The number of microphones. A muted microphone keeps sending, so it counts.</param>
 /// <param name="Cameras">The number of cameras that are on.</param>
 /// <param name="Screens">The number of shared screens.</param>
-internal readonly record struct MediaUse(int People, int Audio, int Cameras, int Screens)
+internal readonly record struct MediaUse(int Participants, int Audio, int Cameras, int Screens)
 {
     /// <summary>
     /// The maximum number of videos that a participant receives: screens first, then the cameras of the most recent
@@ -48,14 +48,14 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
     public static MediaUse ExpectedInWebinar(int participants) =>
         Expected(Math.Min(participants, ExpectedOnStage)) with
         {
-            People = participants,
+            Participants = participants,
             Audience = Math.Max(0, participants - ExpectedOnStage),
         };
 
     /// <summary>Adds another group, or subtracts it if <paramref name="sign"/> is -1.</summary>
     public MediaUse Plus(MediaUse other, int sign = 1) =>
         new(
-            People + (sign * other.People),
+            Participants + (sign * other.Participants),
             Audio + (sign * other.Audio),
             Cameras + (sign * other.Cameras),
             Screens + (sign * other.Screens)
@@ -68,7 +68,7 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
     public double UnitsIn(MediaUse all)
     {
         var received = ReceivedIn(all);
-        return (UnitsPerConnection * ((2 * People) - Audience))
+        return (UnitsPerConnection * ((2 * Participants) - Audience))
             + received.Units
             - Math.Min(SmallPictures, received.Cameras);
     }
@@ -99,10 +99,10 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
 
     private double Received(int sendersHere, int senders, int streamsMax)
     {
-        if (People < 1 || senders < 1)
+        if (Participants < 1 || senders < 1)
             return 0;
         var bySenders = (double)sendersHere * Math.Min(senders - 1, streamsMax);
-        var byOthers = (double)Math.Max(0, People - sendersHere) * Math.Min(senders, streamsMax);
+        var byOthers = (double)Math.Max(0, Participants - sendersHere) * Math.Min(senders, streamsMax);
         return bySenders + byOthers;
     }
 

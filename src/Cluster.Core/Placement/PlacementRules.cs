@@ -23,10 +23,15 @@ internal sealed record PlacementRules(IPlacementPolicy Policy, ZoneLinks Links, 
     /// <param name="policy">The name of one of <see cref="Policies"/>.</param>
     /// <param name="links">The link capacities, in the format of <see cref="ZoneLinks.Parse"/>.</param>
     /// <param name="hosts">Node names in order of preference.</param>
-    /// <param name="own">The application's policy, which overrides the named one; null for none.</param>
-    public static PlacementRules Of(string policy, string links, ImmutableArray<string> hosts, IPlacementPolicy? own) =>
+    /// <param name="custom">The application's policy, which overrides the named one; null for none.</param>
+    public static PlacementRules Of(
+        string policy,
+        string links,
+        ImmutableArray<string> hosts,
+        IPlacementPolicy? custom
+    ) =>
         new(
-            own is null ? PolicyOf(policy)! : new TimedPolicy(own, s_customPolicyTimeout),
+            custom is null ? PolicyOf(policy)! : new TimedPolicy(custom, s_customPolicyTimeout),
             ZoneLinks.Parse(links)!,
             hosts
         );

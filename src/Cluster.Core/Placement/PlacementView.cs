@@ -25,14 +25,14 @@ internal sealed record PlacementView(
 
     /// <summary>Returns the units of a node that are not guaranteed to other conferences.</summary>
     public double FreeOn(MediaNode node, string conference) =>
-        node.Units - OthersOn(node, conference).Sum(room => room.UnitsOn(node, Now, onlySure: true));
+        node.Units - OthersOn(node, conference).Sum(room => room.UnitsOn(node, Now, onlyGuaranteed: true));
 
     /// <summary>
     /// Returns the view for moving a room. Its current node is excluded, and so are all nodes other than
     /// <paramref name="to"/> if that is given.
     /// </summary>
-    public PlacementView Without(MediaRoom room, string? to) =>
-        Barring(node =>
+    public PlacementView ForMove(MediaRoom room, string? to) =>
+        Excluding(node =>
         {
             if (node.IncarnationId == room.IncarnationId)
                 return "has it now";
@@ -42,10 +42,13 @@ internal sealed record PlacementView(
         });
 
     /// <summary>Returns the view with each node excluded for which the function returns a reason.</summary>
-    public PlacementView Barring(Func<MediaNode, string?> exclusionReason) =>
+    public PlacementView Excluding(Func<MediaNode, string?> exclusionReason) =>
         this with
         {
-            Nodes = [.. Nodes.Select(node => node with { Barred = node.Barred ?? exclusionReason(node) })],
+            Nodes =
+            [
+                .. Nodes.Select(node => node with { ExclusionReason = node.ExclusionReason ?? exclusionReason(node) }),
+            ],
         };
 
     /// <summary>
@@ -64,11 +67,12 @@ internal sealed record PlacementView(
     /// Returns the rejection reason for the first link that a conference on this node would overload, or null if there
     /// is none.
     /// </summary>
-    public string? OverloadedLink(MediaNode node, string conference, int participants, PeopleByZone zones) =>
-        Links.Overloaded(node.Zone, participants, zones, PlacedExcept(conference));
+    public string? OverloadedLink(MediaNode node, string conference, int participants, ZoneDistribution zones) =>
+        Links.FindOverload(node.Zone, participants, zones, PlacedExcept(conference));
 
     /// <summary>Returns the Mbit/s that a link carries, optionally without one conference.</summary>
-    public double Carried((string, string) link, string? but = null) => ZoneLinks.Carried(link, PlacedExcept(but));
+    public double Carried((string, string) link, string? except = null) =>
+        ZoneLinks.Carried(link, PlacedExcept(except));
 
     /// <summary>
     /// Returns each node as a candidate, with its current load and its load with the conference added.
@@ -76,7 +80,11 @@ internal sealed record PlacementView(
     /// <param name="conference">The conference's name. Its existing room, if any, is not counted.</param>
     /// <param name="size">The conference's expected size.</param>
     /// <param name="zones">The participants' zones.</param>
-    public ImmutableArray<PlacementCandidate> Weigh(string conference, ExpectedSize size, PeopleByZone zones)
+    public ImmutableArray<PlacementCandidate> EvaluateCandidates(
+        string conference,
+        ExpectedSize size,
+        ZoneDistribution zones
+    )
     {
         return
         [
@@ -99,9 +107,9 @@ internal sealed record PlacementView(
         ];
 
         string? CapacityObstacle(MediaNode node, double free) =>
-            size.Needs > free
+            size.RequiredUnits > free
                 ? FormattableString.Invariant($"has {Math.Max(0, free):0} of {node.Units:0} units free")
-                : OverloadedLink(node, conference, size.People, zones);
+                : OverloadedLink(node, conference, size.Participants, zones);
     }
 
     private IEnumerable<MediaRoom> OthersOn(MediaNode node, string conference) =>

@@ -17,18 +17,18 @@ internal static class Placer
     public static PlacementDecision Decide(
         string conference,
         ExpectedSize size,
-        PeopleByZone zones,
+        ZoneDistribution zones,
         PlacementView view,
         IPlacementPolicy policy,
         Random? random
     )
     {
-        var nodes = view.Weigh(conference, size, zones);
+        var nodes = view.EvaluateCandidates(conference, size, zones);
         var decision = new PlacementDecision
         {
             Conference = conference,
             Reason = "",
-            People = size.People,
+            People = size.Participants,
             Units = size.Units,
             IsAnnounced = size.IsAnnounced,
             Candidates = nodes,
@@ -39,7 +39,7 @@ internal static class Placer
                 conference,
                 size.Spreading(),
                 zones,
-                view.Barring(node => node.HasRelays ? null : "has no relays"),
+                view.Excluding(node => node.HasRelays ? null : "has no relays"),
                 policy,
                 random
             );
@@ -53,7 +53,7 @@ internal static class Placer
         var question = new PlacementQuestion
         {
             Conference = conference,
-            People = size.People,
+            People = size.Participants,
             Units = size.Units,
             Candidates = eligible,
             Random = random,
@@ -68,7 +68,7 @@ internal static class Placer
             IncarnationId = chosen.IncarnationId,
             HasRelays = chosen.HasRelays,
             Reason = FormattableString.Invariant(
-                $"by {decidingPolicy.Name} for {size.People} people {size.Source} ({size.Units:0} units){note}"
+                $"by {decidingPolicy.Name} for {size.Participants} people {size.Source} ({size.Units:0} units){note}"
             ),
         };
     }
@@ -77,9 +77,9 @@ internal static class Placer
     /// Returns whether the servers with media relays together have enough free capacity for the conference.
     /// </summary>
     private static bool CanSpread(string conference, ExpectedSize size, PlacementView view) =>
-        size.Needs > size.Spreading().Needs
+        size.RequiredUnits > size.Spreading().RequiredUnits
         && view.Nodes.Where(node => node is { HasRelays: true, Obstacle: null })
-            .Sum(node => Math.Max(0, view.FreeOn(node, conference))) >= size.Needs;
+            .Sum(node => Math.Max(0, view.FreeOn(node, conference))) >= size.RequiredUnits;
 
     /// <summary>
     /// Calls a policy, which may be the application's and may fail in any way. A failure yields no node and a note for
@@ -109,7 +109,7 @@ internal static class Placer
         if (decision.Candidates.IsEmpty)
             return "no node is up. Start one";
         var needs = FormattableString.Invariant(
-            $"{size.People} people {size.Source} need {size.Needs:0} units, and no node can take them"
+            $"{size.Participants} people {size.Source} need {size.RequiredUnits:0} units, and no node can take them"
         );
         var nodes = string.Join("; ", decision.Candidates.Select(c => $"{c.Node} {c.Obstacle}"));
         return $"{needs}: {nodes}. Add a node, or raise Cluster:Node:Capacity where a machine has more than two cores";

@@ -32,7 +32,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     /// <summary>Identifies this run of the bucket, so that watchers notice a restart.</summary>
     private readonly long _runId = Random.Shared.NextInt64(1, long.MaxValue);
     private readonly PresenceDirectory _directory = new();
-    private readonly Dictionary<string, PresenceSaid> _statuses = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, StoredStatus> _statuses = new(StringComparer.Ordinal);
     private readonly Dictionary<IActorRef, Watcher> _watchers = [];
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly JournalStore _writer = JournalStore.Of(Context.System);
@@ -43,7 +43,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     /// </summary>
     private readonly HashSet<string> _erasedOnline = new(StringComparer.Ordinal);
     private bool _isLoaded;
-    private readonly Queue<(PresenceQuestion Question, IActorRef Asker)> _waiting = new();
+    private readonly Queue<(PresenceLookup Question, IActorRef Asker)> _waiting = new();
 
     /// <param name="bucket">The bucket's name.</param>
     /// <param name="store">Stores the users' statuses and last-seen times.</param>
@@ -80,7 +80,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             if (!_mayHoldUsers(member))
                 continue;
             _awaitedNodes.Add(member.UniqueAddress);
-            Context.ActorSelection(PresenceRegion.HolderOn(member.Address)).Tell(new PresenceRequest(_bucket));
+            Context.ActorSelection(PresenceRegion.InboxPath(member.Address)).Tell(new AnnouncementRequest(_bucket));
         }
         Load();
         Timers.StartSingleTimer(nameof(StopWaiting), StopWaiting.Instance, AnnouncementTimeout);
@@ -91,25 +91,25 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         switch (message)
         {
             case PresenceAnnouncement announced:
-                NotifyWatchers(_directory.Announced(announced.Node, announced.Version, announced.Users, Now));
+                NotifyWatchers(_directory.ApplyAnnouncement(announced.Node, announced.Version, announced.Users, Now));
                 if (_awaitedNodes.Remove(announced.Node))
                     ReplyToWaiting();
                 EnsureSweepTimer();
                 break;
-            case PresenceQuestion lookup when IsReady:
+            case PresenceLookup lookup when IsReady:
                 Reply(lookup, Sender);
                 break;
-            case PresenceQuestion lookup when _waiting.Count < WaitingMax:
+            case PresenceLookup lookup when _waiting.Count < WaitingMax:
                 // A query that does not fit into the queue is dropped, and its caller retries.
                 _waiting.Enqueue((lookup, Sender));
                 break;
-            case PresenceWord { Erases: true } command:
+            case SetStatus { Erases: true } command:
                 if (_directory.IsOnline(command.User))
                     _erasedOnline.Add(command.User);
-                Write(command, PresenceSaid.Nothing, _store.Delete(command.User));
+                Write(command, StoredStatus.Default, _store.Delete(command.User));
                 break;
-            case PresenceWord command:
-                var before = _statuses.GetValueOrDefault(command.User, PresenceSaid.Nothing);
+            case SetStatus command:
+                var before = _statuses.GetValueOrDefault(command.User, StoredStatus.Default);
                 var status = before with { Show = command.Show, Text = command.Text };
 
                 // To others, a user who becomes invisible appears to go offline now.
@@ -119,7 +119,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 break;
             case Written { Status: { } saved } written:
                 _statuses[written.Command.User] = saved;
-                Sender.Tell(new PresenceAnswer(written.Command.Number, []));
+                Sender.Tell(new PresenceReply(written.Command.Number, []));
                 NotifyWatchers([written.Command.User]);
                 break;
             case Written:
@@ -129,9 +129,9 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 OnWatch(watch);
                 EnsureSweepTimer();
                 break;
-            case PresenceNotice notice:
+            case RoomsChangedNotice notice:
                 foreach (var node in _directory.NodesOf(notice.User))
-                    Context.ActorSelection(PresenceRegion.HolderOn(node.Address)).Tell(notice);
+                    Context.ActorSelection(PresenceRegion.InboxPath(node.Address)).Tell(notice);
                 break;
             case Loaded { Statuses: { } statuses }:
                 foreach (var (user, stored) in statuses)
@@ -147,7 +147,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 break;
             case Sweep:
                 RunSweep();
-                if (_watchers.Count == 0 && _directory.HasNobody)
+                if (_watchers.Count == 0 && _directory.IsEmpty)
                     Timers.Cancel(nameof(Sweep));
                 break;
             case StopWaiting:
@@ -169,7 +169,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private void Load() =>
         _store.LoadAsync(_bucket).PipeTo(Self, Self, statuses => new Loaded(statuses), _ => new Loaded(null));
 
-    private void Write(PresenceWord command, PresenceSaid status, StoreStatement statement) =>
+    private void Write(SetStatus command, StoredStatus status, StoreStatement statement) =>
         _writer
             .WriteAsync(new StatementWork(statement, CancellationToken.None))
             .PipeTo(Self, Sender, () => new Written(command, status), _ => new Written(command, null));
@@ -188,7 +188,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             _watchers.Remove(expired);
         if (!IsReady)
             return;
-        var gone = _directory.Gone(IsLive, Now);
+        var gone = _directory.Sweep(IsLive, Now);
         if (gone.Count == 0)
             return;
         var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -196,21 +196,21 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         {
             if (_erasedOnline.Remove(user))
                 continue;
-            var status = _statuses.GetValueOrDefault(user, PresenceSaid.Nothing);
+            var status = _statuses.GetValueOrDefault(user, StoredStatus.Default);
             if (status.Show == Availability.Invisible)
                 continue; // A last-seen time would reveal when the invisible user was connected.
             _statuses[user] = status with { SeenUnixMs = now };
 
             // If the database is unavailable, only this actor knows the time.
-            _ = _writer.WriteAsync(new StatementWork(_store.Seen(user, now), CancellationToken.None));
+            _ = _writer.WriteAsync(new StatementWork(_store.SaveLastSeen(user, now), CancellationToken.None));
         }
         NotifyWatchers(gone);
-        if (_statuses.Count <= 2 * PresenceStore.PeopleMax)
+        if (_statuses.Count <= 2 * PresenceStore.UsersMax)
             return;
         var longestOffline = _statuses
             .Where(entry => !_directory.IsOnline(entry.Key))
             .OrderBy(entry => entry.Value.SeenUnixMs)
-            .Take(_statuses.Count - PresenceStore.PeopleMax)
+            .Take(_statuses.Count - PresenceStore.UsersMax)
             .Select(entry => entry.Key)
             .ToList();
         foreach (var user in longestOffline)
@@ -232,12 +232,12 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         var known = _watchers.GetValueOrDefault(Sender);
         var users = watch.Users.ToHashSet(StringComparer.Ordinal);
         _watchers[Sender] = new Watcher(users, Now);
-        var isKnown = watch.Life == _runId && known is not null;
+        var isKnown = watch.BucketRunId == _runId && known is not null;
         if (
             users.Where(user => !isKnown || !known!.Users.Contains(user)).Select(PresenceOf).ToList() is
             { Count: > 0 } presences
         )
-            Sender.Tell(new PresenceNews(_bucket, _runId, presences));
+            Sender.Tell(new PresenceUpdate(_bucket, _runId, presences));
     }
 
     /// <summary>Sends the current presence of users to the nodes that watch them.</summary>
@@ -247,7 +247,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             return;
         foreach (var (watcher, watched) in _watchers)
             if (users.Where(watched.Users.Contains).Select(PresenceOf).ToList() is { Count: > 0 } presences)
-                watcher.Tell(new PresenceNews(_bucket, _runId, presences));
+                watcher.Tell(new PresenceUpdate(_bucket, _runId, presences));
     }
 
     private void ReplyToWaiting()
@@ -256,12 +256,12 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             Reply(waiting.Question, waiting.Asker);
     }
 
-    private void Reply(PresenceQuestion lookup, IActorRef sender) =>
-        sender.Tell(new PresenceAnswer(lookup.Number, [.. lookup.Users.Select(PresenceOf)]));
+    private void Reply(PresenceLookup lookup, IActorRef sender) =>
+        sender.Tell(new PresenceReply(lookup.Number, [.. lookup.Users.Select(PresenceOf)]));
 
     private PersonPresence PresenceOf(string user)
     {
-        var status = _statuses.GetValueOrDefault(user, PresenceSaid.Nothing);
+        var status = _statuses.GetValueOrDefault(user, StoredStatus.Default);
         return _directory.IsOnline(user) && status.Show != Availability.Invisible
             ? new PersonPresence(user, true) { Show = status.Show, Text = status.Text }
             : new PersonPresence(user, false)
@@ -278,13 +278,13 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private sealed record Watcher(HashSet<string> Users, TimeSpan RenewedAt);
 
     /// <param name="Statuses">The stored statuses; null if the database was unavailable.</param>
-    private sealed record Loaded(IReadOnlyList<(string User, PresenceSaid Said)>? Statuses)
+    private sealed record Loaded(IReadOnlyList<(string User, StoredStatus Said)>? Statuses)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 
     /// <param name="Command">The command that caused the write.</param>
     /// <param name="Status">The status as it is now stored; null if the database was unavailable.</param>
-    private sealed record Written(PresenceWord Command, PresenceSaid? Status)
+    private sealed record Written(SetStatus Command, StoredStatus? Status)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 

@@ -24,11 +24,16 @@ internal sealed class PresenceDirectory
     private readonly Dictionary<string, TimeSpan> _disconnectedAt = new(StringComparer.Ordinal);
 
     /// <summary>Whether no user is online.</summary>
-    public bool HasNobody => _disconnectedAt.Count == 0 && _nodes.Values.All(node => node.Users.Count == 0);
+    public bool IsEmpty => _disconnectedAt.Count == 0 && _nodes.Values.All(node => node.Users.Count == 0);
 
     /// <summary>Replaces the users who are connected to a node.</summary>
     /// <returns>The users who have come online.</returns>
-    public IReadOnlyList<string> Announced(UniqueAddress node, long version, IEnumerable<string> users, TimeSpan now)
+    public IReadOnlyList<string> ApplyAnnouncement(
+        UniqueAddress node,
+        long version,
+        IEnumerable<string> users,
+        TimeSpan now
+    )
     {
         if (_nodes.TryGetValue(node, out var known) && known.Version > version)
             return [];
@@ -47,7 +52,7 @@ internal sealed class PresenceDirectory
     /// Forgets the nodes that are gone, and ends expired grace periods. Call it a few times a second.
     /// </summary>
     /// <returns>The users who have gone offline.</returns>
-    public IReadOnlyList<string> Gone(Func<UniqueAddress, bool> isLive, TimeSpan now)
+    public IReadOnlyList<string> Sweep(Func<UniqueAddress, bool> isLive, TimeSpan now)
     {
         foreach (
             var (node, entry) in _nodes

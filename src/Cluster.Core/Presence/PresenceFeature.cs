@@ -18,7 +18,7 @@ internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : Regi
     public override IReadOnlyList<WireType> WireTypes => PresenceWire.Types;
 
     public override async Task<ProbeFailure?> ProbeAsync() =>
-        Plan is null || WithoutHosts is not null
+        Plan is null || NoHostsWarning is not null
             ? null
             : await HostException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
 

@@ -9,7 +9,7 @@ namespace ActorCluster.Presence;
 internal sealed class PresenceHost : IPresenceHost
 {
     private readonly EntityHost _entities;
-    private readonly PresenceHoldings _connections = new();
+    private readonly LocalConnections _connections = new();
     private readonly PresenceWatches _watches = new();
     private readonly ReadAnnouncer _reads;
     private volatile ActorSystem? _system;
@@ -20,18 +20,19 @@ internal sealed class PresenceHost : IPresenceHost
         _entities = entities;
         _reads = new ReadAnnouncer(
             () => OtherNodes(),
-            (address, update) => _system?.ActorSelection(PresenceRegion.HolderOn(address)).Tell(update)
+            (address, update) => _system?.ActorSelection(PresenceRegion.InboxPath(address)).Tell(update)
         );
         entities.Ticked += Announce;
     }
 
     /// <summary>
-    /// Raised when the room list of a user who is connected to this node has changed; see <see cref="Notice"/>.
+    /// Raised when the room list of a user who is connected to this node has changed; see
+    /// <see cref="NotifyRoomsChanged"/>.
     /// </summary>
-    public event Action<string>? Noticed;
+    public event Action<string>? RoomsChanged;
 
     /// <inheritdoc cref="IRoomHost.MarkedRead" />
-    public event Action<ReadMark>? MarkedRead;
+    public event Action<ReadPositionUpdate>? MarkedRead;
 
     /// <summary>Returns the nodes that are notified of the read positions that this node stores.</summary>
     public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
@@ -48,7 +49,7 @@ internal sealed class PresenceHost : IPresenceHost
     /// <summary>
     /// Notifies all nodes, and through them the users' connections, of read positions that this node has stored.
     /// </summary>
-    public void AnnounceRead(IReadOnlyList<ReadMark> marks)
+    public void AnnounceRead(IReadOnlyList<ReadPositionUpdate> marks)
     {
         _reads.Announce(marks);
         foreach (var mark in marks)
@@ -59,7 +60,7 @@ internal sealed class PresenceHost : IPresenceHost
     /// Notifies the nodes to which a user is connected that the user's room list has changed. Delivery is not
     /// guaranteed.
     /// </summary>
-    public void Notice(string user) => Tell(new PresenceNotice(PresenceRegion.BucketOf(user), user));
+    public void NotifyRoomsChanged(string user) => Tell(new RoomsChangedNotice(PresenceRegion.BucketOf(user), user));
 
     public void Connected(string user) => Change(user, +1);
 
@@ -99,22 +100,22 @@ internal sealed class PresenceHost : IPresenceHost
     {
         switch (message)
         {
-            case PresenceNotice notice:
-                Noticed?.Invoke(notice.User);
+            case RoomsChangedNotice notice:
+                RoomsChanged?.Invoke(notice.User);
                 return true;
-            case ReadNews read:
+            case ReadPositionsUpdate read:
                 foreach (var mark in read.Marks)
                     MarkedRead?.Invoke(mark);
                 return true;
-            case PresenceAnswer reply:
-                _entities.Calls.Answered(reply.Number, reply.People);
+            case PresenceReply reply:
+                _entities.Calls.OnReply(reply.Number, reply.Presences);
                 return true;
-            case PresenceNews update:
-                _watches.News(update);
+            case PresenceUpdate update:
+                _watches.Apply(update);
                 return true;
-            case PresenceRequest request:
+            case AnnouncementRequest request:
                 if (_entities.Regions.Inbox is not null)
-                    sender.Tell(_connections.Answer(request.Bucket, _self!));
+                    sender.Tell(_connections.AnnouncementFor(request.Bucket, _self!));
                 return true;
             default:
                 return false;
@@ -127,10 +128,10 @@ internal sealed class PresenceHost : IPresenceHost
         _entities.Wake();
     }
 
-    private PresenceWord CreateSetStatus(string user, Availability show, string text) =>
+    private SetStatus CreateSetStatus(string user, Availability show, string text) =>
         new(PresenceRegion.BucketOf(user), _entities.Calls.NextNumber(), user, show, text);
 
-    private Task<IReadOnlyList<PersonPresence>> SendAsync(PresenceWord command) =>
+    private Task<IReadOnlyList<PersonPresence>> SendAsync(SetStatus command) =>
         _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(Region, command.Bucket, command.Number, command);
 
     private Task<IReadOnlyList<PersonPresence>> AskAsync(string bucket, IEnumerable<string> users)
@@ -140,7 +141,7 @@ internal sealed class PresenceHost : IPresenceHost
             Region,
             bucket,
             number,
-            new PresenceQuestion(bucket, number, [.. users])
+            new PresenceLookup(bucket, number, [.. users])
         );
     }
 
@@ -150,9 +151,9 @@ internal sealed class PresenceHost : IPresenceHost
         _reads.Tick(now);
         if (Region.Actor is null)
             return;
-        foreach (var announcement in _connections.News(_self!, now))
+        foreach (var announcement in _connections.DueAnnouncements(_self!, now))
             Tell(announcement);
-        foreach (var watch in _watches.Due(now))
+        foreach (var watch in _watches.DueWatches(now))
             Tell(watch);
     }
 

@@ -22,10 +22,10 @@ internal sealed record PresenceAnnouncement(
 ) : IPresenceMessage;
 
 /// <summary>Requests the presence of users. <c>Number</c> correlates the reply.</summary>
-internal sealed record PresenceQuestion(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
+internal sealed record PresenceLookup(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
 
 /// <summary>Sets a user's status. The bucket replies once the status is on stable storage.</summary>
-internal sealed record PresenceWord(string Bucket, long Number, string User, Availability Show, string Text)
+internal sealed record SetStatus(string Bucket, long Number, string User, Availability Show, string Text)
     : IPresenceMessage
 {
     /// <summary>
@@ -34,8 +34,8 @@ internal sealed record PresenceWord(string Bucket, long Number, string User, Ava
     public bool Erases { get; init; }
 }
 
-/// <summary>The reply to a <see cref="PresenceQuestion"/> or a <see cref="PresenceWord"/>.</summary>
-internal sealed record PresenceAnswer(long Number, IReadOnlyList<PersonPresence> People)
+/// <summary>The reply to a <see cref="PresenceLookup"/> or a <see cref="SetStatus"/>.</summary>
+internal sealed record PresenceReply(long Number, IReadOnlyList<PersonPresence> Presences)
     : IWire,
         IDeadLetterSuppression;
 
@@ -44,25 +44,25 @@ internal sealed record PresenceAnswer(long Number, IReadOnlyList<PersonPresence>
 /// forgets a watcher after 10 s.
 /// </summary>
 /// <param name="Bucket">The users' bucket.</param>
-/// <param name="Life">
+/// <param name="BucketRunId">
 /// The run id in the bucket's last update. If it differs from the bucket's own, as 0 always does, the bucket sends all
 /// users again.
 /// </param>
 /// <param name="Users">The users to watch; empty to unsubscribe.</param>
-internal sealed record PresenceWatch(string Bucket, long Life, IReadOnlyList<string> Users) : IPresenceMessage;
+internal sealed record PresenceWatch(string Bucket, long BucketRunId, IReadOnlyList<string> Users) : IPresenceMessage;
 
 /// <summary>The current presence of some watched users. The bucket's run id changes when the bucket restarts.</summary>
-internal sealed record PresenceNews(string Bucket, long Life, IReadOnlyList<PersonPresence> People)
+internal sealed record PresenceUpdate(string Bucket, long BucketRunId, IReadOnlyList<PersonPresence> Presences)
     : IWire,
         IDeadLetterSuppression;
 
 /// <summary>
 /// Reports that a user's room list has changed. The bucket forwards it to the nodes to which the user is connected.
 /// </summary>
-internal sealed record PresenceNotice(string Bucket, string User) : IPresenceMessage;
+internal sealed record RoomsChangedNotice(string Bucket, string User) : IPresenceMessage;
 
 /// <summary>Asks a node for its <see cref="PresenceAnnouncement"/>. A bucket sends it when it starts.</summary>
-internal sealed record PresenceRequest(string Bucket) : IWire, IDeadLetterSuppression;
+internal sealed record AnnouncementRequest(string Bucket) : IWire, IDeadLetterSuppression;
 
 /// <summary>Stops a bucket's actor.</summary>
 internal sealed class StopBucket : INoSerializationVerificationNeeded, IDeadLetterSuppression

@@ -24,7 +24,7 @@ internal static class PresenceRegion
     /// <summary>
     /// The name of each node's inbox actor, which receives presence messages and announces the node's connected users.
     /// </summary>
-    public const string Holder = "actorcluster-chat";
+    public const string InboxName = "actorcluster-chat";
 
     private const int Shards = 64;
 
@@ -59,8 +59,8 @@ internal static class PresenceRegion
         ((uint)MurmurHash.StringHash(user) % Buckets).ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Returns the path of a node's inbox actor.</summary>
-    public static string HolderOn(Address node) => HolderOn(node.ToString());
+    public static string InboxPath(Address node) => InboxPath(node.ToString());
 
-    /// <inheritdoc cref="HolderOn(Address)" />
-    public static string HolderOn(string node) => $"{node}/user/{Holder}";
+    /// <inheritdoc cref="InboxPath(Address)" />
+    public static string InboxPath(string node) => $"{node}/user/{InboxName}";
 }

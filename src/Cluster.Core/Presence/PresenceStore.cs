@@ -16,7 +16,7 @@ internal sealed class PresenceStore
     /// The maximum number of users that a bucket loads. Those who have been offline the longest are then shown only as
     /// offline.
     /// </summary>
-    public const int PeopleMax = 20_000;
+    public const int UsersMax = 20_000;
 
     private readonly StoreReader _reader;
     private readonly string _table;
@@ -31,7 +31,7 @@ internal sealed class PresenceStore
         _load = $"""
             SELECT user_name, show, said, seen FROM {_table}
             WHERE bucket = @bucket
-            ORDER BY seen DESC LIMIT {PeopleMax}
+            ORDER BY seen DESC LIMIT {UsersMax}
             """;
         _save = $"""
             INSERT INTO {_table}(user_name, bucket, show, said, seen) VALUES(@user, @bucket, @show, @said, @seen)
@@ -56,12 +56,12 @@ internal sealed class PresenceStore
 
     /// <summary>Reads the statuses of a bucket's most recently seen users.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<(string User, PresenceSaid Said)>> LoadAsync(string bucket) =>
+    public Task<List<(string User, StoredStatus Said)>> LoadAsync(string bucket) =>
         _reader.ReadAsync(new StoreStatement(_load, ("bucket", bucket)), row => (row.GetString(0), ReadStatus(row)));
 
     /// <summary>Reads one user's status. The list is empty if none is stored.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<PresenceSaid>> FindAsync(string user) =>
+    public Task<List<StoredStatus>> FindAsync(string user) =>
         _reader.ReadAsync(
             new StoreStatement(
                 $"SELECT user_name, show, said, seen FROM {_table} WHERE user_name = @user",
@@ -72,7 +72,7 @@ internal sealed class PresenceStore
 
     public StoreStatement Delete(string user) => new($"DELETE FROM {_table} WHERE user_name = @user", ("user", user));
 
-    public StoreStatement Save(string user, PresenceSaid status) =>
+    public StoreStatement Save(string user, StoredStatus status) =>
         new(
             _save,
             ("user", user),
@@ -83,9 +83,9 @@ internal sealed class PresenceStore
         );
 
     /// <summary>Returns the statement that sets a user's last-seen time and keeps their status.</summary>
-    public StoreStatement Seen(string user, long atUnixMs) =>
+    public StoreStatement SaveLastSeen(string user, long atUnixMs) =>
         new(_saveLastSeen, ("user", user), ("bucket", PresenceRegion.BucketOf(user)), ("seen", atUnixMs));
 
-    private static PresenceSaid ReadStatus(DbDataReader row) =>
+    private static StoredStatus ReadStatus(DbDataReader row) =>
         new((Availability)row.GetInt32(1), row.GetString(2), row.GetInt64(3));
 }

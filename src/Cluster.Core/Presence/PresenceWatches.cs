@@ -61,7 +61,7 @@ internal sealed class PresenceWatches
     /// Returns the watch messages to send now: at once for a bucket whose watched users have changed, and otherwise
     /// every 2 s.
     /// </summary>
-    public IReadOnlyList<PresenceWatch> Due(TimeSpan now)
+    public IReadOnlyList<PresenceWatch> DueWatches(TimeSpan now)
     {
         lock (_lock)
         {
@@ -87,16 +87,16 @@ internal sealed class PresenceWatches
     /// <summary>
     /// Applies a bucket's update, and notifies the listeners of the users whose presence has changed.
     /// </summary>
-    public void News(PresenceNews update)
+    public void Apply(PresenceUpdate update)
     {
         Dictionary<IPresenceListener, List<PersonPresence>> changes = [];
         lock (_lock)
         {
             if (!_buckets.TryGetValue(update.Bucket, out var bucket))
                 return;
-            var hasRestarted = bucket.RunId != update.Life && bucket.RunId != 0;
-            bucket.RunId = update.Life;
-            foreach (var presence in update.People)
+            var hasRestarted = bucket.RunId != update.BucketRunId && bucket.RunId != 0;
+            bucket.RunId = update.BucketRunId;
+            foreach (var presence in update.Presences)
             {
                 if (!_watchedUsers.TryGetValue(presence.User, out var watched) || watched.Last == presence)
                     continue;

@@ -33,7 +33,7 @@ internal static class PresenceWire
                 wire.Users
             )
         ),
-        WireType.Of<PresenceQuestion, Wire.Question>(
+        WireType.Of<PresenceLookup, Wire.Question>(
             "presence.question.v1",
             Wire.Question.Parser,
             message => new Wire.Question
@@ -42,9 +42,9 @@ internal static class PresenceWire
                 Number = message.Number,
                 Users = { message.Users },
             },
-            wire => new PresenceQuestion(wire.Bucket, wire.Number, wire.Users)
+            wire => new PresenceLookup(wire.Bucket, wire.Number, wire.Users)
         ),
-        WireType.Of<PresenceWord, Wire.Word>(
+        WireType.Of<SetStatus, Wire.Word>(
             "presence.word.v1",
             Wire.Word.Parser,
             message => new Wire.Word
@@ -56,16 +56,16 @@ internal static class PresenceWire
                 Text = message.Text,
                 Erases = message.Erases,
             },
-            wire => new PresenceWord(wire.Bucket, wire.Number, wire.User, (Availability)wire.Show, wire.Text)
+            wire => new SetStatus(wire.Bucket, wire.Number, wire.User, (Availability)wire.Show, wire.Text)
             {
                 Erases = wire.Erases,
             }
         ),
-        WireType.Of<PresenceAnswer, Wire.Answer>(
+        WireType.Of<PresenceReply, Wire.Answer>(
             "presence.answer.v1",
             Wire.Answer.Parser,
-            message => new Wire.Answer { Number = message.Number, People = { message.People.Select(ToWire) } },
-            wire => new PresenceAnswer(wire.Number, [.. wire.People.Select(From)])
+            message => new Wire.Answer { Number = message.Number, People = { message.Presences.Select(ToWire) } },
+            wire => new PresenceReply(wire.Number, [.. wire.People.Select(From)])
         ),
         WireType.Of<PresenceWatch, Wire.Watch>(
             "presence.watch.v1",
@@ -73,35 +73,35 @@ internal static class PresenceWire
             message => new Wire.Watch
             {
                 Bucket = message.Bucket,
-                Life = message.Life,
+                Life = message.BucketRunId,
                 Users = { message.Users },
             },
             wire => new PresenceWatch(wire.Bucket, wire.Life, wire.Users)
         ),
-        WireType.Of<PresenceNews, Wire.News>(
+        WireType.Of<PresenceUpdate, Wire.News>(
             "presence.news.v1",
             Wire.News.Parser,
             message => new Wire.News
             {
                 Bucket = message.Bucket,
-                Life = message.Life,
-                People = { message.People.Select(ToWire) },
+                Life = message.BucketRunId,
+                People = { message.Presences.Select(ToWire) },
             },
-            wire => new PresenceNews(wire.Bucket, wire.Life, [.. wire.People.Select(From)])
+            wire => new PresenceUpdate(wire.Bucket, wire.Life, [.. wire.People.Select(From)])
         ),
-        WireType.Of<PresenceNotice, Wire.Notice>(
+        WireType.Of<RoomsChangedNotice, Wire.Notice>(
             "presence.notice.v1",
             Wire.Notice.Parser,
             message => new Wire.Notice { Bucket = message.Bucket, User = message.User },
-            wire => new PresenceNotice(wire.Bucket, wire.User)
+            wire => new RoomsChangedNotice(wire.Bucket, wire.User)
         ),
-        WireType.Of<PresenceRequest, Wire.Request>(
+        WireType.Of<AnnouncementRequest, Wire.Request>(
             "presence.request.v1",
             Wire.Request.Parser,
             message => new Wire.Request { Bucket = message.Bucket },
-            wire => new PresenceRequest(wire.Bucket)
+            wire => new AnnouncementRequest(wire.Bucket)
         ),
-        WireType.Of<ReadNews, Wire.Reads>(
+        WireType.Of<ReadPositionsUpdate, Wire.Reads>(
             "presence.reads.v1",
             Wire.Reads.Parser,
             message => new Wire.Reads
@@ -116,8 +116,8 @@ internal static class PresenceWire
                     }),
                 },
             },
-            wire => new ReadNews([
-                .. wire.Marks.Select(position => new ReadMark(position.User, position.Room, position.Seq)),
+            wire => new ReadPositionsUpdate([
+                .. wire.Marks.Select(position => new ReadPositionUpdate(position.User, position.Room, position.Seq)),
             ])
         ),
     ];

@@ -6,7 +6,7 @@ using Akka.Event;
 namespace ActorCluster.Presence;
 
 /// <summary>The read positions of one commit, for the users' connections on another node.</summary>
-internal sealed record ReadNews(IReadOnlyList<ReadMark> Marks) : IWire, IDeadLetterSuppression
+internal sealed record ReadPositionsUpdate(IReadOnlyList<ReadPositionUpdate> Marks) : IWire, IDeadLetterSuppression
 {
     /// <summary>The capability of the nodes that can deserialize this message.</summary>
     public const string Capability = "actorcluster:reads";
@@ -15,19 +15,19 @@ internal sealed record ReadNews(IReadOnlyList<ReadMark> Marks) : IWire, IDeadLet
     /// The minimum interval at which a user's read positions make a client reload its room list, for clients that need
     /// that.
     /// </summary>
-    public static readonly TimeSpan OrderEvery = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan ListReloadInterval = TimeSpan.FromSeconds(5);
 }
 
 /// <summary>Another node that may have clients.</summary>
 /// <param name="Address">The address of the node's actor system.</param>
-/// <param name="TakesNews">Whether the node announces <see cref="ReadNews.Capability"/>.</param>
-internal readonly record struct ClientNode(string Address, bool TakesNews);
+/// <param name="AcceptsReadUpdates">Whether the node announces <see cref="ReadPositionsUpdate.Capability"/>.</param>
+internal readonly record struct ClientNode(string Address, bool AcceptsReadUpdates);
 
 /// <summary>Notifies the other nodes of committed read positions. Delivery is not guaranteed. Thread-safe.</summary>
 /// <remarks>
 /// One message to each node costs less than one to each user's bucket. A node of an older release gets a
-/// <see cref="PresenceNotice"/> for each user instead. It gets those rarely, because its clients react to each with a
-/// query.
+/// <see cref="RoomsChangedNotice"/> for each user instead. It gets those rarely, because its clients react to each with
+/// a query.
 /// </remarks>
 /// <param name="others">Returns the other nodes.</param>
 /// <param name="send">Sends a message to the inbox of the node with the given address.</param>
@@ -36,21 +36,21 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
     private readonly HashSet<string> _pendingUsers = new(StringComparer.Ordinal);
     private TimeSpan _nextNoticeAt;
 
-    public void Announce(IReadOnlyList<ReadMark> marks)
+    public void Announce(IReadOnlyList<ReadPositionUpdate> marks)
     {
         var nodes = others();
         if (nodes.Count == 0)
             return;
-        var chunks = FrameBudget.Split([.. marks], static (ReadMark mark) =>
+        var chunks = FrameBudget.Split([.. marks], static (ReadPositionUpdate mark) =>
             FrameBudget.OfText(mark.User.Length + mark.Room.Length)
         );
         foreach (var chunk in chunks)
         {
-            foreach (var node in nodes.Where(node => node.TakesNews))
-                send(node.Address, new ReadNews(chunk));
+            foreach (var node in nodes.Where(node => node.AcceptsReadUpdates))
+                send(node.Address, new ReadPositionsUpdate(chunk));
         }
 
-        if (nodes.All(node => node.TakesNews))
+        if (nodes.All(node => node.AcceptsReadUpdates))
             return;
         lock (_pendingUsers)
             _pendingUsers.UnionWith(marks.Select(mark => mark.User));
@@ -64,15 +64,15 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
         {
             if (_pendingUsers.Count == 0 || now < _nextNoticeAt)
                 return;
-            _nextNoticeAt = now + ReadNews.OrderEvery;
+            _nextNoticeAt = now + ReadPositionsUpdate.ListReloadInterval;
             users = [.. _pendingUsers];
             _pendingUsers.Clear();
         }
 
-        foreach (var node in others().Where(node => !node.TakesNews))
+        foreach (var node in others().Where(node => !node.AcceptsReadUpdates))
         {
             foreach (var user in users)
-                send(node.Address, new PresenceNotice(PresenceRegion.BucketOf(user), user));
+                send(node.Address, new RoomsChangedNotice(PresenceRegion.BucketOf(user), user));
         }
     }
 }

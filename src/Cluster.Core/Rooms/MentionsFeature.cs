@@ -28,12 +28,12 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
     {
         if (chat.Plan is null)
             return;
-        var writer = new MentionWriter(journal, work => store.EndingWith(context.System).WriteAsync(work));
+        var writer = new MentionWriter(journal, work => store.DisposeWith(context.System).WriteAsync(work));
         context.Run(
             new("mentions", "Mentions are not stored", s_pollEvery, stop => StepAsync(writer, stop))
             {
-                IsHere = () => node.IsSelf(TaskPlacement.OldestWith(node, Capability)),
-                IsPaused = () => journal.IsAway(),
+                ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, Capability)),
+                IsPaused = () => journal.IsUnavailable(),
             }
         );
         context.WhileServing.Start(DropOutdatedNamesAsync, context.Log);
@@ -47,7 +47,7 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
     {
         while (true)
         {
-            await Task.Delay(Beat.Until(s_pollEvery), stop).ConfigureAwait(false);
+            await Task.Delay(TimerAlignment.UntilNextTick(s_pollEvery), stop).ConfigureAwait(false);
             journal.Mentions.Resolver.DropOutdatedNames();
         }
     }
@@ -57,7 +57,7 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
         var hasMore = await writer.StepAsync(stop).ConfigureAwait(false);
         if (node.Clock.GetElapsedTime(_cleanedUpAt) >= s_cleanUpEvery)
         {
-            await writer.TidyAsync(stop).ConfigureAwait(false);
+            await writer.CleanUpAsync(stop).ConfigureAwait(false);
             _cleanedUpAt = node.Clock.GetTimestamp();
         }
 

@@ -20,7 +20,7 @@ internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, stri
     public abstract IRoomRules? NewRules(string key);
 
     public override async Task<ProbeFailure?> ProbeAsync() =>
-        Plan is null || WithoutHosts is not null
+        Plan is null || NoHostsWarning is not null
             ? null
             : await HostException.ProbeAsync(Rooms.Host.MembershipAsync(ProbeKey, "")).ConfigureAwait(false);
 }

@@ -3,9 +3,9 @@ namespace ActorCluster.Rooms;
 /// <summary>The services that the features of all kinds of room share on one node.</summary>
 /// <param name="Settings">The limits of rooms.</param>
 /// <param name="Host">Sends commands and queries to rooms.</param>
-/// <param name="Owners">The dependencies of the rooms' actors.</param>
-internal sealed record RoomServices(RoomSettings Settings, IRoomHost Host, RoomOwnerSetup Owners)
+/// <param name="ActorSetup">The dependencies of the rooms' actors.</param>
+internal sealed record RoomServices(RoomSettings Settings, IRoomHost Host, RoomActorSetup ActorSetup)
 {
     /// <summary>Reads the rooms' events and tables.</summary>
-    public RoomJournal Journal => Owners.Journal;
+    public RoomJournal Journal => ActorSetup.Journal;
 }

@@ -49,8 +49,8 @@ internal sealed class RoomsFeature(
         context.Run(
             new("file-cleanup", "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
             {
-                IsHere = () => Journal.Files.NeedsTidying || TakesItsShare(),
-                IsUrgent = () => Journal.Files.NeedsTidying,
+                ShouldRunHere = () => Journal.Files.NeedsCleanUp || TakesItsShare(),
+                IsUrgent = () => Journal.Files.NeedsCleanUp,
                 FirstAfter = s_firstCleanUp,
                 StepMax = s_hourly,
                 RetryMax = TimeSpan.FromSeconds(30),
@@ -60,7 +60,7 @@ internal sealed class RoomsFeature(
         if (rooms.Settings.JournalAge <= TimeSpan.Zero)
             return;
         var expiry = new RoomExpiry(
-            writer.EndingWith(context.System),
+            writer.DisposeWith(context.System),
             rooms.Settings.JournalAge,
             s_shortDelay,
             node.Clock
@@ -68,8 +68,8 @@ internal sealed class RoomsFeature(
         context.Run(
             new("retention", "Expired messages are not deleted", s_hourly, stop => ExpireAsync(expiry, context, stop))
             {
-                IsHere = TakesItsShare,
-                IsPaused = () => Journal.IsAway(),
+                ShouldRunHere = TakesItsShare,
+                IsPaused = () => Journal.IsUnavailable(),
                 FirstAfter = s_shortDelay,
                 StepMax = s_hourly,
                 Clock = node.Clock,
@@ -92,8 +92,8 @@ internal sealed class RoomsFeature(
         var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
         if (pass.Rooms > 0)
         {
-            context.Log.Expired(pass.Events, pass.Rooms);
-            Journal.Files.NeedsTidying = true;
+            context.Log.EventsExpired(pass.Events, pass.Rooms);
+            Journal.Files.NeedsCleanUp = true;
         }
 
         return NextStep.After(pass.IsUnfinished ? s_shortDelay : s_hourly * Math.Max(1, node.Snapshot.Members.Count()));
@@ -101,7 +101,7 @@ internal sealed class RoomsFeature(
 
     private async Task<NextStep> CleanUpFilesAsync(CancellationToken stop)
     {
-        await Journal.Files.TidyAsync(stop).ConfigureAwait(false);
+        await Journal.Files.CleanUpAsync(stop).ConfigureAwait(false);
         return NextStep.AfterPeriod;
     }
 

@@ -29,7 +29,7 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
     /// Returns the statements that flag those segments for rebuilding, or none if no erasure has finished since the
     /// last such statements ran.
     /// </summary>
-    public async Task<List<StoreStatement>> MarksAsync(List<Segment> segments)
+    public async Task<List<StoreStatement>> RebuildStatementsAsync(List<Segment> segments)
     {
         var finished = await reader
             .ReadAsync(
@@ -55,11 +55,11 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
                 ids.UnionWith(await FindSegmentsWithKeyAsync(batch, SearchKeys.OfAuthor(user)).ConfigureAwait(false));
         }
 
-        var flagForRebuild = $"UPDATE {_tables.Segments} SET rebuild_at = {IndexTables.AtOnce}";
+        var flagForRebuild = $"UPDATE {_tables.Segments} SET rebuild_at = {IndexTables.RebuildNow}";
         return
         [
             .. ids.Select(id => new StoreStatement($"{flagForRebuild} WHERE id = @id", ("id", id))),
-            new($"{flagForRebuild} WHERE rebuild_at = {IndexTables.Held}"),
+            new($"{flagForRebuild} WHERE rebuild_at = {IndexTables.OnHold}"),
             new($"UPDATE {ProgressTable(store)} SET at = @at", ("at", finished.Max(erasure => erasure.At))),
         ];
     }

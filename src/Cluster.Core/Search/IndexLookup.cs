@@ -40,7 +40,7 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
     /// </summary>
     /// <param name="segments">The segments, the newest first.</param>
     /// <exception cref="IndexChangedException">One of the segments was replaced.</exception>
-    public async Task<List<long>> CandidatesAsync(List<Segment> segments)
+    public async Task<List<long>> FindCandidatesAsync(List<Segment> segments)
     {
         // The edits are read before the parts. If a rebuild clears the edits later, the old parts are either still
         // there or are found to be missing. The query returns -1 if a segment is no longer live.
@@ -112,7 +112,7 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
                 {
                     if (isSample)
                         _sampledBytes[key] += list.Length;
-                    matching[segment] = Postings.Narrow(matching[segment], list.Span);
+                    matching[segment] = Postings.Intersect(matching[segment], list.Span);
                 }
             }
         }

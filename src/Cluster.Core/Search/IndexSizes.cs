@@ -27,7 +27,7 @@ internal sealed record IndexSizes
     public int ReadsMax { get; init; } = 50_000;
 
     /// <summary>How often the indexer checks the journal for new events.</summary>
-    public TimeSpan LookEvery { get; init; } = TimeSpan.FromMilliseconds(500);
+    public TimeSpan PollInterval { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
     /// The delay between an edit or deletion and the rebuild of its segment, so that several changes share one rebuild.
@@ -46,7 +46,7 @@ internal sealed record IndexSizes
     /// </summary>
     /// <param name="segments">The live segments, the oldest first.</param>
     /// <param name="settled">The position up to which no further row can appear.</param>
-    public (long After, List<Segment> Replaced, bool IsFull)? Next(List<Segment> segments, long settled)
+    public (long After, List<Segment> Replaced, bool IsFull)? PlanNextSegment(List<Segment> segments, long settled)
     {
         var small = segments[(segments.FindLastIndex(segment => segment.IsFull) + 1)..];
         var indexed = segments.Count > 0 ? segments[^1].Last : 0;

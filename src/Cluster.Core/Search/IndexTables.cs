@@ -13,7 +13,7 @@ namespace ActorCluster.Search;
 internal sealed class IndexTables(StoreAddress store)
 {
     /// <summary>The <c>rebuild_at</c> value of a segment that must be rebuilt immediately.</summary>
-    public const int AtOnce = 1;
+    public const int RebuildNow = 1;
 
     /// <summary>
     /// The <c>rebuild_at</c> value of a segment that is on hold: it is rebuilt once the running erasure has processed
@@ -23,7 +23,7 @@ internal sealed class IndexTables(StoreAddress store)
     /// It is a string because a number would be formatted with the minus sign of the node's culture, which may not be
     /// valid SQL.
     /// </remarks>
-    public const string Held = "-1";
+    public const string OnHold = "-1";
 
     /// <summary>
     /// A table with one row. Its <c>version</c> fences concurrent writers, and <c>seen</c> is the journal position up
@@ -64,7 +64,7 @@ internal sealed class IndexTables(StoreAddress store)
         ];
 
     /// <summary>Reads the live segments, the oldest first.</summary>
-    public Task<List<Segment>> LiveAsync(StoreReader reader) =>
+    public Task<List<Segment>> ReadLiveSegmentsAsync(StoreReader reader) =>
         reader.ReadAsync(
             new StoreStatement(
                 $"""
@@ -107,15 +107,15 @@ internal sealed class IndexTables(StoreAddress store)
     public string CountOutdated =>
         $"SELECT {string.Join(" + ", CurrentAndPrevious.Select(index => index.OutdatedCount))}";
 
-    private string OutdatedCount => $"(SELECT count(*) FROM {Segments} WHERE rebuild_at = {AtOnce})";
+    private string OutdatedCount => $"(SELECT count(*) FROM {Segments} WHERE rebuild_at = {RebuildNow})";
 
-    private IndexTables[] CurrentAndPrevious => [new(store), Former(store)];
+    private IndexTables[] CurrentAndPrevious => [new(store), Previous(store)];
 
     /// <summary>
     /// Returns the tables of the index of 0.2.1, which folds text differently. Only nodes of that release read and
     /// build it.
     /// </summary>
-    public static IndexTables Former(StoreAddress store) =>
+    public static IndexTables Previous(StoreAddress store) =>
         new(store)
         {
             State = store.Table("ac_search_state"),
@@ -135,7 +135,7 @@ internal sealed class IndexTables(StoreAddress store)
                 ("last", last)
             ),
             new(
-                $"UPDATE {Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last",
+                $"UPDATE {Segments} SET rebuild_at = {OnHold} WHERE last_position >= @first AND after_position < @last",
                 ("first", first),
                 ("last", last)
             ),
@@ -144,6 +144,6 @@ internal sealed class IndexTables(StoreAddress store)
     private StoreStatement[] ReleaseStatements() =>
         [
             new($"UPDATE {State} SET version = version + 1"),
-            new($"UPDATE {Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}"),
+            new($"UPDATE {Segments} SET rebuild_at = {RebuildNow} WHERE rebuild_at = {OnHold}"),
         ];
 }

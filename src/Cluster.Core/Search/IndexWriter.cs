@@ -14,7 +14,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     private const int PartsPerCommit = 256;
 
     private readonly IndexTables _tables = tables;
-    private readonly StoreLine _connection = new(store);
+    private readonly StoreConnection _connection = new(store);
     private long _version;
 
     /// <summary>
@@ -39,7 +39,11 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     /// Schedules the rebuild of the segments with edited or deleted messages, and records that all changes up to
     /// <paramref name="seen"/> have been handled.
     /// </summary>
-    public Task NoteAsync(IEnumerable<(long Position, bool IsEdit)> changes, long seen, TimeSpan rebuildAfter) =>
+    public Task RecordChangesAsync(
+        IEnumerable<(long Position, bool IsEdit)> changes,
+        long seen,
+        TimeSpan rebuildAfter
+    ) =>
         CommitAsync([
             .. changes.SelectMany(change =>
                 RecordChange(change.Position, change.IsEdit, (long)rebuildAfter.TotalMilliseconds)
@@ -100,7 +104,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
                 $"""
                 UPDATE {_tables.Segments} SET live = 1, rebuild_at = (
                     SELECT coalesce(min(rebuild_at), 0) FROM {_tables.Segments}
-                    WHERE rebuild_at = {IndexTables.Held} AND last_position > @after AND after_position < @last)
+                    WHERE rebuild_at = {IndexTables.OnHold} AND last_position > @after AND after_position < @last)
                 WHERE id = @id
                 """,
                 ("id", segment.Id),
@@ -111,7 +115,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
         ]);
 
     /// <summary>Deletes the segments that were replaced, or that a writer left unfinished.</summary>
-    public async Task TidyAsync(CancellationToken stop)
+    public async Task DeleteUnusedSegmentsAsync(CancellationToken stop)
     {
         var unused = await _connection
             .ReadAsync(db =>
@@ -148,10 +152,10 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     public async Task DropAsync(StoreReader reader, CancellationToken stop)
     {
         await LoadAsync().ConfigureAwait(false);
-        var live = await _tables.LiveAsync(reader).ConfigureAwait(false);
+        var live = await _tables.ReadLiveSegmentsAsync(reader).ConfigureAwait(false);
         if (live.Count > 0)
             await ReplaceAsync(live, [], seen: 0).ConfigureAwait(false);
-        await TidyAsync(stop).ConfigureAwait(false);
+        await DeleteUnusedSegmentsAsync(stop).ConfigureAwait(false);
     }
 
     /// <summary>

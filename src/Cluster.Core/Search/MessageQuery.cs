@@ -29,5 +29,5 @@ internal sealed record MessageQuery(string Typed)
         && item.AtUnixMs < Until
         && (Author.Length == 0 || message.User == Author)
         && (ReplyTo == 0 || message.Reply == ReplyTo)
-        && Text.IsIn(SearchText.Of(message));
+        && Text.IsIn(SearchText.SearchableTextOf(message));
 }

@@ -2,7 +2,6 @@ using System.Data.Common;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
-using Google.Protobuf;
 
 namespace ActorCluster.Search;
 
@@ -46,7 +45,7 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
                         rows.GetInt64(0),
                         rows.GetString(1),
                         rows.GetInt64(2),
-                        Parse(RoomWire.Message, rows, 3)
+                        EventRow.At(rows, RoomWire.Message, 3).DecodeUnlessDamaged()
                     );
                     if (!take(row))
                         return false;
@@ -119,20 +118,8 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
                 ("after", after),
                 ("last", last)
             ),
-            row => (row.GetString(0), Parse(row.GetString(1), row, 2)?.Event as ChangedEvent)
+            row => (row.GetString(0), EventRow.At(row, 1).DecodeUnlessDamaged()?.Event as ChangedEvent)
         );
-
-    private static StoredEvent? Parse(string manifest, DbDataReader row, int column)
-    {
-        try
-        {
-            return RoomWire.ReadEvent(manifest, row.GetFieldValue<byte[]>(column));
-        }
-        catch (InvalidProtocolBufferException)
-        {
-            return null;
-        }
-    }
 
     private async Task<long> ReadNumberAsync(string sql, params (string, object)[] values) =>
         (

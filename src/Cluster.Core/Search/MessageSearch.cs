@@ -76,7 +76,7 @@ internal sealed class MessageSearch : IMessageSearch
             {
                 var page = new PageCollector(query, new() { [id] = from }, limit, Sizes.ReadsMax)
                 {
-                    IsOfOneRoom = true,
+                    IsSingleRoom = true,
                 };
                 if (await SearchWithIndexAsync(page, last + 1).ConfigureAwait(false) is { } found)
                     return found with { Found = [.. found.Found.Where(hit => hit.Item.Seq < before)] };
@@ -94,14 +94,14 @@ internal sealed class MessageSearch : IMessageSearch
         const int MaxAttempts = 5;
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
+            var segments = await _tables.ReadLiveSegmentsAsync(_reader).ConfigureAwait(false);
             var indexed = segments.LastOrDefault()?.Last ?? 0;
             before = Math.Min(Math.Min(before, page.Reached), await _rows.HeadAsync().ConfigureAwait(false) + 1);
 
             // First read the events that are newer than the index directly from the journal.
             var lowest = Math.Max(indexed + 1, before - Sizes.BacklogMax);
             var reachesIndex = lowest == indexed + 1;
-            if (!reachesIndex && (page.IsOfOneRoom || !ExpectsIndex))
+            if (!reachesIndex && (page.IsSingleRoom || !ExpectsIndex))
                 return null;
             for (; before > lowest && page.WantsMore; before = Math.Max(lowest, before - Sizes.Small))
                 await CheckAsync(page, $"ordering < {before} AND ordering >= {Math.Max(lowest, before - Sizes.Small)}")
@@ -147,7 +147,7 @@ internal sealed class MessageSearch : IMessageSearch
         )
         {
             var candidates = await lookup
-                .CandidatesAsync(segments[done..Math.Min(segments.Count, done + count)])
+                .FindCandidatesAsync(segments[done..Math.Min(segments.Count, done + count)])
                 .ConfigureAwait(false);
             candidates.RemoveAll(position => position >= before);
             for (var at = 0; at < candidates.Count && page.WantsMore; at += candidatesPerBatch)

@@ -23,7 +23,7 @@ internal sealed class PageCollector(MessageQuery query, Dictionary<string, long>
     /// <summary>
     /// Whether one room is searched. Cursors are then sequence numbers, and otherwise journal positions.
     /// </summary>
-    public bool IsOfOneRoom { get; init; }
+    public bool IsSingleRoom { get; init; }
 
     public bool WantsMore => _found.Count < limit && _reads < maxReads;
 
@@ -36,9 +36,9 @@ internal sealed class PageCollector(MessageQuery query, Dictionary<string, long>
     /// Whether the messages ran out before the page was complete, or the first readable message of a single room has
     /// been reached.
     /// </summary>
-    private bool IsLastPage => WantsMore || (IsOfOneRoom && _last.Seq <= readable[_last.Id]);
+    private bool IsLastPage => WantsMore || (IsSingleRoom && _last.Seq <= readable[_last.Id]);
 
-    private long Cursor => IsOfOneRoom ? _last.Seq : _last.Position;
+    private long Cursor => IsSingleRoom ? _last.Seq : _last.Position;
 
     /// <summary>Checks one message, and adds it to the page if it matches. Returns <see cref="WantsMore"/>.</summary>
     public bool Take(MessageRow row)

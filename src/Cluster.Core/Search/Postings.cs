@@ -15,7 +15,7 @@ namespace ActorCluster.Search;
 /// </remarks>
 internal struct Postings
 {
-    public const int HeadBytes = 8;
+    public const int HeaderBytes = 8;
 
     private const int MaxVarintBytes = 10;
 
@@ -28,17 +28,17 @@ internal struct Postings
     {
         while (!part.IsEmpty)
         {
-            var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part.Span[sizeof(uint)..]));
+            var list = part.Slice(HeaderBytes, BinaryPrimitives.ReadInt32LittleEndian(part.Span[sizeof(uint)..]));
             if (BinaryPrimitives.ReadUInt32LittleEndian(part.Span) == key)
                 return list;
-            part = part[(HeadBytes + list.Length)..];
+            part = part[(HeaderBytes + list.Length)..];
         }
 
         return default;
     }
 
     /// <summary>Intersects ascending offsets with a list, in place. Null stands for all offsets.</summary>
-    public static List<long> Narrow(List<long>? offsets, ReadOnlySpan<byte> list)
+    public static List<long> Intersect(List<long>? offsets, ReadOnlySpan<byte> list)
     {
         var at = 0;
         var listed = 0L;
@@ -74,7 +74,7 @@ internal struct Postings
         List<long> found = [];
         while (!part.IsEmpty)
         {
-            var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part[sizeof(uint)..]));
+            var list = part.Slice(HeaderBytes, BinaryPrimitives.ReadInt32LittleEndian(part[sizeof(uint)..]));
             var isWantedKey = keys.Contains(BinaryPrimitives.ReadUInt32LittleEndian(part));
             for (var (at, listed) = (0, 0L); isWantedKey && at < list.Length; )
             {
@@ -83,7 +83,7 @@ internal struct Postings
                     found.Add(listed);
             }
 
-            part = part[(HeadBytes + list.Length)..];
+            part = part[(HeaderBytes + list.Length)..];
         }
 
         return found;
@@ -97,7 +97,7 @@ internal struct Postings
     {
         if (offset == _last)
             return 0;
-        var before = _bytes is null ? -HeadBytes : _length;
+        var before = _bytes is null ? -HeaderBytes : _length;
         if (_bytes is null || _length + MaxVarintBytes > _bytes.Length)
             Array.Resize(ref _bytes, 2 * (_length + MaxVarintBytes));
         var rest = (ulong)(offset - _last);
@@ -110,10 +110,10 @@ internal struct Postings
 
     public readonly void WriteTo(ArrayBufferWriter<byte> part, uint key)
     {
-        var header = part.GetSpan(HeadBytes);
+        var header = part.GetSpan(HeaderBytes);
         BinaryPrimitives.WriteUInt32LittleEndian(header, key);
         BinaryPrimitives.WriteInt32LittleEndian(header[sizeof(uint)..], _length);
-        part.Advance(HeadBytes);
+        part.Advance(HeaderBytes);
         part.Write(_bytes.AsSpan(0, _length));
     }
 

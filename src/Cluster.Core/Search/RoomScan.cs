@@ -26,7 +26,7 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
     )
     {
         var id = RoomJournal.IdOf(room);
-        var page = new PageCollector(query, new() { [id] = from }, limit, int.MaxValue) { IsOfOneRoom = true };
+        var page = new PageCollector(query, new() { [id] = from }, limit, int.MaxValue) { IsSingleRoom = true };
         for (var left = maxEvents; left > 0 && before > from; left -= EventsPerQuery, before -= EventsPerQuery)
         {
             var start = Math.Max(from, before - EventsPerQuery);
@@ -49,7 +49,7 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
         int limit
     )
     {
-        var memberRooms = (await journal.Lists.OfAsync(user, withHidden: true).ConfigureAwait(false)).FindAll(room =>
+        var memberRooms = (await journal.Lists.ListAsync(user, withHidden: true).ConfigureAwait(false)).FindAll(room =>
             RoomAccess.Of(room).IsMember && readable.ContainsKey(RoomJournal.IdOf(room.Room))
         );
         List<SearchHit> found = [];

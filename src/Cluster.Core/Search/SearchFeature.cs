@@ -18,7 +18,7 @@ internal sealed class SearchFeature(
 {
     public static readonly IReadOnlyList<Migration> Tables =
     [
-        new("search", 1, store => IndexTables.Former(store).Statements),
+        new("search", 1, store => IndexTables.Previous(store).Statements),
         new("search", 2, store => [.. new IndexTables(store).Statements, .. FinishedErasures.Statements(store)]),
     ];
 
@@ -26,7 +26,7 @@ internal sealed class SearchFeature(
     /// The capability that nodes of 0.2.1 announce. They use it to choose the indexer of their own index among
     /// themselves.
     /// </summary>
-    public const string IndexesFormer = "actorcluster:index";
+    public const string PreviousIndexCapability = "actorcluster:index";
 
     /// <summary>The capability of the nodes that can build the current index.</summary>
     private const string IndexCapability = "actorcluster:index2";
@@ -61,7 +61,7 @@ internal sealed class SearchFeature(
         search.ExpectsIndex = isIndexEnabled;
         if (isIndexEnabled && HasRooms)
             node.Capabilities.Add(IndexCapability);
-        node.Meters.Show(
+        node.Meters.ObserveCount(
             "search.backlog",
             "event",
             "The events that are not in the search index, on the node that builds it.",
@@ -78,12 +78,15 @@ internal sealed class SearchFeature(
     private async Task RunAsync(TaskRunner tasks, CancellationToken stop)
     {
         await using var indexer = new SearchIndexer(node.Store, search.Sizes);
-        var task = new BackgroundTask("search-index", "The search index falls behind", search.Sizes.LookEvery, cancel =>
-            StepAsync(indexer, cancel)
+        var task = new BackgroundTask(
+            "search-index",
+            "The search index falls behind",
+            search.Sizes.PollInterval,
+            cancel => StepAsync(indexer, cancel)
         )
         {
             // If no node has the index enabled, any node may drop it.
-            IsHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !isIndexEnabled,
+            ShouldRunHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !isIndexEnabled,
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
     }
@@ -92,8 +95,12 @@ internal sealed class SearchFeature(
     {
         try
         {
-            if (!node.Snapshot.Incarnations.Any(row => row.State != IncarnationState.Down && row.Has(IndexesFormer)))
-                await indexer.DropFormerAsync(stop).ConfigureAwait(false);
+            if (
+                !node.Snapshot.Incarnations.Any(row =>
+                    row.State != IncarnationState.Down && row.Has(PreviousIndexCapability)
+                )
+            )
+                await indexer.DropPreviousIndexAsync(stop).ConfigureAwait(false);
             if (!isIndexEnabled)
             {
                 await indexer.DropAsync(stop).ConfigureAwait(false);

@@ -51,8 +51,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
     public async Task<bool> StepAsync(CancellationToken stop)
     {
         var seen = await _writer.LoadAsync().ConfigureAwait(false);
-        var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
-        if (await _erasures.MarksAsync(segments).ConfigureAwait(false) is { Count: > 0 } rebuildStatements)
+        var segments = await _tables.ReadLiveSegmentsAsync(_reader).ConfigureAwait(false);
+        if (await _erasures.RebuildStatementsAsync(segments).ConfigureAwait(false) is { Count: > 0 } rebuildStatements)
         {
             await _writer.CommitAsync(rebuildStatements).ConfigureAwait(false);
             return true;
@@ -66,7 +66,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
 
         var outdated = segments.Find(segment => segment.IsDue)
             ?? await FindShrunkenAsync(segments).ConfigureAwait(false);
-        var next = _sizes.Next(segments, settled);
+        var next = _sizes.PlanNextSegment(segments, settled);
         if (outdated is not null && next?.Replaced.Contains(outdated) != true)
             await RebuildAsync(outdated, isNewest: outdated == segments[^1], settled, stop).ConfigureAwait(false);
         if (next is var (after, replaced, isFull))
@@ -78,7 +78,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
             await _writer.ReplaceAsync(replaced, [segment], settled).ConfigureAwait(false);
         }
 
-        await _writer.TidyAsync(stop).ConfigureAwait(false);
+        await _writer.DeleteUnusedSegmentsAsync(stop).ConfigureAwait(false);
         return outdated is not null || next is not null;
     }
 
@@ -93,9 +93,9 @@ internal sealed class SearchIndexer : IAsyncDisposable
     /// updates it.
     /// </summary>
     /// <inheritdoc cref="StepAsync" path="/exception" />
-    public async Task DropFormerAsync(CancellationToken stop)
+    public async Task DropPreviousIndexAsync(CancellationToken stop)
     {
-        var previous = IndexTables.Former(_store);
+        var previous = IndexTables.Previous(_store);
         var any = new StoreStatement($"SELECT id FROM {previous.Segments} LIMIT 1");
         if (await _reader.ReadAsync(any, row => row.GetInt64(0)).ConfigureAwait(false) is [])
             return;
@@ -124,9 +124,9 @@ internal sealed class SearchIndexer : IAsyncDisposable
             foreach (var room in changeRows.GroupBy(row => row.Id, row => row.Change))
             {
                 stop.ThrowIfCancellationRequested();
-                var edited = room.OfType<EditedEvent>().Select(edit => edit.Of).ToHashSet();
+                var edited = room.OfType<EditedEvent>().Select(edit => edit.MessageSeq).ToHashSet();
                 var rows = await _rows
-                    .PositionsAsync(room.Key, room.OfType<ChangedEvent>().Select(change => change.Of))
+                    .PositionsAsync(room.Key, room.OfType<ChangedEvent>().Select(change => change.MessageSeq))
                     .ConfigureAwait(false);
                 changes.AddRange(
                     rows.Where(row => row.Position <= segments[^1].Last)
@@ -145,7 +145,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
             var commits = changes.Chunk(ChangesPerCommit).ToList();
             foreach (var batch in commits)
                 await _writer
-                    .NoteAsync(batch, batch == commits[^1] ? last : seen, _sizes.RebuildAfter)
+                    .RecordChangesAsync(batch, batch == commits[^1] ? last : seen, _sizes.RebuildAfter)
                     .ConfigureAwait(false);
             seen = last;
         }

@@ -27,7 +27,7 @@ internal static class SearchKeys
         keys.Add(OfAuthor(message.User));
         if (message.Reply > 0)
             keys.Add(OfReply(message.Reply));
-        var text = TextFold.Of(SearchText.Of(message)).AsSpan();
+        var text = TextFold.Fold(SearchText.SearchableTextOf(message)).AsSpan();
         for (var start = 0; start < text.Length; start++)
         {
             for (

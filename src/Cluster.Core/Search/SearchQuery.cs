@@ -43,7 +43,7 @@ public sealed record SearchQuery
     internal MessageQuery ToQuery() =>
         new(Text)
         {
-            Author = Author is null ? "" : ChatNames.User(Author),
+            Author = Author is null ? "" : ChatNames.ValidateUser(Author),
             ReplyTo = ReplyTo,
             Since = Since?.ToUnixTimeMilliseconds() ?? 0,
             Until = Until?.ToUnixTimeMilliseconds() ?? long.MaxValue,

@@ -15,10 +15,10 @@ internal sealed class SearchText(string typed)
     /// The distinct words after <see cref="TextFold"/>. Empty if the text has only white space and ignored characters.
     /// </summary>
     public string[] Words { get; } =
-    [.. TextFold.Of(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries).Distinct()];
+    [.. TextFold.Fold(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries).Distinct()];
 
     /// <summary>Returns the searchable text of a message: its text and the names of its files.</summary>
-    public static string Of(SaidEvent message) =>
+    public static string SearchableTextOf(SaidEvent message) =>
         message.Files.Count == 0
             ? message.Text
             : string.Join('\n', [message.Text, .. message.Files.Select(file => file.Name)]);
@@ -33,7 +33,7 @@ internal sealed class SearchText(string typed)
             return text.Contains(typed, StringComparison.Ordinal);
 
         // Most texts need no folded copy. Only for ASCII does every runtime ignore case in the same way.
-        var folded = Ascii.IsValid(text) ? null : TextFold.Of(text);
+        var folded = Ascii.IsValid(text) ? null : TextFold.Fold(text);
         foreach (var word in Words)
         {
             var isFound = folded is null

@@ -22,7 +22,7 @@ internal static class TextFold
     /// <summary>
     /// Folds a text. Each white-space character becomes a space, and voiced kana and Hangul syllables are decomposed.
     /// </summary>
-    public static string Of(string text)
+    public static string Fold(string text)
     {
         if (Ascii.IsValid(text) && !text.AsSpan().ContainsAnyInRange('\t', '\r'))
             return text.ToLowerInvariant();

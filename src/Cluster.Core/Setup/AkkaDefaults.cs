@@ -27,7 +27,7 @@ internal static class AkkaDefaults
         var heartbeatPauseMs = (long)options.Downing.HeartbeatPause.TotalMilliseconds;
         var tickMs = Math.Clamp(heartbeatMs / 50, 10, 50);
         var connectionTimeoutMs = 15_000 + 5 * (long)options.Downing.StableAfter.TotalMilliseconds;
-        var unbindTimeoutMs = 5_000 + (long)options.Hooks.ControllerStopsWithin.TotalMilliseconds;
+        var unbindTimeoutMs = 5_000 + (long)options.Hooks.ControllerStopTimeout.TotalMilliseconds;
         return ConfigurationFactory
             .ParseString(
                 string.Create(

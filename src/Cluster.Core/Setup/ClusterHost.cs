@@ -43,7 +43,7 @@ public static class ClusterHost
     public static async Task<int> RunAsync(string[] args, Func<string[], IHost> build, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(build);
-        if (TestHost.CallsTheEntryPoint())
+        if (TestHost.IsCallingEntryPoint())
         {
             await new HostRun().RunForFactoryAsync(() => build(args), stop).ConfigureAwait(false);
             return ExitCodes.Left;
@@ -53,7 +53,7 @@ public static class ClusterHost
         if (PackageVersions.Mismatch is { } mismatch)
         {
             await Console.Error.WriteLineAsync(mismatch).ConfigureAwait(false);
-            return ExitCodes.Refused;
+            return ExitCodes.Rejected;
         }
 
         using var stopped = CancellationTokenSource.CreateLinkedTokenSource(stop);

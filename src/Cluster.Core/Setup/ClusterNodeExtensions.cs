@@ -56,14 +56,14 @@ public static class ClusterNodeExtensions
         if (imported.Hosts.Count > 0)
             options.Node.Name = imported.Settings["Cluster:Node:Name"]; // Use the imported host list's spelling.
         complete?.Invoke(options);
-        options.Node.Name = ReplicaName.Of(options.Node.Name);
+        options.Node.Name = ReplicaName.Expand(options.Node.Name);
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
         string[] errors =
         [
             .. importErrors,
             .. bindingErrors,
-            .. NodeImport.Faults(imported, options),
-            .. ClusterOptionsValidator.Faults(options),
+            .. NodeImport.Validate(imported, options),
+            .. ClusterOptionsValidator.Validate(options),
         ];
         if (errors.Length > 0)
             throw new ClusterStartException(string.Join('\n', errors));
@@ -72,15 +72,15 @@ public static class ClusterNodeExtensions
         var node = ClusterNode.Add(akka, state, section, controllers => new OwnClusterFeature(
             state,
             controllers,
-            ClusterSecret.Of(options.Secrets),
+            ClusterSecret.GetOrCreate(options.Secrets),
             knownStore
         ));
-        node.Doubts.AddRange([.. warnings, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
-        akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Ways);
+        node.SettingWarnings.AddRange([.. warnings, .. imported.Warnings, .. AkkaConflicts.Resolve(akka)]);
+        akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Routes);
         CoreFeatures.Add(
             akka,
             node,
-            new OptionsFeature(state, options, section.Path, node.Doubts)
+            new OptionsFeature(state, options, section.Path, node.SettingWarnings)
             {
                 Ignored = ignored,
                 Imported = imported.Keys,

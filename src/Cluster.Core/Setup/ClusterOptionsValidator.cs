@@ -12,12 +12,12 @@ namespace ActorCluster.Hosting;
 internal static class ClusterOptionsValidator
 {
     /// <summary>Returns the errors in the settings of a node that was added by <c>WithClusterNode</c>.</summary>
-    public static ImmutableArray<string> Faults(ClusterOptions options) =>
+    public static ImmutableArray<string> Validate(ClusterOptions options) =>
         [
-            .. options.ForRuntime().Faults(),
+            .. options.ForRuntime().Validate(),
             .. ValidateLink(options.Node),
             .. ValidateSecret(options),
-            .. DowningOptionsValidator.Faults(options.Downing, options.HostList),
+            .. DowningOptionsValidator.Validate(options.Downing, options.HostList),
             .. ValidateFeatures(options),
         ];
 
@@ -25,11 +25,11 @@ internal static class ClusterOptionsValidator
     /// Returns the errors in the settings of a node in the application's own Akka cluster. The runtime has already
     /// validated its part, and a secret is optional.
     /// </summary>
-    public static ImmutableArray<string> FaultsInExistingCluster(ClusterOptions options) =>
+    public static ImmutableArray<string> ValidateForExistingCluster(ClusterOptions options) =>
         [
             .. options.Secrets.IsEmpty ? [] : ValidateSecret(options),
             .. ValidateFeatures(options),
-            .. OptionValues.Of(options.Import).SequenceEqual(OptionValues.Of(new ImportOptions()))
+            .. OptionValues.Flatten(options.Import).SequenceEqual(OptionValues.Flatten(new ImportOptions()))
                 ? (string[])[]
                 : ["Cluster:Import describes a cluster of its own, and needs WithClusterNode. Remove it."],
         ];
@@ -40,7 +40,7 @@ internal static class ClusterOptionsValidator
             .. ValidateGeneralSettings(options),
             .. ValidateOperations(options),
             .. ValidateLimits(options),
-            .. MediaOptionsValidator.Faults(options.Media),
+            .. MediaOptionsValidator.FindErrors(options.Media),
         ];
 
     private static IEnumerable<string> ValidateMediaAddress(ClusterOptions options)
@@ -51,11 +51,11 @@ internal static class ClusterOptionsValidator
         var servesLan =
             node.IsListed
             && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url)
-            && (LanAddress.Is(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
+            && (LanAddress.IsLocal(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
         var needsPublicAddress = node.DisableLan && !servesLan && options.Media.IsOn;
         if (
             needsPublicAddress
-            && (options.Media.PublicAddress.Length == 0 || LanAddress.Is(options.Media.PublicAddress))
+            && (options.Media.PublicAddress.Length == 0 || LanAddress.IsLocal(options.Media.PublicAddress))
         )
             yield return $"Cluster:Media:PublicAddress is '{options.Media.PublicAddress}', "
                 + "so media would announce a LAN address; give a public one, or set Cluster:Node:DisableLan to false.";
@@ -86,7 +86,7 @@ internal static class ClusterOptionsValidator
                 + "give http or https origins, for example https://chat.example.com.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
-        foreach (var error in options.Backup.Faults(TimeProvider.System.GetUtcNow()))
+        foreach (var error in options.Backup.Validate(TimeProvider.System.GetUtcNow()))
             yield return error;
         if (PlacementRules.PolicyOf(options.Placement.Policy) is null)
             yield return $"Cluster:Placement:Policy is '{options.Placement.Policy}'; "
@@ -109,12 +109,12 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> ValidateOperations(ClusterOptions options) =>
         [
-            .. options.Files.Faults(),
-            .. options.Hooks.Faults(),
-            .. options.Notify.Faults(),
-            .. options.Webhooks.SelectMany(w => w.Value.Faults(w.Key, options.Secrets)),
-            .. options.Schedules.SelectMany(s => s.Value.Faults(s.Key)),
-            .. options.Checkers.SelectMany(c => c.Value.Faults(c.Key)),
+            .. options.Files.Validate(),
+            .. options.Hooks.Validate(),
+            .. options.Notify.Validate(),
+            .. options.Webhooks.SelectMany(w => w.Value.Validate(w.Key, options.Secrets)),
+            .. options.Schedules.SelectMany(s => s.Value.Validate(s.Key)),
+            .. options.Checkers.SelectMany(c => c.Value.Validate(c.Key)),
             .. options
                 .Secrets.Intersect(CommaList.Split(options.Notify.Webhook.Secret))
                 .Select(_ =>

@@ -43,7 +43,7 @@ internal static class ClusterSchema
     public static Task PrepareAsync(
         StoreAddress store,
         TakeOver takeOver,
-        Action<string> waits,
+        Action<string> reportWait,
         CancellationToken cancel = default
-    ) => StorePreparation.RunAsync(store, All, waits, [new DatabaseCheck(store, known: null), takeOver], cancel);
+    ) => StorePreparation.RunAsync(store, All, reportWait, [new DatabaseCheck(store, known: null), takeOver], cancel);
 }

@@ -129,7 +129,7 @@ public static class ClusterServices
                 provider.Options()
             ))
             .AddSingleton(provider =>
-                ActivatorUtilities.CreateInstance<Actions>(
+                ActivatorUtilities.CreateInstance<AdminActions>(
                     provider,
                     provider.GetRequiredService<ChatHostFeature>().Host
                 )
@@ -163,7 +163,7 @@ public static class ClusterServices
         {
             if (!_node.State.OwnsCluster)
                 return Task.CompletedTask;
-            _node.Doubts.AddRange(AkkaNeighbours.Settle(akka));
+            _node.SettingWarnings.AddRange(AkkaConflicts.Resolve(akka));
             return _startOrder.StartingAsync(cancellationToken);
         }
 

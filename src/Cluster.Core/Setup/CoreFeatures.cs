@@ -30,11 +30,11 @@ internal static class CoreFeatures
     /// <summary>
     /// Returns the node of an actor system, and adds these features to it if it does not have them yet.
     /// </summary>
-    /// <inheritdoc cref="ClusterNode.Of" path="/exception" />
+    /// <inheritdoc cref="ClusterNode.GetOrAdd" path="/exception" />
     public static ClusterNode Of(AkkaConfigurationBuilder akka)
     {
         ArgumentNullException.ThrowIfNull(akka);
-        var node = ClusterNode.Of(akka);
+        var node = ClusterNode.GetOrAdd(akka);
         if (node.Find<OptionsFeature>() is null)
             Add(akka, node, BindInExistingCluster(node));
         return node;
@@ -81,15 +81,19 @@ internal static class CoreFeatures
         node.Add(new UsageFeature(state, options.Data));
         node.Add(new AdminFeature(state, options.Secrets));
 
-        roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
+        roomJournal.IsUnavailable = () => state.Membership?.StoreError is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([
-            ConferenceWire.Guests,
+            ConferenceWire.GuestsCapability,
             EntityBatch.Capability,
             FeedFeature.Capability,
-            ReadNews.Capability,
+            ReadPositionsUpdate.Capability,
         ]);
-        state.Capabilities.UnionWith([FileStores.Capability, ConferenceWire.Stages, TaskPlacement.Capability]);
+        state.Capabilities.UnionWith([
+            FileStores.Capability,
+            ConferenceWire.StagesCapability,
+            TaskPlacement.Capability,
+        ]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(
                 system,
@@ -117,11 +121,11 @@ internal static class CoreFeatures
         options.Node = node.State.Options.Node;
         options.Store = node.State.Options.Store;
         if (
-            bindingErrors.AddRange(ClusterOptionsValidator.FaultsInExistingCluster(options)) is
+            bindingErrors.AddRange(ClusterOptionsValidator.ValidateForExistingCluster(options)) is
             { IsEmpty: false } errors
         )
             throw new ClusterStartException(string.Join('\n', errors));
-        node.Doubts.AddRange([.. warnings.Except(node.Doubts)]);
-        return new OptionsFeature(node.State, options, node.Settings.Path, node.Doubts) { Ignored = ignored };
+        node.SettingWarnings.AddRange([.. warnings.Except(node.SettingWarnings)]);
+        return new OptionsFeature(node.State, options, node.Settings.Path, node.SettingWarnings) { Ignored = ignored };
     }
 }

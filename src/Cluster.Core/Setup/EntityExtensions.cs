@@ -53,8 +53,8 @@ public static class EntityExtensions
         var kinds = node.Get<EntityKindsFeature>();
         var name = kind.Trim().ToLowerInvariant();
         string? error = null;
-        if (!PlainName.Is(name))
-            error = $"is no name; {PlainName.Mend}";
+        if (!PlainName.IsValid(name))
+            error = $"is no name; {PlainName.FixHint}";
         else if (s_reserved.Contains(name))
             error = "is one of ActorCluster's own; rename it";
         else if (kinds.Kinds.Any(other => other.Name == name))

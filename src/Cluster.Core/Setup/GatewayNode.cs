@@ -61,7 +61,7 @@ internal sealed class GatewayNode(
             ),
             HostState.StoreUnavailable => new NodeReadiness(
                 false,
-                $"the database is unavailable ({node.Membership?.StoreFault})"
+                $"the database is unavailable ({node.Membership?.StoreError})"
             ),
             _ when node.End is { } end => new NodeReadiness(false, $"this incarnation has ended: {end.Reason}"),
             _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
@@ -93,7 +93,7 @@ internal sealed class GatewayNode(
             OrdinalOf(node.Membership?.Self.Id),
             DescribeMode(),
             StoreLocation.Describe(node.Store),
-            node.Membership?.StoreFault ?? node.WaitsFor,
+            node.Membership?.StoreError ?? node.WaitsFor,
             View: Incarnations.Length == 0 ? 0 : Incarnations.Max(incarnation => incarnation.Ordinal),
             Members: [.. Incarnations.OrderBy(incarnation => incarnation.Ordinal).Select(ToStatusLine)],
             Shards: [.. ShardLines(counts)],
@@ -104,15 +104,15 @@ internal sealed class GatewayNode(
             ActiveEntities: counts?.Entities ?? 0,
             UncommittedRows: 0,
             Witnesses: _ownCluster?.Witnesses?.Status ?? [],
-            BrokenLinks: _ownCluster?.Detours?.Status ?? [],
+            BrokenLinks: _ownCluster?.RelayedLinks?.Status ?? [],
             Settings: new SettingsStatus(
                 Live.Version,
-                membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.Of(node.Options)) : []
+                membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.FromConfiguration(node.Options)) : []
             ),
             FailingTimers: 0,
             LacksAssentOf: [],
             PoolDelaySeconds: 0,
-            PolicyFault: (_ownCluster?.Rules.Resolver as ApplicationResolver)?.Fault
+            PolicyFault: (_ownCluster?.Rules.Resolver as ApplicationResolver)?.FirstError
         )
         {
             Findings = Findings,

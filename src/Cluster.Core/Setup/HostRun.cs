@@ -107,7 +107,7 @@ internal sealed class HostRun
 
     private void Prepare(IServiceProvider services)
     {
-        _isTest = TestHost.Runs(services);
+        _isTest = TestHost.IsTestHost(services);
         _lifetime = services.GetRequiredService<IHostApplicationLifetime>();
         if (services.GetService<AkkaConfigurationBuilder>() is not { } akka)
             return;
@@ -124,7 +124,7 @@ internal sealed class HostRun
             nodeOptions.Bind.Length > 0
                 ? (nameof(nodeOptions.Bind), nodeOptions.Bind)
                 : (nameof(nodeOptions.Link), nodeOptions.Link);
-        if (_node.State.OwnsCluster && NodeLink.FaultOf(key, address) is { } addressError)
+        if (_node.State.OwnsCluster && NodeLink.FindListenError(key, address) is { } addressError)
             throw new ClusterStartException(addressError);
     }
 

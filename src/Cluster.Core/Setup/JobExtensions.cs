@@ -25,9 +25,9 @@ public static class JobExtensions
         where T : class, IJob
     {
         ArgumentNullException.ThrowIfNull(akka);
-        kind = kind?.ToLowerInvariant() ?? ControllerNames.Of(typeof(T));
-        if (!PlainName.Is(kind))
-            throw new ClusterStartException($"WithJob: the kind is '{kind}'; {PlainName.Mend}.");
+        kind = kind?.ToLowerInvariant() ?? ControllerNames.FromType(typeof(T));
+        if (!PlainName.IsValid(kind))
+            throw new ClusterStartException($"WithJob: the kind is '{kind}'; {PlainName.FixHint}.");
         return CoreFeatures.Of(akka).Get<JobsFeature>().Kinds.TryAdd(kind, typeof(T))
             ? akka
             : throw new ClusterStartException($"WithJob: there are two kinds named '{kind}'; rename one.");

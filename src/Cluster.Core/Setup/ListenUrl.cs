@@ -12,7 +12,7 @@ internal static class ListenUrl
     /// <param name="linkHost">
     /// The address at which other nodes reach this one; null if the application runs the cluster.
     /// </param>
-    public static string Of(string? urls, string? linkHost)
+    public static string Derive(string? urls, string? linkHost)
     {
         var first = (urls ?? "").Split(';')[0].Trim();
         foreach (var wildcard in (string[])["://*", "://+", "://[::]"])

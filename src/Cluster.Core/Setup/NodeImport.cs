@@ -13,36 +13,36 @@ internal static class NodeImport
 {
     /// <summary>Reads the files that <c>Cluster:Import</c> names, and identifies this node among their hosts.</summary>
     /// <exception cref="ClusterStartException">A file cannot be used, or does not list this node.</exception>
-    public static Imported Read(ClusterOptions defaults, IConfigurationSection section)
+    public static ImportResult Read(ClusterOptions defaults, IConfigurationSection section)
     {
         var files = defaults.Import;
 
         // Binding errors are ignored here, because they are reported when the whole section is bound.
         _ = ClusterOptionsBinder.Bind(files, section.GetSection(nameof(defaults.Import)));
-        var imported = Imported.Of([
+        var imported = ImportResult.FromFiles([
             .. new[] { files.CamIni, files.LoadBalanceXml, files.FactoryXml }
                 .Where(path => path.Length > 0)
                 .Select(ForeignFile.Read),
         ]);
         if ((section["Node:Name"]?.Trim() ?? imported.Node) is { } nodeName)
-            imported.BeNode(nodeName);
+            imported.SelectNode(nodeName);
         else if (imported.Hosts is [var only])
-            imported.BeNode(only.Name);
+            imported.SelectNode(only.Name);
         else if (imported.Hosts.Count > 0)
-            imported.BeNode([Environment.MachineName, .. OwnAddresses(), defaults.Node.Name]);
+            imported.SelectNode([Environment.MachineName, .. OwnAddresses(), defaults.Node.Name]);
         return imported;
     }
 
     /// <summary>
     /// Returns an error for each requirement of the imported files that the combined settings do not meet.
     /// </summary>
-    public static IEnumerable<string> Faults(Imported imported, ClusterOptions options)
+    public static IEnumerable<string> Validate(ImportResult imported, ClusterOptions options)
     {
         if (imported.HasSeveralMachines && options.Store.Postgres.Length == 0)
             yield return $"Cluster:Store:Postgres is missing: the imported hosts ({options.Hosts}) "
                 + "are several machines, which cannot share a file. "
                 + "Give the connection string of a database that all reach.";
-        if (imported.FolderFault(options.Backup.Folder) is { } error)
+        if (imported.ValidateBackupFolder(options.Backup.Folder) is { } error)
             yield return error;
     }
 

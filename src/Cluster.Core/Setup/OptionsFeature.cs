@@ -30,16 +30,23 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
     public override void Configure(NodeContext context)
     {
         foreach (var key in Ignored)
-            context.Log.Ignored(key);
+            context.Log.ClassicSettingIgnored(key);
         foreach (var key in Imported.DistinctBy(key => (key.Key, key.Why)))
-            context.Log.Imported(OneLine.Of(key.Key), key.Became.Length > 0 ? key.Became : "nothing", key.Why);
+            context.Log.SettingImported(
+                OneLine.Sanitize(key.Key),
+                key.Became.Length > 0 ? key.Became : "nothing",
+                key.Why
+            );
         if (context.Services.GetService<IConfiguration>() is not { } configuration)
             return;
         warnings.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
-        if (Options.Node is not { Clients: "", DisableLan: false } || context.Services.GetService<IChatFront>() is null)
+        if (
+            Options.Node is not { Clients: "", DisableLan: false }
+            || context.Services.GetService<IClientTransport>() is null
+        )
             return;
         var linkHost = node.OwnsCluster && NodeLink.TryParse(Options.Node.Link, out var link) ? link.Host : null;
-        if (ListenUrl.Of(configuration["urls"], linkHost) is { Length: > 0 } url)
+        if (ListenUrl.Derive(configuration["urls"], linkHost) is { Length: > 0 } url)
             node.Capabilities.Add(ChatNode.ListensAt + url);
     }
 }

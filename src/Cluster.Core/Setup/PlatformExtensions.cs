@@ -42,7 +42,7 @@ public static class PlatformExtensions
 
         void SetDefaults(ClusterOptions options)
         {
-            options.Node.Name = ReplicaName.OfThisMachine;
+            options.Node.Name = ReplicaName.DefaultPattern;
             defaults?.Invoke(options);
         }
 
@@ -51,7 +51,7 @@ public static class PlatformExtensions
             if (hasStore)
                 return;
             if (configuration.GetConnectionString(Name)?.Trim() is { Length: > 0 } connection)
-                options.Store = StoreLocation.IsOfPostgres(connection)
+                options.Store = StoreLocation.IsPostgresConnectionString(connection)
                     ? new() { Postgres = connection }
                     : new() { Sqlite = connection };
             else if (options.Store.IsEmpty)

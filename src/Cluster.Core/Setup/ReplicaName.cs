@@ -13,7 +13,7 @@ internal static class ReplicaName
     /// <summary>
     /// The default name pattern: the machine's name without invalid characters, followed by <c>-*</c>.
     /// </summary>
-    public static string OfThisMachine
+    public static string DefaultPattern
     {
         get
         {
@@ -23,5 +23,5 @@ internal static class ReplicaName
     }
 
     /// <summary>Replaces a trailing <c>*</c> in a node name with the random suffix of this process.</summary>
-    public static string Of(string setting) => setting.EndsWith('*') ? setting[..^1] + s_suffix : setting;
+    public static string Expand(string setting) => setting.EndsWith('*') ? setting[..^1] + s_suffix : setting;
 }

@@ -38,7 +38,7 @@ public static class PlacedRegionExtensions
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(entityPropsFactory);
         ArgumentNullException.ThrowIfNull(shardOptions);
-        var node = ClusterNode.Of(akka);
+        var node = ClusterNode.GetOrAdd(akka);
         return akka.WithActors(
             async (system, registry, resolver) =>
             {

@@ -35,14 +35,14 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
         IActorRef requester,
         string shardId,
         IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations
-    ) => Task.FromResult(ShardSpread.For(Shares(currentShardAllocations), shardId).Region);
+    ) => Task.FromResult(ShardSpread.ChooseNode(Shares(currentShardAllocations), shardId).Region);
 
     public Task<IImmutableSet<string>> Rebalance(
         IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations,
         IImmutableSet<string> rebalanceInProgress
     )
     {
-        homes?.Saw(
+        homes?.Record(
             [
                 .. currentShardAllocations.SelectMany(a =>
                     IncarnationOf(a.Key) is { } incarnation ? a.Value.Select(shard => (shard, incarnation)) : []
@@ -55,7 +55,7 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
         return Task.FromResult<IImmutableSet<string>>(
             mustWait
                 ? ImmutableHashSet<string>.Empty
-                : ShardSpread.Leaving(Shares(currentShardAllocations), _rebalanceInterval, time.GetUtcNow())
+                : ShardSpread.ShardsToMove(Shares(currentShardAllocations), _rebalanceInterval, time.GetUtcNow())
         );
     }
 

@@ -27,9 +27,9 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
     public abstract IReadOnlyList<WireType> WireTypes { get; }
 
     /// <summary>A warning if the feature is enabled and no member has its role; otherwise null.</summary>
-    public string? WithoutHosts => Node.System is { } system ? Plan?.WithoutHosts(system) : null;
+    public string? NoHostsWarning => Node.System is { } system ? Plan?.NoHostsWarning(system) : null;
 
-    public override IEnumerable<string?> Warnings => [WithoutHosts];
+    public override IEnumerable<string?> Warnings => [NoHostsWarning];
 
     protected NodeState Node { get; } = node;
 
@@ -37,7 +37,7 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
     /// <param name="role">Only members with this role host entities; null for all.</param>
     public void Enable(string? role)
     {
-        Plan = new RegionPlan(typeName, role, IsBesideOthers: !Node.OwnsCluster);
+        Plan = new RegionPlan(typeName, role, IsInExistingCluster: !Node.OwnsCluster);
         if (!Node.OwnsCluster)
             Node.Capabilities.Add(NodeState.Participant);
     }

@@ -14,13 +14,13 @@ internal sealed class ShardHomes(StoreAddress store, EventWriter eventLog)
 {
     private HashSet<(string Shard, long IncarnationId)> _recorded = [];
 
-    public void Saw(IReadOnlyList<(string Shard, Incarnation Incarnation)> shards, MembershipSnapshot snapshot)
+    public void Record(IReadOnlyList<(string Shard, Incarnation Incarnation)> shards, MembershipSnapshot snapshot)
     {
         var current = shards.Select(s => (s.Shard, s.Incarnation.Id)).ToHashSet();
         if (current.SetEquals(_recorded))
             return;
         _recorded = current;
-        eventLog.Note(async db =>
+        eventLog.Enqueue(async db =>
         {
             var table = new HomeTable(store, db, HomeTable.Shard);
             var known = await table.ReadAsync().ConfigureAwait(false);

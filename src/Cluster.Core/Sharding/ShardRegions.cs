@@ -78,7 +78,7 @@ internal static class ShardRegions
         if (plan.Role is not null && !Cluster.Get(system).SelfRoles.Contains(plan.Role))
             return await sharding.StartProxyAsync(plan.Name, plan.Role, extractor).ConfigureAwait(false);
 
-        var settings = SettingsOf(system, plan.IsBesideOthers)
+        var settings = SettingsOf(system, plan.IsInExistingCluster)
             .WithStateStoreMode(StateStoreMode.DData)
             .WithRememberEntities(false)
             .WithPassivateIdleAfter(passivateAfter);

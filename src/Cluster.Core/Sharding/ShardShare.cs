@@ -7,14 +7,14 @@ namespace ActorCluster.Sharding;
 /// <param name="Region">The region's actor on that node.</param>
 /// <param name="Shards">The shards, in the order in which they were allocated.</param>
 /// <param name="Capacity">The node's capacity, relative to that of the other nodes.</param>
-/// <param name="EmptyBy">
+/// <param name="DrainDeadline">
 /// The time by which a draining node should have no shards; null if the node is not draining.
 /// </param>
 internal sealed record ShardShare(
     IActorRef Region,
     ImmutableArray<string> Shards,
     double Capacity = 1,
-    DateTimeOffset? EmptyBy = null
+    DateTimeOffset? DrainDeadline = null
 )
 {
     /// <summary>The shards that an operator has pinned to this node, wherever they are at present.</summary>

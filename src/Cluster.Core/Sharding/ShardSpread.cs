@@ -19,7 +19,7 @@ internal static class ShardSpread
     /// </summary>
     /// <param name="shares">The nodes; at least one.</param>
     /// <param name="shard">The shard's id, which matters if the shard is pinned.</param>
-    public static ShardShare For(IReadOnlyCollection<ShardShare> shares, string shard = "")
+    public static ShardShare ChooseNode(IReadOnlyCollection<ShardShare> shares, string shard = "")
     {
         var targets = NotDraining(shares);
         return targets.FirstOrDefault(share => share.Pinned.Contains(shard))
@@ -33,7 +33,7 @@ internal static class ShardSpread
     /// <param name="shares">All nodes.</param>
     /// <param name="interval">The time until the next rebalance.</param>
     /// <param name="now">The current time.</param>
-    public static ImmutableHashSet<string> Leaving(
+    public static ImmutableHashSet<string> ShardsToMove(
         IReadOnlyCollection<ShardShare> shares,
         TimeSpan interval,
         DateTimeOffset now
@@ -43,8 +43,8 @@ internal static class ShardSpread
         if (targets.IsEmpty)
             return [];
         var leaving = shares
-            .Where(share => share.EmptyBy is not null)
-            .OrderBy(share => share.EmptyBy)
+            .Where(share => share.DrainDeadline is not null)
+            .OrderBy(share => share.DrainDeadline)
             .SelectMany(share => share.Shards.Take(MovesPerRound(share, interval, now)))
             .Take(AtOnceMax)
             .ToList();
@@ -82,7 +82,7 @@ internal static class ShardSpread
     }
 
     private static ImmutableArray<ShardShare> NotDraining(IReadOnlyCollection<ShardShare> shares) =>
-        [.. shares.Where(share => share.EmptyBy is null)];
+        [.. shares.Where(share => share.DrainDeadline is null)];
 
     /// <summary>
     /// Returns how many shards leave a draining node in this round: as few as its deadline allows, so that few users
@@ -90,7 +90,7 @@ internal static class ShardSpread
     /// </summary>
     private static int MovesPerRound(ShardShare share, TimeSpan interval, DateTimeOffset now)
     {
-        var rounds = Math.Floor((share.EmptyBy!.Value - now) / interval);
+        var rounds = Math.Floor((share.DrainDeadline!.Value - now) / interval);
         return rounds <= 1 ? AtOnceMax : (int)Math.Min(AtOnceMax, Math.Ceiling(share.Shards.Length / rounds));
     }
 }

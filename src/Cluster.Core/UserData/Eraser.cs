@@ -50,7 +50,7 @@ internal sealed class Eraser(
     /// <remarks>
     /// Like the second phase, it throws if a room or the database is unavailable, and must then be run again.
     /// </remarks>
-    public async Task<string> EraseContentAsync(StoreLine connection, CancellationToken stop)
+    public async Task<string> EraseContentAsync(StoreConnection connection, CancellationToken stop)
     {
         // Leave all rooms first, so that the user cannot add anything to a room while it is being searched.
         await foreach (var rooms in Traces.ListedAsync(stop).ConfigureAwait(false))
@@ -82,7 +82,7 @@ internal sealed class Eraser(
             await Task.Delay(s_pause, stop).ConfigureAwait(false);
         if (rows.Damaged > 0)
             remains.Add($"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}.");
-        remains.Add(await connection.ReadAsync(db => FormerTables.AdviceAsync(db, _store)).ConfigureAwait(false));
+        remains.Add(await connection.ReadAsync(db => ClassicTables.AdviceAsync(db, _store)).ConfigureAwait(false));
         return string.Join(" | ", remains.Where(text => text.Length > 0));
     }
 
@@ -112,7 +112,7 @@ internal sealed class Eraser(
         await InEachRoomAsync(
                 async room =>
                 {
-                    if (await Traces.AsOfAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
+                    if (await Traces.EraseCommandAsOfAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
                         await TrySendAsync(room, command, stop).ConfigureAwait(false);
                 },
                 stop
@@ -147,7 +147,7 @@ internal sealed class Eraser(
                     foreach (var row in room)
                     {
                         await ClearTopicAsync(row, stop).ConfigureAwait(false);
-                        foreach (var command in Erased.CommandsFor(row, _user))
+                        foreach (var command in ErasureRules.CommandsFor(row, _user))
                         {
                             if (!await TrySendAsync(row.Room, command, stop).ConfigureAwait(false))
                                 toRewrite.Add(row);
@@ -167,7 +167,7 @@ internal sealed class Eraser(
     /// </summary>
     private async Task ClearTopicAsync(UserRow row, CancellationToken stop)
     {
-        if (Erased.TopicOf(row.Stored.Event) is not { Length: > 0 } topic)
+        if (ErasureRules.TopicOf(row.Stored.Event) is not { Length: > 0 } topic)
             return;
         if (await journal.Catalog.FindAsync(row.Room).ConfigureAwait(false) is [var room] && room.Topic == topic)
             await TrySendAsync(row.Room, new ManageCommand("", RoomAct.Topic) { IsAdmin = true }, stop)
@@ -176,11 +176,11 @@ internal sealed class Eraser(
 
     private IEnumerable<StoreStatement> Rewrite(UserRow row)
     {
-        if (Erased.Of(row.Stored, _user) is not { } redacted)
+        if (ErasureRules.Redact(row.Stored, _user) is not { } redacted)
             yield break;
         // Clear the topic before the journal row, which is the only record of who set it. The two statements may end up
         // in different transactions.
-        if (Erased.TopicOf(row.Stored.Event) is { Length: > 0 } topic)
+        if (ErasureRules.TopicOf(row.Stored.Event) is { Length: > 0 } topic)
         {
             yield return new(
                 $"UPDATE {_store.Table(RoomSchema.Titles)} SET topic = '' WHERE room = @room AND topic = @topic",
@@ -195,7 +195,7 @@ internal sealed class Eraser(
             UPDATE {_store.Table(JournalSchema.Journal)} SET message = @now
             WHERE ordering = @position AND message = @before
             """,
-            ("now", RoomWire.Stored(redacted).Bytes),
+            ("now", RoomWire.Serialize(redacted).Bytes),
             ("position", row.Position),
             ("before", row.Bytes)
         );
@@ -210,7 +210,7 @@ internal sealed class Eraser(
                     new PresenceStore(_store).Delete(_user),
                     .. journal.Mentions.Tables.Forget(_user),
                     journal.Drafts.Forget(_user),
-                    new StuckTable(_store).ForgetCauses,
+                    new StuckEventTable(_store).ForgetCauses,
                     new(
                         $"DELETE FROM {_store.Table(RoomSchema.DisplayNames)} WHERE user_name = @user",
                         ("user", _user)

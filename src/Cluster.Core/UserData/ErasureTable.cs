@@ -76,11 +76,11 @@ internal sealed class ErasureTable(StoreAddress store)
     /// Reads the incomplete erasures, the oldest first. Those that are not yet reported as done come before the others,
     /// because a caller may be waiting for them.
     /// </summary>
-    public Task<List<UserErasure>> OpenAsync(StoreSession db) =>
+    public Task<List<UserErasure>> ReadIncompleteAsync(StoreSession db) =>
         ReadAsync(db, $"WHERE NOT {IsComplete} ORDER BY e.done, e.at LIMIT {MaxKept}");
 
-    public Task<List<UserErasure>> NewestAsync(StoreSession db, int most) =>
-        ReadAsync(db, $"ORDER BY e.at DESC LIMIT {most}");
+    public Task<List<UserErasure>> NewestAsync(StoreSession db, int limit) =>
+        ReadAsync(db, $"ORDER BY e.at DESC LIMIT {limit}");
 
     /// <summary>
     /// Returns the journal position up to which the events of an id belong to an erased user, or 0 for none.

@@ -64,7 +64,9 @@ internal static class ExportJson
         json.WriteString("kind", item.Event.Kind);
         if (facts.Act is { } act)
             json.WriteString("act", act.ToString());
-        (facts with { Act = null, Of = facts.Reply > 0 ? facts.Reply : facts.Of, Files = [] }).Write(json);
+        (facts with { Act = null, MessageSeq = facts.Reply > 0 ? facts.Reply : facts.MessageSeq, Files = [] }).Write(
+            json
+        );
         if (facts.Files.Count > 0)
         {
             json.WriteStartArray("files");

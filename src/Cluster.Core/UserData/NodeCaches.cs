@@ -35,7 +35,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         await Task.WhenAll(members.Select(member => AskAsync(member, user, stop))).ConfigureAwait(false);
 
         // The feed caches rows for a moment and is not notified, so wait until they have expired.
-        await Task.Delay(FreshRows.FreshFor, stop).ConfigureAwait(false);
+        await Task.Delay(FeedRowCache.MaxAge, stop).ConfigureAwait(false);
     }
 
     private async Task AskAsync(Incarnation member, string user, CancellationToken stop)
@@ -59,7 +59,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         {
             if (message is not string user)
                 return;
-            host.Erased(user);
+            host.RaiseUserErased(user);
             Sender.Tell(1); // The reply is a number, because that needs no custom serializer.
         }
     }

@@ -67,9 +67,9 @@ internal sealed class UserDataFeature(
         context.Run(
             new("erasure", "The erasure of a user waits", s_pollInterval, stop => EraseAllAsync(context, stop))
             {
-                IsHere = IsHere,
+                ShouldRunHere = IsHere,
                 StepMax = TimeSpan.FromHours(1),
-                IsPaused = () => journal.IsAway(),
+                IsPaused = () => journal.IsUnavailable(),
                 Clock = node.Clock,
             }
         );
@@ -86,7 +86,9 @@ internal sealed class UserDataFeature(
     /// </summary>
     private async Task<NextStep> EraseAllAsync(NodeContext context, CancellationToken stop)
     {
-        var incomplete = await node.AdminLine.ReadAsync(new ErasureTable(node.Store).OpenAsync).ConfigureAwait(false);
+        var incomplete = await node
+            .AdminConnection.ReadAsync(new ErasureTable(node.Store).ReadIncompleteAsync)
+            .ConfigureAwait(false);
         var outdatedNode = node.MemberWithout(EraseCodec.Capability);
         if (outdatedNode is null)
             _waiting.Clear();
@@ -124,7 +126,7 @@ internal sealed class UserDataFeature(
             erasure,
             host,
             journal,
-            writer.EndingWith(context.System),
+            writer.DisposeWith(context.System),
             new NodeCaches(node, context.System)
         );
         if (erasure.IsContentErased)
@@ -134,7 +136,7 @@ internal sealed class UserDataFeature(
         }
         else if (!_waiting.Contains(key))
         {
-            var remains = await eraser.EraseContentAsync(node.AdminLine, stop).ConfigureAwait(false);
+            var remains = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
             if (allCanFinish)
                 await eraser.FinishAsync(remains, stop).ConfigureAwait(false);
             else

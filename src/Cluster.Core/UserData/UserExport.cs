@@ -80,14 +80,16 @@ internal sealed class UserExport(string user, RoomJournal journal)
             return ExportJson.Lost;
         var spares = new SpareCopies(contents);
         var check =
-            file.Bytes <= MaxBytesVerifiedFirst || await spares.HasFormerAsync(stored, cancel).ConfigureAwait(false)
-                ? contents.CompareAsync(stored, cancel)
+            file.Bytes <= MaxBytesVerifiedFirst || await spares.HasPreviousAsync(stored, cancel).ConfigureAwait(false)
+                ? contents.VerifyAsync(stored, cancel)
                 : contents.CheckAsync(stored, cancel);
         if (await check.ConfigureAwait(false) is not { } problem)
             return await TryCopyAsync().ConfigureAwait(false) ? null : ExportJson.Lost;
-        if (await spares.TryReadFormerAsync(stored, CopyAsync, cancel).ConfigureAwait(false))
+        if (await spares.TryReadPreviousAsync(stored, CopyAsync, cancel).ConfigureAwait(false))
             return null;
-        return stored.IsLoss(problem) && spares.DoubtAbout(stored) is null ? ExportJson.Lost : ExportJson.Unreadable;
+        return stored.IsLoss(problem) && spares.DescribePossibleCopy(stored) is null
+            ? ExportJson.Lost
+            : ExportJson.Unreadable;
 
         async Task<bool> TryCopyAsync()
         {
@@ -117,7 +119,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
     {
         json.WriteStartObject();
         json.WriteString("user", user);
-        if (await journal.Names.OfAsync([user]).ConfigureAwait(false) is [var named])
+        if (await journal.Names.ReadAsync([user]).ConfigureAwait(false) is [var named])
             json.WriteString("displayName", named.Name);
         if (await new PresenceStore(journal.Store).FindAsync(user).ConfigureAwait(false) is [var status])
         {
@@ -142,7 +144,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         json.WriteStartArray("rooms");
         for (
             var skip = 0;
-            await journal.Lists.OfAsync(user, skip, withHidden: true).ConfigureAwait(false) is { Count: > 0 } rooms;
+            await journal.Lists.ListAsync(user, skip, withHidden: true).ConfigureAwait(false) is { Count: > 0 } rooms;
             skip += rooms.Count
         )
         {
@@ -169,7 +171,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
         json.WriteStartArray();
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
-            foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
+            foreach (var row in found.Where(row => ErasureRules.BelongsToCurrentUser(row, user, erasedUpTo)))
                 ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missingSuffixes);
 
             if (json.BytesPending > 0)

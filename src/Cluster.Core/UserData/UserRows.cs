@@ -4,7 +4,6 @@ using ActorCluster.Conferences;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
-using Google.Protobuf;
 
 namespace ActorCluster.UserData;
 
@@ -104,13 +103,8 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
 
     private UserRow? ParseIfOfUser(DbDataReader row)
     {
-        var bytes = row.GetFieldValue<byte[]>(4);
-        StoredEvent stored;
-        try
-        {
-            stored = RoomWire.ReadEvent(row.GetString(3), bytes);
-        }
-        catch (InvalidProtocolBufferException)
+        var eventRow = EventRow.At(row, 3);
+        if (eventRow.DecodeUnlessDamaged() is not { } stored)
         {
             Damaged++;
             return null;
@@ -121,7 +115,13 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
             || (AlsoAsTarget && TargetOf(stored.Event) == user)
             || (stored.Event is SaidEvent message && message.HasReactionOf(user));
         return concernsUser
-            ? new UserRow(row.GetInt64(0), RoomJournal.RoomOf(row.GetString(1)), row.GetInt64(2), stored, bytes)
+            ? new UserRow(
+                row.GetInt64(0),
+                RoomJournal.RoomOf(row.GetString(1)),
+                row.GetInt64(2),
+                stored,
+                eventRow.Bytes
+            )
             : null;
     }
 }

@@ -101,7 +101,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     /// Null if the room was created later, or if its events up to that position have expired, so that the rights at
     /// that time cannot be determined.
     /// </returns>
-    public async Task<EraseCommand?> AsOfAsync(string room, long position)
+    public async Task<EraseCommand?> EraseCommandAsOfAsync(string room, long position)
     {
         var id = RoomJournal.IdOf(room);
         var last = new StoreStatement(
@@ -132,12 +132,12 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
         return await reader
             .RunAsync(later, async rows =>
             {
-                var kept = Gains.None;
+                var kept = GainedRights.None;
                 while (await rows.ReadAsync().ConfigureAwait(false))
                 {
-                    var stored = TryDecode(() => RoomWire.ReadEvent(rows.GetString(0), rows.GetFieldValue<byte[]>(1)));
+                    var stored = EventRow.At(rows, 0).DecodeUnlessDamaged();
                     if (stored is not null)
-                        kept |= Erased.GainsBy(stored.Event, kind, user);
+                        kept |= ErasureRules.GainsBy(stored.Event, kind, user);
                 }
 
                 return new EraseCommand(user) { UpTo = upTo, Kept = kept };
@@ -146,14 +146,14 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     }
 
     /// <summary>
-    /// Decodes a row, or returns null if it is damaged. A damaged row stops its room, but must not stop an erasure.
+    /// Decodes a snapshot, or returns null if it is damaged. A damaged row stops its room, but must not stop an
+    /// erasure.
     /// </summary>
-    private static T? TryDecode<T>(Func<T> read)
-        where T : class
+    private static RoomSnapshot? DecodeSnapshot(byte[] bytes)
     {
         try
         {
-            return read();
+            return RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes);
         }
         catch (InvalidProtocolBufferException)
         {
@@ -201,7 +201,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     }
 
     private bool HasUser(byte[] bytes) =>
-        TryDecode(() => RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes)) is { Charter: var charter } snapshot
+        DecodeSnapshot(bytes) is { Metadata: var charter } snapshot
         && (
             snapshot.CreatedBy == user
             || charter.LastOwner == user
@@ -209,7 +209,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
             || charter.Invited.Concat(charter.FormerGuests).Concat(charter.Blockers).Contains(user)
             || (
                 snapshot.State is ConferenceState conference
-                && conference.People.Any(participant => participant.Name == user)
+                && conference.Participants.Any(participant => participant.Name == user)
             )
         );
 }

@@ -34,7 +34,7 @@ internal static class CentreCalls
 
     public static Task ViewAsync(HttpContext context, IOperator cluster) => HandleErrorsAsync(context, async name =>
         {
-            var arguments = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
+            var arguments = new AdminArguments(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
             await SendAsync(
                     context,
                     StatusCodes.Status200OK,
@@ -45,7 +45,7 @@ internal static class CentreCalls
 
     public static Task ActAsync(HttpContext context, IOperator cluster, string caller) =>
         !context.Request.HasJsonContentType()
-            ? AnswerAsync(
+            ? SendOutcomeAsync(
                 context,
                 StatusCodes.Status415UnsupportedMediaType,
                 new Outcome(false, "Send the body as application/json.")
@@ -60,10 +60,10 @@ internal static class CentreCalls
                     .ActAsync(
                         caller,
                         name,
-                        new Asked(body.ToDictionary(field => field.Key, field => TextOf(field.Value)))
+                        new AdminArguments(body.ToDictionary(field => field.Key, field => TextOf(field.Value)))
                     )
                     .ConfigureAwait(false);
-                await AnswerAsync(
+                await SendOutcomeAsync(
                         context,
                         outcome.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict,
                         outcome
@@ -77,19 +77,19 @@ internal static class CentreCalls
     /// </summary>
     public static Task ExportAsync(HttpContext context, string caller) => HandleErrorsAsync(context, async _ =>
         {
-            var arguments = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
-            var user = ChatNames.User(arguments.Needed("of"));
+            var arguments = new AdminArguments(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
+            var user = ChatNames.ValidateUser(arguments.Required("of"));
             var users = context.RequestServices.GetRequiredService<UserDataClient>();
             if (arguments["check"] == "true")
             {
                 // A page cannot read the error response of a download, so it checks first.
                 await users.RequireKnownAsync(user, context.RequestAborted).ConfigureAwait(false);
-                await AnswerAsync(context, StatusCodes.Status200OK, new Outcome(true, $"{user} can be exported."))
+                await SendOutcomeAsync(context, StatusCodes.Status200OK, new Outcome(true, $"{user} can be exported."))
                     .ConfigureAwait(false);
                 return;
             }
 
-            CentreFiles.Begin(context, "application/zip");
+            CentreFiles.SetHeaders(context, "application/zip");
             context.Response.ContentType = "application/zip";
             // Disable proxy buffering, because the export may send only a few bytes for minutes.
             context.Response.Headers["X-Accel-Buffering"] = "no";
@@ -106,13 +106,13 @@ internal static class CentreCalls
                 .ConfigureAwait(false);
         });
 
-    public static Task AnswerAsync(HttpContext context, int status, Outcome outcome) =>
+    public static Task SendOutcomeAsync(HttpContext context, int status, Outcome outcome) =>
         SendAsync(context, status, new() { ["done"] = outcome.Done, ["reason"] = outcome.Reason });
 
     public static Task SendAsync(HttpContext context, int status, JsonObject body)
     {
         context.Response.StatusCode = status;
-        CentreFiles.Begin(context, "application/json");
+        CentreFiles.SetHeaders(context, "application/json");
         return context.Response.WriteAsync(body.ToJsonString());
     }
 
@@ -155,7 +155,7 @@ internal static class CentreCalls
         {
             var status =
                 cause is ArgumentException ? StatusCodes.Status400BadRequest : StatusCodes.Status503ServiceUnavailable;
-            await AnswerAsync(
+            await SendOutcomeAsync(
                     context,
                     status,
                     new Outcome(

@@ -23,7 +23,7 @@ internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stop
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
         ended.CancelAfter(s_streamLifetime);
-        CentreFiles.Begin(context, "text/event-stream");
+        CentreFiles.SetHeaders(context, "text/event-stream");
         context.Response.Headers["X-Accel-Buffering"] = "no";
         try
         {
@@ -54,7 +54,7 @@ internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stop
                 return _latest;
             _requestedAt = Stopwatch.GetTimestamp();
             return _latest = Task.Run(async () =>
-                (await cluster().ViewAsync("overview", Asked.Nothing).ConfigureAwait(false)).ToJsonString()
+                (await cluster().ViewAsync("overview", AdminArguments.Empty).ConfigureAwait(false)).ToJsonString()
             );
         }
     }

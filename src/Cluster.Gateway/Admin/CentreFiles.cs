@@ -5,7 +5,7 @@ namespace ActorCluster.Gateway.Centre;
 /// <summary>Serves the control centre's page and assets from this assembly's embedded resources.</summary>
 internal static class CentreFiles
 {
-    public static readonly string[] Parts =
+    public static readonly string[] Assets =
     [
         "centre.css",
         "centre.js",
@@ -31,7 +31,7 @@ internal static class CentreFiles
 
     public static async Task SendAsync(HttpContext context, string name)
     {
-        Begin(
+        SetHeaders(
             context,
             Path.GetExtension(name) switch
             {
@@ -48,7 +48,7 @@ internal static class CentreFiles
     /// Sets the content type and the security headers. They forbid caching, loading from other origins, turning strings
     /// into HTML, and showing the page in a frame.
     /// </summary>
-    public static void Begin(HttpContext context, string type)
+    public static void SetHeaders(HttpContext context, string type)
     {
         var headers = context.Response.Headers;
         headers.ContentType = $"{type}; charset=utf-8";

@@ -29,18 +29,19 @@ internal sealed class ApiCall : UserCall
             var credentials = await AdmitAsync(context, gateway).ConfigureAwait(false);
             await handle(new ApiCall(context, gateway, credentials)).ConfigureAwait(false);
         }
-        catch (Exception cause) when (ApiProblem.Of(cause) is { } problem && !context.Response.HasStarted)
+        catch (Exception cause) when (ApiProblem.From(cause) is { } problem && !context.Response.HasStarted)
         {
             await problem.WriteAsync(context.Response).ConfigureAwait(false);
         }
     }
 
     /// <summary>Creates a command that has no fields except the room in the route.</summary>
-    public ClientFrame.Command Bare(string name) =>
+    public ClientFrame.Command CreateEmptyCommand(string name) =>
         new(1, name, Input.Address, Text: null, Prev: 0, After: -1, Limit: -1, Users: []);
 
     /// <summary>Returns the key of the room in the route, resolved as for a read-only request.</summary>
-    public async Task<string> RoomAsync() => (await ResolveAsync(Bare("history")).ConfigureAwait(false)).Room!;
+    public async Task<string> ResolveRoomAsync() =>
+        (await ResolveAsync(CreateEmptyCommand("history")).ConfigureAwait(false)).Room!;
 
     public Task ReplyAsync(Action<Utf8JsonWriter> fields)
     {

@@ -15,7 +15,7 @@ internal sealed class ApiCommands
     /// <summary>Creates the route handler for a command.</summary>
     /// <param name="name">The command's name in the client protocol.</param>
     /// <param name="fromPath">Adds the fields that are part of the route.</param>
-    public Func<ApiCall, Task> Of(
+    public Func<ApiCall, Task> HandlerFor(
         string name,
         Func<ApiInput, ClientFrame.Command, ClientFrame.Command>? fromPath = null
     ) =>
@@ -34,7 +34,7 @@ internal sealed class ApiCommands
                 var idempotencyKey = call.Context.Request.Headers.TryGetValue("Idempotency-Key", out var header)
                     ? header.ToString()
                     : null;
-                var roomCommand = change.CommandOf(call.Caller.User, command);
+                var roomCommand = change.CreateCommand(call.Caller.User, command);
                 // A conference drops an attended participant when their connection closes, and an HTTP request has no
                 // lasting connection.
                 if (roomCommand is JoinCommand join)
@@ -45,7 +45,7 @@ internal sealed class ApiCommands
                 await call.ReplyAsync(json => json.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
                 return;
             }
-            await call.AskAsync((Request<Nothing>)((QueryBinding)binding).RequestOf(room, command))
+            await call.DispatchAsync((Request<Nothing>)((QueryBinding)binding).CreateRequest(room, command))
                 .ConfigureAwait(false);
             call.Context.Response.StatusCode = StatusCodes.Status204NoContent;
         };
@@ -56,11 +56,11 @@ internal sealed class ApiCommands
         var binding = (QueryBinding)CommandBindings.Find(command.Name)!;
         if (binding.Check(command) is { } incomplete)
             throw new ApiProblem(incomplete);
-        var request = binding.RequestOf(await call.RoomAsync().ConfigureAwait(false), command);
+        var request = binding.CreateRequest(await call.ResolveRoomAsync().ConfigureAwait(false), command);
         var fields = await binding
-            .FieldsAsync(request, new QueryContext(call.Gateway.Dispatcher, call.Caller, command))
+            .ExecuteToFieldsAsync(request, new QueryContext(call.Gateway.Dispatcher, call.Caller, command))
             .ConfigureAwait(false);
-        await call.ReplyAsync(UserCall.ValueOf(fields)).ConfigureAwait(false);
+        await call.ReplyAsync(UserCall.ValueOrThrow(fields)).ConfigureAwait(false);
     }
 
     /// <summary>Returns the command with the fields from its route, or throws if the body contradicts them.</summary>

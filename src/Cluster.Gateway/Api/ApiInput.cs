@@ -40,7 +40,7 @@ internal sealed class ApiInput(HttpRequest request)
                 ),
             };
 
-    public long Seq => NumberOf("seq", Segment("seq"));
+    public long Seq => ParseNumber("seq", Segment("seq"));
 
     /// <summary>
     /// The decoded <c>cursor</c> parameter, which is the <c>next</c> value of the previous page; empty for the first
@@ -59,7 +59,7 @@ internal sealed class ApiInput(HttpRequest request)
         }
     }
 
-    public static long NumberOf(string name, string text) =>
+    public static long ParseNumber(string name, string text) =>
         long.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw ApiProblem.Invalid($"{name} must be an integer of 0 or more.");
@@ -72,7 +72,7 @@ internal sealed class ApiInput(HttpRequest request)
             _ => throw ApiProblem.Invalid($"{name} is given several times; this route takes one."),
         };
 
-    public long? Number(string name) => Text(name) is { Length: > 0 } text ? NumberOf(name, text) : null;
+    public long? Number(string name) => Text(name) is { Length: > 0 } text ? ParseNumber(name, text) : null;
 
     public bool Flag(string name) =>
         Text(name)?.Trim().ToLowerInvariant() switch
@@ -91,7 +91,7 @@ internal sealed class ApiInput(HttpRequest request)
         if (Text(name)?.Trim() is not { Length: > 0 } text)
             return null;
         if (text.All(char.IsAsciiDigit))
-            return ValidateMilliseconds(name, NumberOf(name, text));
+            return ValidateMilliseconds(name, ParseNumber(name, text));
         var startsWithYear = text is [_, _, _, _, '-', ..];
         if (
             startsWithYear
@@ -143,7 +143,7 @@ internal sealed class ApiInput(HttpRequest request)
         }
         catch (JsonException cause)
         {
-            frame = ClientFrame.TooDeep(body, id: 1)
+            frame = ClientFrame.RejectIfTooDeep(body, id: 1)
                 ?? throw ApiProblem.Invalid(
                     $"The body is not JSON at line {cause.LineNumber + 1}, byte {cause.BytePositionInLine + 1}."
                 );
@@ -153,12 +153,12 @@ internal sealed class ApiInput(HttpRequest request)
             throw ApiProblem.Invalid("The body contains half of a surrogate pair; split text only between characters.");
         }
         return frame is ClientFrame.BadCommand bad
-            ? throw new ApiProblem(bad.Code, bad.Why)
+            ? throw new ApiProblem(bad.Code, bad.Reason)
             : (ClientFrame.Command)frame;
     }
 
     private static long ValidateMilliseconds(string name, long number) =>
-        Mistakes.OfTime(name, number) is { } mistake
+        InputMistakes.CheckTimestamp(name, number) is { } mistake
             ? throw ApiProblem.Invalid($"{mistake} A time like 2027-01-31T09:00:00Z works too.")
             : number;
 
@@ -172,7 +172,7 @@ internal sealed class ApiInput(HttpRequest request)
     {
         foreach (var field in FieldCheck.FieldsOf(command))
         {
-            if (Mistakes.IsSet(request.Query[field].ToString()) && !body.TryGetProperty(field, out _))
+            if (InputMistakes.IsSet(request.Query[field].ToString()) && !body.TryGetProperty(field, out _))
                 throw ApiProblem.Invalid(
                     $"{field} would be ignored in the query; this route reads its path and its JSON body."
                 );

@@ -5,29 +5,32 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class ApiLimits
 {
-    private readonly Places _requests = new(GatewayLimits.Unanswered, 4_096);
+    private readonly ConcurrencyLimiter _requests = new(GatewayLimits.PendingCommands, 4_096);
 
     /// <summary>
     /// The lower limit for searches, which read many rows over the database connections that rooms also need.
     /// </summary>
-    private readonly Places _searches = new(2, 16);
+    private readonly ConcurrencyLimiter _searches = new(2, 16);
 
     /// <summary>
     /// Wraps a route's handler in the limit. Event streams are exempt, because they count as connections.
     /// </summary>
-    public Func<ApiCall, Task> Around(string pattern, Func<ApiCall, Task> handle)
+    public Func<ApiCall, Task> Wrap(string pattern, Func<ApiCall, Task> handle)
     {
         if (pattern.EndsWith("/events", StringComparison.Ordinal))
             return handle;
         var isSearch = pattern.Split('/')[^1] is "search" or "directory";
-        return call => WithinAsync(call.Caller.User, isSearch, () => handle(call));
+        return call => RunAsync(call.Caller.User, isSearch, () => handle(call));
     }
 
-    public async Task WithinAsync(string user, bool isSearch, Func<Task> handle)
+    public async Task RunAsync(string user, bool isSearch, Func<Task> handle)
     {
         var limiter = isSearch ? _searches : _requests;
         if (!limiter.TryEnter(user))
-            throw ApiProblem.Later("Busy", "Too many such requests are in progress; wait for their responses first.");
+            throw ApiProblem.Retryable(
+                "Busy",
+                "Too many such requests are in progress; wait for their responses first."
+            );
         try
         {
             await handle().ConfigureAwait(false);

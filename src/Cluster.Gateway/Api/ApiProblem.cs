@@ -51,7 +51,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
     /// <summary>
     /// Converts an exception to a problem. Returns null if the exception is unexpected and indicates a bug.
     /// </summary>
-    public static ApiProblem? Of(Exception cause) =>
+    public static ApiProblem? From(Exception cause) =>
         cause switch
         {
             ApiProblem problem => problem,
@@ -59,16 +59,16 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
                 "IdUsed",
                 "This idempotency key was used for another request to this room. Give each request its own."
             ),
-            _ => Failures.Of(cause) switch
+            _ => Failures.ToRejection(cause) switch
             {
                 null => null,
-                { RetryAfterMs: Failures.AnyPause } failure => Later(failure.Code, failure.Message),
+                { RetryAfterMs: Failures.AnyRetryDelay } failure => Retryable(failure.Code, failure.Message),
                 var failure => new(failure),
             },
         };
 
     /// <summary>Creates a problem that tells the client to retry after one second.</summary>
-    public static ApiProblem Later(string code, string message) =>
+    public static ApiProblem Retryable(string code, string message) =>
         new(new Rejection(code, message) { RetryAfterMs = 1_000 });
 
     public async Task WriteAsync(HttpResponse response)

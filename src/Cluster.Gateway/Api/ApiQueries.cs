@@ -26,7 +26,7 @@ internal static class ApiQueries
         List<OwnRoom> ownRooms = [];
         for (var skip = 0L; skip < OwnRooms.SearchedMax; )
         {
-            var batch = await call.AskAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
+            var batch = await call.DispatchAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
             ownRooms.AddRange(batch.Rooms);
             skip = batch.Next > 0 ? batch.Next : long.MaxValue;
         }
@@ -40,7 +40,7 @@ internal static class ApiQueries
         var page = rest.Take((int)limit).ToList();
         await call.ReplyAsync(json =>
             {
-                RoomFrames.WriteOwn(json, page, call.Caller.User);
+                RoomFrames.WriteOwnRooms(json, page, call.Caller.User);
                 if (page.Count < rest.Count)
                     WriteNext(json, page[^1].Room);
             })
@@ -49,7 +49,7 @@ internal static class ApiQueries
 
     public static async Task AllRoomsAsync(ApiCall call)
     {
-        var (rooms, next) = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call)))
+        var (rooms, next) = await call.DispatchAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call)))
             .ConfigureAwait(false);
         await call.ReplyAsync(json =>
             {
@@ -70,27 +70,27 @@ internal static class ApiQueries
 
     public static async Task RoomAsync(ApiCall call)
     {
-        var room = await call.RoomAsync().ConfigureAwait(false);
+        var room = await call.ResolveRoomAsync().ConfigureAwait(false);
         if (ConferenceKey.Is(room))
         {
-            var (state, status) = await call.AskAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
+            var (state, status) = await call.DispatchAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
             await call.ReplyAsync(json => ConferenceFrames.WriteState(json, state, status, call.Caller.User))
                 .ConfigureAwait(false);
             return;
         }
-        var info = await call.AskAsync(new RoomInfoRequest(room)).ConfigureAwait(false);
+        var info = await call.DispatchAsync(new RoomInfoRequest(room)).ConfigureAwait(false);
         await call.ReplyAsync(json => RoomFrames.WriteInfo(json, info ?? new RoomInfo(room))).ConfigureAwait(false);
     }
 
     public static async Task DirectoryAsync(ApiCall call)
     {
-        var page = await call.AskAsync(
+        var page = await call.DispatchAsync(
                 new DirectoryRequest(call.Input.Text("text") ?? "", call.Input.Cursor, LimitOf(call))
             )
             .ConfigureAwait(false);
         await call.ReplyAsync(json =>
             {
-                RoomFrames.WriteListed(json, page.Rooms);
+                RoomFrames.WriteDirectoryEntries(json, page.Rooms);
                 if (page.Next.Length > 0)
                     WriteNext(json, page.Next);
             })
@@ -99,14 +99,14 @@ internal static class ApiQueries
 
     public static async Task BlockedAsync(ApiCall call)
     {
-        var users = await call.AskAsync(new BlockedUsersRequest()).ConfigureAwait(false);
+        var users = await call.DispatchAsync(new BlockedUsersRequest()).ConfigureAwait(false);
         await call.ReplyAsync(json => UserFrames.WriteBlocked(json, users)).ConfigureAwait(false);
     }
 
     public static async Task MembersAsync(ApiCall call, bool invited)
     {
-        var room = await call.RoomAsync().ConfigureAwait(false);
-        var members = await call.AskAsync(
+        var room = await call.ResolveRoomAsync().ConfigureAwait(false);
+        var members = await call.DispatchAsync(
                 new MembersRequest(room, call.Input.Cursor, LimitOf(call)) { Invited = invited }
             )
             .ConfigureAwait(false);
@@ -127,8 +127,8 @@ internal static class ApiQueries
     {
         var (from, isBackwards) = call.Input.Cursor switch
         {
-            ['>', .. var after] => (ApiInput.NumberOf("cursor", after), false),
-            { Length: > 0 } before => (ApiInput.NumberOf("cursor", before), true),
+            ['>', .. var after] => (ApiInput.ParseNumber("cursor", after), false),
+            { Length: > 0 } before => (ApiInput.ParseNumber("cursor", before), true),
             _ => (call.Input.Number("after"), call.Input.Number("before")) switch
             {
                 (not null, > 0) => throw ApiProblem.Invalid("Give after or before, not both."),
@@ -137,12 +137,12 @@ internal static class ApiQueries
                 _ => (long.MaxValue, true),
             },
         };
-        var room = await call.RoomAsync().ConfigureAwait(false);
+        var room = await call.ResolveRoomAsync().ConfigureAwait(false);
         var request = new HistoryRequest(room, from, isBackwards, LimitOf(call))
         {
             OnlyMessages = call.Input.Flag("onlyMessages"),
         };
-        var page = await call.AskAsync(request).ConfigureAwait(false);
+        var page = await call.DispatchAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(json =>
             {
                 HistoryFrames.Write(json, page);
@@ -154,9 +154,9 @@ internal static class ApiQueries
 
     public static async Task SearchAsync(ApiCall call)
     {
-        var room = call.Input.Address is null ? null : await call.RoomAsync().ConfigureAwait(false);
+        var room = call.Input.Address is null ? null : await call.ResolveRoomAsync().ConfigureAwait(false);
         var (resolved, _) = await call.ResolveAsync(
-                call.Bare("search") with
+                call.CreateEmptyCommand("search") with
                 {
                     Room = null,
                     Fields = new() { Author = call.Input.Text("author") ?? "" },
@@ -177,38 +177,53 @@ internal static class ApiQueries
         ReplyAsync(call, new MentionsRequest(LimitOf(call), BeforeOf(call)));
 
     public static async Task PinsAsync(ApiCall call) =>
-        await ReplyAsync(call, new PinnedMessagesRequest(await call.RoomAsync().ConfigureAwait(false), BeforeOf(call)))
+        await ReplyAsync(
+                call,
+                new PinnedMessagesRequest(await call.ResolveRoomAsync().ConfigureAwait(false), BeforeOf(call))
+            )
             .ConfigureAwait(false);
 
     public static async Task PresenceAsync(ApiCall call)
     {
-        var (resolved, _) = await call.ResolveAsync(call.Bare("presence") with { Users = call.Input.List("users") })
+        var (resolved, _) = await call.ResolveAsync(
+                call.CreateEmptyCommand("presence") with
+                {
+                    Users = call.Input.List("users"),
+                }
+            )
             .ConfigureAwait(false);
-        var presences = await call.AskAsync(new PresenceQuery(resolved.Users) { Unknown = resolved.Unknown.Length })
+        var presences = await call.DispatchAsync(
+                new PresenceQuery(resolved.Users) { UnknownCount = resolved.UnknownUsers.Length }
+            )
             .ConfigureAwait(false);
         await call.ReplyAsync(json =>
             {
-                UserFrames.WritePeople(json, presences);
-                UserFrames.WriteUnknown(json, resolved.Unknown);
+                UserFrames.WritePresences(json, presences);
+                UserFrames.WriteUnknown(json, resolved.UnknownUsers);
             })
             .ConfigureAwait(false);
     }
 
     public static async Task UsersAsync(ApiCall call)
     {
-        var (resolved, _) = await call.ResolveAsync(call.Bare("users") with { Users = call.Input.List("users") })
+        var (resolved, _) = await call.ResolveAsync(
+                call.CreateEmptyCommand("users") with
+                {
+                    Users = call.Input.List("users"),
+                }
+            )
             .ConfigureAwait(false);
         var request = new UsersRequest(resolved.Users, call.Input.Text("text"), LimitOf(call))
         {
-            Unknown = resolved.Unknown.Length,
+            UnknownCount = resolved.UnknownUsers.Length,
         };
-        var profiles = await call.AskAsync(request).ConfigureAwait(false);
+        var profiles = await call.DispatchAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(json => UserFrames.WriteProfiles(json, profiles)).ConfigureAwait(false);
     }
 
     private static async Task ReplyAsync(ApiCall call, Request<MessagePage> request)
     {
-        var page = await call.AskAsync(request).ConfigureAwait(false);
+        var page = await call.DispatchAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(json =>
             {
                 if (RoomFrames.WriteFound(json, page, call.Input.Address, call.Caller.User) is > 0 and var before)
@@ -221,7 +236,7 @@ internal static class ApiQueries
 
     private static long BeforeOf(ApiCall call) =>
         call.Input.Cursor is { Length: > 0 } cursor
-            ? ApiInput.NumberOf("cursor", cursor)
+            ? ApiInput.ParseNumber("cursor", cursor)
             : call.Input.Number("before") ?? 0;
 
     private static void WriteNext(Utf8JsonWriter json, string position) =>
@@ -239,7 +254,7 @@ internal static class ApiQueries
             return;
         }
         json.WriteStartArray("users");
-        foreach (var user in RoomKey.PeopleOf(room))
+        foreach (var user in RoomKey.UsersOf(room))
             json.WriteStringValue(user);
         json.WriteEndArray();
     }

@@ -34,15 +34,15 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         [EnumeratorCancellation] CancellationToken stop
     )
     {
-        var start = UserCall.ValueOf(await subscriber.FindStartAsync(key, from).ConfigureAwait(false));
-        if (stop.IsCancellationRequested || !gateway.TakesClients)
-            throw ApiProblem.Later("Unavailable", "This node cannot serve now; try again.");
+        var start = UserCall.ValueOrThrow(await subscriber.FindStartAsync(key, from).ConfigureAwait(false));
+        if (stop.IsCancellationRequested || !gateway.AcceptsClients)
+            throw ApiProblem.Retryable("Unavailable", "This node cannot serve now; try again.");
 
         var subscription = new EventSubscription(subscriber, key, RoomFrames.AddressFor(subscriber.User, key), start);
         subscription.Open();
         try
         {
-            yield return StreamEvent.Mark(start.Rewind is null ? "ready" : "rewind", start.After, start.At);
+            yield return StreamEvent.Control(start.Rewind is null ? "ready" : "rewind", start.After, start.At);
             await foreach (var next in subscription.EventsAsync(stop).ConfigureAwait(false))
                 yield return next;
         }
@@ -64,24 +64,24 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             var outcome = await ReadAsync(items, ItemsPerRead).AsTask().WaitAsync(stop).ConfigureAwait(false);
             foreach (var item in items.TakeWhile(_ => _endReason is null && !IsOutdated))
             {
-                if (TryHold(item, Now))
+                if (TryAddToDigest(item, Now))
                     continue;
-                if (TakeHeld() is { } pendingDigest)
+                if (TakePendingDigest() is { } pendingDigest)
                     yield return EventOf(pendingDigest);
                 _lastItemAt = item.AtUnixMs;
                 yield return new StreamEvent("item", item.Seq, _lastItemAt, ServerFrames.Item(Take(item)));
-                if (EndsWith(item))
-                    _endReason ??= ReasonOf(item.Event);
+                if (EndsMembership(item))
+                    _endReason ??= EndReasonFor(item.Event);
             }
 
             foreach (var growth in TakeGrowth().TakeWhile(_ => _endReason is null))
                 yield return new StreamEvent("grow", After, _lastItemAt, ServerFrames.Grow(growth));
-            if (_endReason is null && Relay is not null && Now >= Held?.DueAt)
-                yield return EventOf(TakeHeld()!);
+            if (_endReason is null && Fanout is not null && Now >= PendingDigest?.DueAt)
+                yield return EventOf(TakePendingDigest()!);
             if (outcome == ReadOutcome.Skipped)
             {
                 _lastItemAt = 0;
-                yield return StreamEvent.Mark("skip", After, _lastItemAt);
+                yield return StreamEvent.Control("skip", After, _lastItemAt);
             }
             else if (outcome == ReadOutcome.Unavailable)
             {
@@ -89,7 +89,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             }
             else if (items.Count == 0)
             {
-                var dueIn = Held?.DueAt - Now;
+                var dueIn = PendingDigest?.DueAt - Now;
                 await using var digestTimer = dueIn is null
                     ? null
                     : new Timer(
@@ -105,12 +105,12 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         if (_endReason is { } reason)
         {
             // A pending digest was never sent, so the client's position is before it.
-            var lastSentSeq = Held?.From - 1 ?? After;
-            yield return StreamEvent.Mark(StreamEvent.Left, lastSentSeq, _lastItemAt, reason);
+            var lastSentSeq = PendingDigest?.From - 1 ?? After;
+            yield return StreamEvent.Control(StreamEvent.Left, lastSentSeq, _lastItemAt, reason);
         }
     }
 
-    public override void RoomChanged(RoomRelay fanout) => Wake();
+    public override void RoomChanged(RoomFanout fanout) => Wake();
 
     protected override void Wake() => _wakeUps.Writer.TryWrite(true);
 

@@ -25,24 +25,24 @@ internal sealed class RoomChanges
         string room,
         string address,
         RoomCommand command,
-        string? key
+        string? idempotencyKey
     )
     {
-        var request = key is null
+        var request = idempotencyKey is null
             ? new RoomRequest(room, command, _ids.Next())
             : new RoomRequest(
                 room,
                 command with
                 {
-                    MarkAsSent = FingerprintOf(command),
-                    HasKey = true,
+                    FingerprintAsSent = FingerprintOf(command),
+                    HasIdempotencyKey = true,
                 },
-                IdOf(call.Caller.User, key),
+                IdOf(call.Caller.User, idempotencyKey),
                 After: 0
             );
-        var reply = await call.AskAsync(request).ConfigureAwait(false);
-        if (key is null)
-            _ids.Answered(request.Id);
+        var reply = await call.DispatchAsync(request).ConfigureAwait(false);
+        if (idempotencyKey is null)
+            _ids.Release(request.Id);
         return reply.Refusal == RoomRefusal.None ? reply : throw new ApiProblem(Rejections.Of(reply, address));
     }
 

@@ -16,9 +16,9 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     public static async Task ServeAsync(ApiCall call)
     {
         var gateway = call.Gateway;
-        var room = await call.RoomAsync().ConfigureAwait(false);
+        var room = await call.ResolveRoomAsync().ConfigureAwait(false);
         if (!gateway.TryEnter())
-            throw ApiProblem.Later("Full", gateway.Full);
+            throw ApiProblem.Retryable("Full", gateway.FullMessage);
         try
         {
             var subscriber = new Subscriber(gateway.Subscriptions, call.Caller) { OnlyWatches = true };
@@ -100,7 +100,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     private async Task SendAsync(string text)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        timeout.CancelAfter(GatewayLimits.UnsentFor);
+        timeout.CancelAfter(GatewayLimits.SendTimeout);
         try
         {
             await _response.WriteAsync(text, timeout.Token).ConfigureAwait(false);

@@ -19,7 +19,7 @@ internal sealed record StreamEvent(string Name, long Seq, long At, byte[] Json)
     public string Cursor => $"{Seq}-{At}";
 
     /// <summary>Creates an event that carries a position and an optional reason instead of an item.</summary>
-    public static StreamEvent Mark(string name, long seq, long at, Rejection? reason = null) =>
+    public static StreamEvent Control(string name, long seq, long at, Rejection? reason = null) =>
         new(
             name,
             seq,
@@ -39,6 +39,6 @@ internal sealed record StreamEvent(string Name, long Seq, long At, byte[] Json)
     /// <param name="cursor">A value of <see cref="Cursor"/>, or only its sequence number.</param>
     public static StreamPosition Parse(string name, string cursor) =>
         cursor.Split('-', 2) is [var seq, var at]
-            ? new(ApiInput.NumberOf(name, seq), ApiInput.NumberOf(name, at))
-            : new(ApiInput.NumberOf(name, cursor));
+            ? new(ApiInput.ParseNumber(name, seq), ApiInput.ParseNumber(name, at))
+            : new(ApiInput.ParseNumber(name, cursor));
 }

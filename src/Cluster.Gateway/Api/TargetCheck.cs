@@ -18,7 +18,7 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
     /// <param name="description">The OpenAPI document, which lists each route's parameters.</param>
     /// <param name="method">The route's method.</param>
     /// <param name="pattern">The route's path in that document.</param>
-    public static TargetCheck Of(JsonElement description, string method, string pattern)
+    public static TargetCheck ForRoute(JsonElement description, string method, string pattern)
     {
         var operation = description.GetProperty("paths").GetProperty(pattern).GetProperty(method.ToLowerInvariant());
         var shared = description.GetProperty("components").GetProperty("parameters");
@@ -64,17 +64,17 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
 
     private string? CheckParameter(string name, string value, IQueryCollection query)
     {
-        if (parameters.Contains(name, StringComparer.OrdinalIgnoreCase) || !Mistakes.IsSet(value))
+        if (parameters.Contains(name, StringComparer.OrdinalIgnoreCase) || !InputMistakes.IsSet(value))
             return null;
         if (
-            Array.Find(parameters, known => !query.ContainsKey(known) && Mistakes.IsMisspelling(name, known)) is
+            Array.Find(parameters, known => !query.ContainsKey(known) && InputMistakes.IsMisspelling(name, known)) is
             { } intended
         )
-            return $"There is no parameter {Mistakes.Quoted(name)}; it is called {intended}.";
+            return $"There is no parameter {InputMistakes.Quoted(name)}; it is called {intended}.";
         var isPaged = parameters.Contains("cursor");
         if (!isPaged && !parameters.Contains("after"))
             return null;
-        if (Mistakes.IsPosition(name, value))
+        if (InputMistakes.IsPosition(name, value))
         {
             var alternative = isPaged ? "the page's next as cursor" : "after or Last-Event-ID";
             return $"This route would ignore {name}; continue with {alternative}.";

@@ -34,17 +34,17 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
                 "ForeignOrigin",
                 "Pages of another origin may not call this API, unless it is in Cluster:Origins."
             );
-        if (!gateway.TakesClients)
-            throw ApiProblem.Later(
+        if (!gateway.AcceptsClients)
+            throw ApiProblem.Retryable(
                 "Unavailable",
                 $"Node {gateway.NodeName} cannot serve now; try again, or try another node."
             );
-        var credentials = Credentials.Of(context, gateway.Options);
+        var credentials = Credentials.FromRequest(context, gateway.Options);
         if (credentials.User is null)
-            throw new ApiProblem("NoUser", credentials.Fault);
+            throw new ApiProblem("NoUser", credentials.Error);
         if (credentials.ExpiresAt <= gateway.UtcNow)
             throw new ApiProblem("Expired", "The sign-in has expired; get a new token.");
-        await gateway.DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
+        await gateway.DisplayNames.StoreAsync(credentials).ConfigureAwait(false);
         return credentials;
     }
 
@@ -53,13 +53,13 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
     {
         if (command.Room is not null && _names.KeyOf(command.Room) is null)
             throw new ApiProblem(CommandBindings.BadRoomName);
-        var resolved = ValueOf(await _names.ResolveAsync(Caller, command).ConfigureAwait(false));
+        var resolved = ValueOrThrow(await _names.ResolveAsync(Caller, command).ConfigureAwait(false));
         return (resolved, resolved.Room is null ? null : _names.KeyOf(resolved.Room));
     }
 
-    public async Task<T> AskAsync<T>(Request<T> request) =>
-        ValueOf(await Gateway.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false));
+    public async Task<T> DispatchAsync<T>(Request<T> request) =>
+        ValueOrThrow(await Gateway.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false));
 
-    public static T ValueOf<T>(Result<T> result) =>
+    public static T ValueOrThrow<T>(Result<T> result) =>
         result.Rejection is { } rejection ? throw new ApiProblem(rejection) : result.Value;
 }

@@ -24,15 +24,15 @@ public static class ClusterApiEndpoint
         string prefix = "/api/chat"
     )
     {
-        var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
+        var gatewayOf = ClusterEndpoints.ResolveLater<ClusterGateway>(endpoints);
         var group = endpoints.MapGroup(prefix);
         var limits = endpoints.ServiceProvider.GetRequiredService<ApiLimits>();
         using var content = OpenDescription();
         using var description = JsonDocument.Parse(content);
         foreach (var (method, pattern, handle) in Routes(new ApiCommands()))
         {
-            var target = TargetCheck.Of(description.RootElement, method, pattern);
-            var limited = limits.Around(pattern, call =>
+            var target = TargetCheck.ForRoute(description.RootElement, method, pattern);
+            var limited = limits.Wrap(pattern, call =>
             {
                 target.Check(call.Context.Request);
                 return handle(call);
@@ -61,45 +61,49 @@ public static class ClusterApiEndpoint
             ("GET", "/blocked", ApiQueries.BlockedAsync),
             ("GET", "/users", ApiQueries.UsersAsync),
             ("GET", "/presence", ApiQueries.PresenceAsync),
-            ("PUT", "/presence", commands.Of("status")),
-            ("POST", Room, commands.Of("create")),
+            ("PUT", "/presence", commands.HandlerFor("status")),
+            ("POST", Room, commands.HandlerFor("create")),
             ("GET", Room, ApiQueries.RoomAsync),
-            ("PUT", $"{Room}/data", commands.Of("setData")),
-            ("POST", $"{Room}/actions", commands.Of("do")),
+            ("PUT", $"{Room}/data", commands.HandlerFor("setData")),
+            ("POST", $"{Room}/actions", commands.HandlerFor("do")),
             ("GET", $"{Room}/members", call => ApiQueries.MembersAsync(call, invited: false)),
             ("GET", $"{Room}/invitations", call => ApiQueries.MembersAsync(call, invited: true)),
-            ("PUT", $"{Room}/block", commands.Of("block", (_, command) => command with { Fields = RoomFields.None })),
+            (
+                "PUT",
+                $"{Room}/block",
+                commands.HandlerFor("block", (_, command) => command with { Fields = RoomFields.None })
+            ),
             (
                 "DELETE",
                 $"{Room}/block",
-                commands.Of("block", (_, command) => command with { Fields = new() { IsOff = true } })
+                commands.HandlerFor("block", (_, command) => command with { Fields = new() { IsOff = true } })
             ),
-            ("PUT", $"{Room}/start", commands.Of("reschedule")),
+            ("PUT", $"{Room}/start", commands.HandlerFor("reschedule")),
             ("POST", $"{Room}/guest-links", ApiCommands.GuestLinkAsync),
-            ("PUT", $"{Room}/members/me", commands.Of("join")),
-            ("DELETE", $"{Room}/members/me", commands.Of("leave")),
+            ("PUT", $"{Room}/members/me", commands.HandlerFor("join")),
+            ("DELETE", $"{Room}/members/me", commands.HandlerFor("leave")),
             ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),
-            ("POST", $"{Room}/messages", commands.Of("say")),
-            ("PATCH", $"{Room}/messages/{{seq}}", commands.Of("edit", WithSeq)),
-            ("DELETE", $"{Room}/messages/{{seq}}", commands.Of("delete", WithSeq)),
-            ("POST", $"{Room}/messages/{{seq}}/pieces", commands.Of("append", WithSeq)),
-            ("POST", $"{Room}/messages/{{seq}}/stop", commands.Of("stopMessage", WithSeq)),
+            ("POST", $"{Room}/messages", commands.HandlerFor("say")),
+            ("PATCH", $"{Room}/messages/{{seq}}", commands.HandlerFor("edit", WithSeq)),
+            ("DELETE", $"{Room}/messages/{{seq}}", commands.HandlerFor("delete", WithSeq)),
+            ("POST", $"{Room}/messages/{{seq}}/pieces", commands.HandlerFor("append", WithSeq)),
+            ("POST", $"{Room}/messages/{{seq}}/stop", commands.HandlerFor("stopMessage", WithSeq)),
             (
                 "PUT",
                 $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
-                commands.Of("react", (input, command) => WithEmoji(input, command, isOff: false))
+                commands.HandlerFor("react", (input, command) => WithEmoji(input, command, isOff: false))
             ),
             (
                 "DELETE",
                 $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
-                commands.Of("react", (input, command) => WithEmoji(input, command, isOff: true))
+                commands.HandlerFor("react", (input, command) => WithEmoji(input, command, isOff: true))
             ),
             ("POST", $"{Room}/files", ApiFiles.UploadAsync),
             ("GET", $"{Room}/files/{{file}}", ApiFiles.DownloadAsync),
             ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
-            ("PUT", $"{Room}/pins/{{seq}}", commands.Of("pinMessage", WithSeq)),
-            ("DELETE", $"{Room}/pins/{{seq}}", commands.Of("unpinMessage", WithSeq)),
-            ("PUT", $"{Room}/read", commands.Of("read")),
+            ("PUT", $"{Room}/pins/{{seq}}", commands.HandlerFor("pinMessage", WithSeq)),
+            ("DELETE", $"{Room}/pins/{{seq}}", commands.HandlerFor("unpinMessage", WithSeq)),
+            ("PUT", $"{Room}/read", commands.HandlerFor("read")),
             ("GET", $"{Room}/search", ApiQueries.SearchAsync),
             ("GET", $"{Room}/events", RoomEventStream.ServeAsync),
         ];

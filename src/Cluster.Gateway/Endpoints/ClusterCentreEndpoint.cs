@@ -26,9 +26,9 @@ public static class ClusterCentreEndpoint
     {
         ArgumentException.ThrowIfNullOrEmpty(policy);
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterCentre));
-        var getOperator = ClusterEndpoints.LaterOf<IOperator>(endpoints);
-        var getNode = ClusterEndpoints.LaterOf<IGatewayNode>(endpoints);
-        var authorization = new CentreDoor(policy, () => new ToolToken(getNode().Secrets), getOperator);
+        var getOperator = ClusterEndpoints.ResolveLater<IOperator>(endpoints);
+        var getNode = ClusterEndpoints.ResolveLater<IGatewayNode>(endpoints);
+        var authorization = new CentreAuthorization(policy, () => new ToolToken(getNode().Secrets), getOperator);
         var feed = new CentreFeed(
             getOperator,
             endpoints.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
@@ -37,7 +37,7 @@ public static class ClusterCentreEndpoint
         // The routes authorize requests themselves, because the tool does not use the application's sign-in.
         var routes = endpoints.MapGroup("/cluster").AllowAnonymous();
         routes.MapGet("", authorization.Guard((context, _) => CentreFiles.SendPageAsync(context)));
-        foreach (var file in CentreFiles.Parts)
+        foreach (var file in CentreFiles.Assets)
             routes.MapGet(file, context => CentreFiles.SendAsync(context, file));
         routes.MapGet("api/id", context =>
             CentreCalls.SendAsync(context, StatusCodes.Status200OK, new() { ["cluster"] = getOperator().ClusterId })

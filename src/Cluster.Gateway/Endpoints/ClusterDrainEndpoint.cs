@@ -31,14 +31,14 @@ public static class ClusterDrainEndpoint
     public static void MapClusterDrain(this IEndpointRouteBuilder endpoints, string? policy = null)
     {
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterDrain));
-        var getDrains = ClusterEndpoints.LaterOf<IDrains>(endpoints);
-        OperatorRoute.For(
+        var getDrains = ClusterEndpoints.ResolveLater<IDrains>(endpoints);
+        OperatorRoute.Protect(
             endpoints.MapPost("/cluster/nodes/{name}/drain", (HttpContext context, string name) =>
                 DrainAsync(getDrains(), name, context)
             ),
             policy
         );
-        OperatorRoute.For(
+        OperatorRoute.Protect(
             endpoints.MapDelete("/cluster/nodes/{name}/drain", (HttpContext context, string name) =>
                 RunAuditedAsync(context, $"undrain {name}", () => getDrains().TakeBackAsync(name))
             ),

@@ -27,7 +27,7 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IConfigureOptions<HubOptions<RoomHub>>, RoomHubOptions>()
         );
-        services.TryAddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
+        services.TryAddSingleton<IClientTransport>(provider => provider.GetRequiredService<ClusterGateway>());
         return services;
     }
 
@@ -51,7 +51,7 @@ public static class ClusterEndpoints
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterGateway(this IEndpointRouteBuilder endpoints, string pattern)
     {
-        var getGateway = LaterOf<ClusterGateway>(endpoints);
+        var getGateway = ResolveLater<ClusterGateway>(endpoints);
         // File URLs carry their own authorization. Requiring the application's sign-in would lock out pages that
         // another node served.
         string[] methods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Post, HttpMethods.Options];
@@ -91,7 +91,7 @@ public static class ClusterEndpoints
     /// </remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
-        var getNode = LaterOf<IGatewayNode>(endpoints);
+        var getNode = ResolveLater<IGatewayNode>(endpoints);
         var routes = endpoints.MapGroup("").ExcludeFromDescription();
         routes.MapGet("/health/live", () =>
             Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport)
@@ -115,7 +115,7 @@ public static class ClusterEndpoints
     /// </summary>
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
-        var getNode = LaterOf<IGatewayNode>(endpoints);
+        var getNode = ResolveLater<IGatewayNode>(endpoints);
         return endpoints
             .MapGet("/cluster/status", () => Results.Json(getNode().Status(), StatusJson.Default.ClusterStatus))
             .ExcludeFromDescription();
@@ -125,7 +125,7 @@ public static class ClusterEndpoints
     /// Returns a function that resolves a service when a request needs it, because routes are mapped before the node
     /// starts.
     /// </summary>
-    internal static Func<T> LaterOf<T>(IEndpointRouteBuilder endpoints)
+    internal static Func<T> ResolveLater<T>(IEndpointRouteBuilder endpoints)
         where T : notnull
     {
         var services = endpoints.ServiceProvider;
@@ -169,13 +169,13 @@ public static class ClusterEndpoints
             var foreign =
                 $"Pages of {origin} may not connect here; "
                 + "serve them from a node, or add their origin to Cluster:Origins.";
-            return HandshakeFilter.SayByeAsync(context, "ForeignOrigin", foreign);
+            return HandshakeFilter.RejectAsync(context, "ForeignOrigin", foreign);
         }
         if (gateway.TryEnter())
             return ServeAsync(gateway, context, isForGuests);
         return origin.Length > 0
-            ? HandshakeFilter.SayByeAsync(context, "Full", gateway.Full)
-            : RejectAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.Full);
+            ? HandshakeFilter.RejectAsync(context, "Full", gateway.FullMessage)
+            : RejectAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.FullMessage);
     }
 
     private static async Task ServeAsync(ClusterGateway gateway, HttpContext context, bool isForGuests)
@@ -188,7 +188,7 @@ public static class ClusterEndpoints
                     {
                         SubProtocol = HandshakeFilter.ProtocolOf(context),
                         KeepAliveInterval = GatewayLimits.PingEvery,
-                        KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
+                        KeepAliveTimeout = GatewayLimits.PongTimeout,
                     }
                 )
                 .ConfigureAwait(false);
@@ -196,8 +196,8 @@ public static class ClusterEndpoints
             // Otherwise all commands of a connection, which may last for days, would form one trace.
             Activity.Current = null;
             var credentials = isForGuests
-                ? Guests.CredentialsOf(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)
-                : Credentials.Of(context, gateway.Options);
+                ? Guests.Authenticate(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)
+                : Credentials.FromRequest(context, gateway.Options);
             await gateway.ServeAsync(socket, new Handshake(context, credentials)).ConfigureAwait(false);
         }
         finally

@@ -26,7 +26,7 @@ public static class ClusterHubEndpoint
         Action<HttpConnectionDispatcherOptions>? configure = null
     )
     {
-        var getGateway = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
+        var getGateway = ClusterEndpoints.ResolveLater<ClusterGateway>(endpoints);
         var hub = endpoints.MapHub<RoomHub>(pattern, options =>
         {
             options.CloseOnAuthenticationExpiration = true;
@@ -59,10 +59,10 @@ public static class ClusterHubEndpoint
         {
             await UserCall.AdmitAsync(context, gateway).ConfigureAwait(false);
             if (!gateway.TryEnter())
-                throw ApiProblem.Later("Full", gateway.Full);
+                throw ApiProblem.Retryable("Full", gateway.FullMessage);
             gateway.Leave();
         }
-        catch (Exception cause) when (ApiProblem.Of(cause) is { } problem)
+        catch (Exception cause) when (ApiProblem.From(cause) is { } problem)
         {
             await problem.WriteAsync(context.Response).ConfigureAwait(false);
             return;

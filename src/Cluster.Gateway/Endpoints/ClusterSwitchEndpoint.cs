@@ -43,9 +43,9 @@ public static class ClusterSwitchEndpoint
     )
     {
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterSwitch));
-        var getControllers = ClusterEndpoints.LaterOf<IControllers>(endpoints);
+        var getControllers = ClusterEndpoints.ResolveLater<IControllers>(endpoints);
         var slots = new SemaphoreSlim(ConcurrentMax);
-        return OperatorRoute.For(
+        return OperatorRoute.Protect(
             endpoints.MapPost("/cluster/singletons/{name}/switch", context =>
                 SwitchAsync(getControllers(), slots, context)
             ),

@@ -32,10 +32,10 @@ internal sealed class HandshakeFilter : IStartupFilter
         };
 
     /// <summary>Accepts the WebSocket only to send the reason for its rejection, and closes it.</summary>
-    public static async Task SayByeAsync(HttpContext context, string code, string reason)
+    public static async Task RejectAsync(HttpContext context, string code, string reason)
     {
         using var socket = await context.WebSockets.AcceptWebSocketAsync(ProtocolOf(context)).ConfigureAwait(false);
-        await ClusterGateway.SayByeAsync(socket, code, reason).ConfigureAwait(false);
+        await ClusterGateway.RejectAsync(socket, code, reason).ConfigureAwait(false);
     }
 
     public static string? ProtocolOf(HttpContext context) =>
@@ -57,19 +57,19 @@ internal sealed class HandshakeFilter : IStartupFilter
             return Task.CompletedTask;
         // A node that is not serving may be unable to check a valid token, and a client that gets NoUser does not try
         // another node.
-        if (context.RequestServices.GetRequiredService<ClusterGateway>() is { TakesClients: false } gateway)
+        if (context.RequestServices.GetRequiredService<ClusterGateway>() is { AcceptsClients: false } gateway)
         {
             context.Response.Clear();
-            return SayByeAsync(context, "NotServing", gateway.NotServing);
+            return RejectAsync(context, "NotServing", gateway.NotServingMessage);
         }
         if (context.Request.Headers.Origin.Count == 0)
             return Task.CompletedTask;
         var reason =
             context.Response.StatusCode == StatusCodes.Status403Forbidden
                 ? "This user may not connect here."
-                : Credentials.WhyRejected(context.Request);
+                : Credentials.DescribeRejection(context.Request);
         context.Response.Clear();
-        return SayByeAsync(context, "NoUser", reason);
+        return RejectAsync(context, "NoUser", reason);
     }
 
     internal sealed class GatewayEndpoint;

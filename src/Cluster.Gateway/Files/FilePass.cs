@@ -11,18 +11,19 @@ namespace ActorCluster.Gateway;
 /// </summary>
 /// <param name="User">The user, who must still have access to the room when the URL is used.</param>
 /// <param name="Room">The room's key.</param>
-/// <param name="Of">The file's name for an upload, or its id for a download.</param>
+/// <param name="File">The file's name for an upload, or its id for a download.</param>
 /// <param name="Bytes">The file's length for an upload; 0 for a download.</param>
-internal sealed record FilePass(string User, string Room, string Of, long Bytes = 0)
+internal sealed record FilePass(string User, string Room, string File, long Bytes = 0)
 {
     /// <summary>
     /// The time within which the request must reach the node. It includes the upload time, because some proxies buffer
     /// a whole file before they forward the request.
     /// </summary>
     private TimeSpan Lifetime =>
-        TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin(Bytes) : TimeSpan.Zero);
+        TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadTimeout(Bytes) : TimeSpan.Zero);
 
-    public static TokenSeal SealOf(Func<ImmutableArray<string>> secrets) => new(secrets, "actorcluster file pass v1");
+    public static TokenSeal CreateSeal(Func<ImmutableArray<string>> secrets) =>
+        new(secrets, "actorcluster file pass v1");
 
     /// <summary>Returns the token. Its fields are separated by line breaks, which no name can contain.</summary>
     public string Issue(TokenSeal seal, DateTimeOffset now) =>
@@ -30,7 +31,7 @@ internal sealed record FilePass(string User, string Room, string Of, long Bytes 
             Encoding.UTF8.GetBytes(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{(now + Lifetime).ToUnixTimeMilliseconds()}\n{Bytes}\n{User}\n{Room}\n{Of}"
+                    $"{(now + Lifetime).ToUnixTimeMilliseconds()}\n{Bytes}\n{User}\n{Room}\n{File}"
                 )
             )
         );

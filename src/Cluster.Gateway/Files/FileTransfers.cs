@@ -15,29 +15,29 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisposable
 {
-    public static readonly FileRefusal NoSuchFile = new(
+    public static readonly FileRejection NoSuchFile = new(
         404,
         nameof(RoomRefusal.NoSuchFile),
         "There is no such file, or it is not for you."
     );
 
-    private static readonly FileRefusal s_damaged = new(
+    private static readonly FileRejection s_damaged = new(
         500,
         "FileDamaged",
         "The file is damaged on the server. Its operator has been warned, and may have a backup."
     );
 
-    private static readonly FileRefusal s_unreadable = new(
+    private static readonly FileRejection s_unreadable = new(
         503,
         "StoreUnavailable",
         "The file cannot be read now; ask again.",
         Retry: true
     );
 
-    private readonly SilenceLimit _idleTimeout = new(GatewayLimits.UploadSilence, time);
+    private readonly UploadIdleTimeout _idleTimeout = new(GatewayLimits.UploadIdleTimeout, time);
     private readonly CancellationTokenSource _stopping = new();
-    private readonly Places _uploads = new(GatewayLimits.UploadsPerUser, GatewayLimits.Uploads);
-    private readonly Places _downloads = new(GatewayLimits.DownloadsPerUser, GatewayLimits.Downloads);
+    private readonly ConcurrencyLimiter _uploads = new(GatewayLimits.UploadsPerUser, GatewayLimits.Uploads);
+    private readonly ConcurrencyLimiter _downloads = new(GatewayLimits.DownloadsPerUser, GatewayLimits.Downloads);
 
     public bool IsStopping => _stopping.IsCancellationRequested;
 
@@ -49,7 +49,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     public void Dispose() => _stopping.Dispose();
 
     /// <summary>Stores the request's body as a file, and responds with the file's metadata.</summary>
-    public Task<FileRefusal?> TakeAsync(HttpContext context, FileUpload upload) =>
+    public Task<FileRejection?> UploadAsync(HttpContext context, FileUpload upload) =>
         RunLimitedAsync(context, _uploads, upload.User, async cancellation =>
         {
             var contentLength = context.Request.ContentLength;
@@ -61,7 +61,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             // Lift the web server's size limit, because the upload enforces its own.
             if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } server)
                 server.MaxRequestBodySize = null;
-            cancellation.CancelAfter(GatewayLimits.UploadWithin(upload.Bytes));
+            cancellation.CancelAfter(GatewayLimits.UploadTimeout(upload.Bytes));
             try
             {
                 if (
@@ -70,7 +70,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
                         .ConfigureAwait(false)
                     is not { } file
                 )
-                    return new FileRefusal(
+                    return new FileRejection(
                         429,
                         "TooManyFiles",
                         "You have uploaded too many files that are not attached to a message; "
@@ -92,7 +92,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     /// <summary>
     /// Responds with the file, or with the requested range of it. A <c>HEAD</c> request gets only the headers.
     /// </summary>
-    public Task<FileRefusal?> GiveAsync(HttpContext context, string user, RoomFile file) =>
+    public Task<FileRejection?> DownloadAsync(HttpContext context, string user, RoomFile file) =>
         RunLimitedAsync(context, _downloads, user, async cancellation =>
         {
             var response = context.Response;
@@ -101,17 +101,20 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             if (FileCondition.StatusOf(headers, tag) is { } status)
             {
                 if (status != StatusCodes.Status304NotModified)
-                    return new FileRefusal(status, "PreconditionFailed", "The file has another ETag.");
+                    return new FileRejection(status, "PreconditionFailed", "The file has another ETag.");
                 response.StatusCode = status;
                 response.Headers.ETag = tag;
                 return null;
             }
 
             var isHead = HttpMethods.IsHead(context.Request.Method); // Range is defined only for GET.
-            if (FileRange.Of(isHead ? null : (string?)headers.Range, headers.IfRange, tag, file.Bytes) is not { } range)
+            if (
+                FileRange.FromHeaders(isHead ? null : (string?)headers.Range, headers.IfRange, tag, file.Bytes)
+                is not { } range
+            )
             {
                 response.Headers.ContentRange = $"bytes */{file.Bytes}";
-                return new FileRefusal(
+                return new FileRejection(
                     416,
                     "BadRange",
                     $"The range lies outside the file, which has {file.Bytes} bytes."
@@ -148,7 +151,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
         });
 
     /// <summary>Sets the headers that stop a browser from executing a file's content.</summary>
-    public static void Protect(IHeaderDictionary headers)
+    public static void SetSecurityHeaders(IHeaderDictionary headers)
     {
         headers.XContentTypeOptions = "nosniff";
         headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
@@ -178,22 +181,22 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     {
         var disposition = new ContentDispositionHeaderValue(FileType.IsPicture(file.Type) ? "inline" : "attachment");
         disposition.SetHttpFileName(file.Name);
-        Protect(response.Headers);
+        SetSecurityHeaders(response.Headers);
         response.Headers.ContentDisposition = disposition.ToString();
         response.Headers.AcceptRanges = "bytes";
         response.Headers.ETag = tag;
         response.ContentType = file.Type;
         response.ContentLength = range.Length;
-        if (!range.IsAsked)
+        if (!range.IsRequested)
             return;
         response.StatusCode = StatusCodes.Status206PartialContent;
         response.Headers.ContentRange = $"bytes {range.Offset}-{range.Offset + range.Length - 1}/{file.Bytes}";
     }
 
-    private static FileRefusal TooLarge(FileUpload upload) =>
+    private static FileRejection TooLarge(FileUpload upload) =>
         new(413, "FileTooLarge", $"{upload.Name} is longer than the {upload.Bytes} bytes that were announced.");
 
-    private static FileRefusal CutOff(FileUpload upload, string reason) =>
+    private static FileRejection CutOff(FileUpload upload, string reason) =>
         new(
             400,
             "FileCutOff",
@@ -204,15 +207,15 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     /// <summary>
     /// Runs a transfer within the concurrency limit, with a token that is cancelled when the request or the node ends.
     /// </summary>
-    private async Task<FileRefusal?> RunLimitedAsync(
+    private async Task<FileRejection?> RunLimitedAsync(
         HttpContext context,
-        Places limiter,
+        ConcurrencyLimiter limiter,
         string user,
-        Func<CancellationTokenSource, Task<FileRefusal?>> transfer
+        Func<CancellationTokenSource, Task<FileRejection?>> transfer
     )
     {
         if (!limiter.TryEnter(user))
-            return new FileRefusal(
+            return new FileRejection(
                 503,
                 "Busy",
                 "Too many file transfers are in progress; try again when others have finished.",
@@ -228,7 +231,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
         }
         catch (HostException cause)
         {
-            return FileRefusal.Of(cause);
+            return FileRejection.From(cause);
         }
         finally
         {

@@ -32,14 +32,15 @@ internal static class OperatorRoute
     /// <summary>Requires authorization for a route, and excludes it from the application's OpenAPI document.</summary>
     /// <param name="route">The route.</param>
     /// <param name="policy">The name of the authorization policy; null for the application's default policy.</param>
-    public static TBuilder For<TBuilder>(TBuilder route, string? policy)
+    public static TBuilder Protect<TBuilder>(TBuilder route, string? policy)
         where TBuilder : IEndpointConventionBuilder =>
         (policy is null ? route.RequireAuthorization() : route.RequireAuthorization(policy)).ExcludeFromDescription();
 
     public static string UserOf(HttpContext context) => $"user {context.User.Identity?.Name ?? "without a name"}";
 
     /// <summary>Describes a caller for the audit log, by name and IP address.</summary>
-    public static string Who(HttpContext context, string name) => $"{name} at {context.Connection.RemoteIpAddress}";
+    public static string DescribeCaller(HttpContext context, string name) =>
+        $"{name} at {context.Connection.RemoteIpAddress}";
 
     /// <summary>Runs a signed-in user's action, and records it in the audit log.</summary>
     public static async Task<T> AuditedAsync<T>(
@@ -53,7 +54,8 @@ internal static class OperatorRoute
         try
         {
             var audit = context.RequestServices.GetService<Audit>();
-            var running = audit?.RunAsync(Who(context, UserOf(context)), description, action, outcomeOf) ?? action();
+            var running = audit?.RunAsync(DescribeCaller(context, UserOf(context)), description, action, outcomeOf)
+                ?? action();
             return await running.ConfigureAwait(false);
         }
         catch (StoreUnavailableException cause)

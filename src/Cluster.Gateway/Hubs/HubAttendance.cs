@@ -22,7 +22,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
     /// Checks that the connection may attend one more conference. Call it before a join is dispatched.
     /// </summary>
     /// <exception cref="ApiProblem">The connection attends too many conferences.</exception>
-    public void EnsureRoom()
+    public void EnsureCapacity()
     {
         lock (_memberships)
         {

@@ -13,11 +13,11 @@ internal sealed record HubCommand(ClientFrame.Command Command, string? Key, stri
     {
         try
         {
-            using var document = HubValues.FieldsOf(argument);
+            using var document = HubValues.ParseFields(argument);
             var fields = document.RootElement;
             var parsed = ClientFrame.Parse(fields, name, ClientFrame.AddressOf(fields));
             return parsed is ClientFrame.BadCommand bad
-                ? throw new ApiProblem(bad.Code, bad.Why)
+                ? throw new ApiProblem(bad.Code, bad.Reason)
                 : new((ClientFrame.Command)parsed, TextOf(fields, "key"), TextOf(fields, "cursor"));
         }
         catch (InvalidOperationException)

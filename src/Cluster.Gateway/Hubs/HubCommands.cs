@@ -13,12 +13,12 @@ internal sealed class HubCommands(ApiLimits limits)
     /// <summary>Executes a command within the concurrency limits, and returns the reply as a JSON object.</summary>
     public async Task<byte[]> ExecuteAsync(HubSession session, HubCommand sent)
     {
-        var binding = CommandBindings.Find(sent.Command.Name) ?? throw new ApiProblem(CommandBindings.Unknown);
+        var binding = CommandBindings.Find(sent.Command.Name) ?? throw new ApiProblem(CommandBindings.UnknownCommand);
         if (binding.Check(sent.Command) is { } incomplete)
             throw new ApiProblem(incomplete);
         Action<Utf8JsonWriter>? fields = null;
         await limits
-            .WithinAsync(session.Subscriber.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
+            .RunAsync(session.Subscriber.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
                 fields = await DispatchAsync(session, binding, sent).ConfigureAwait(false)
             )
             .ConfigureAwait(false);
@@ -36,11 +36,11 @@ internal sealed class HubCommands(ApiLimits limits)
         switch (binding)
         {
             case RoomBinding change:
-                var roomCommand = change.CommandOf(call.Caller.User, command);
+                var roomCommand = change.CreateCommand(call.Caller.User, command);
                 var attendance =
                     roomCommand is JoinCommand or CreateCommand && ConferenceKey.Is(room!) ? session.Attendance : null;
-                attendance?.EnsureRoom();
-                var rechecks = session.Subscriber.Rechecks;
+                attendance?.EnsureCapacity();
+                var rechecks = session.Subscriber.RecheckCount;
                 var reply = await _changes
                     .ExecuteAsync(call, room!, command.Room!, roomCommand, sent.Key)
                     .ConfigureAwait(false);
@@ -48,8 +48,8 @@ internal sealed class HubCommands(ApiLimits limits)
                 return json => json.WriteNumber("seq", reply.Seq);
             case QueryBinding query when command.Media is null:
                 var context = new QueryContext(call.Gateway.Dispatcher, call.Caller, command);
-                return UserCall.ValueOf(
-                    await query.FieldsAsync(query.RequestOf(room, command), context).ConfigureAwait(false)
+                return UserCall.ValueOrThrow(
+                    await query.ExecuteToFieldsAsync(query.CreateRequest(room, command), context).ConfigureAwait(false)
                 );
             case var _ when command.Name == "history":
                 var isBackwards = command.Fields.Before > 0;
@@ -62,7 +62,7 @@ internal sealed class HubCommands(ApiLimits limits)
                 {
                     OnlyMessages = command.Fields.OnlyMessages,
                 };
-                var page = await call.AskAsync(request).ConfigureAwait(false);
+                var page = await call.DispatchAsync(request).ConfigureAwait(false);
                 return json => HistoryFrames.Write(json, page);
             default:
                 throw ApiProblem.Invalid(

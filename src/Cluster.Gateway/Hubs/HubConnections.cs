@@ -10,7 +10,7 @@ internal static class HubConnections
     /// Returns a token that is cancelled when the connection ends. <c>ConnectionAborted</c> alone is not enough,
     /// because SignalR does not cancel it if a hub filter rejects the connection.
     /// </summary>
-    public static CancellationToken Ended(this HubCallerContext context) =>
+    public static CancellationToken CreateEndedToken(this HubCallerContext context) =>
         CancellationTokenSource
             .CreateLinkedTokenSource(
                 context.ConnectionAborted,
@@ -22,7 +22,7 @@ internal static class HubConnections
     /// Closes the connection so that the client reconnects automatically, which it does not after an abort or an
     /// exception.
     /// </summary>
-    public static void SendAway(this HubCallerContext context)
+    public static void CloseForReconnect(this HubCallerContext context)
     {
         if (context.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime)
             lifetime.RequestClose();

@@ -8,7 +8,7 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class HubSession(ClusterGateway gateway, Credentials credentials, HubCallerContext context)
 {
-    private readonly CancellationToken _ended = context.Ended();
+    private readonly CancellationToken _ended = context.CreateEndedToken();
     private HubAttendance? _attendance;
     private int _streams;
 
@@ -28,7 +28,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         {
             var credentials = await UserCall.AdmitAsync(context.GetHttpContext()!, gateway).ConfigureAwait(false);
             if (!gateway.TryEnter())
-                throw ApiProblem.Later("Full", gateway.Full);
+                throw ApiProblem.Retryable("Full", gateway.FullMessage);
             var session = new HubSession(gateway, credentials, context);
             context.Items[typeof(HubSession)] = session;
             _ = gateway.Streams.RunAsync(
@@ -37,16 +37,16 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
                 session._ended
             );
         }
-        catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection.RetryAfterMs: not null })
+        catch (Exception cause) when (ApiProblem.From(cause) is { Rejection.RetryAfterMs: not null })
         {
-            context.SendAway();
+            context.CloseForReconnect();
         }
     }
 
     public static HubSession Of(HubCallerContext context) =>
         context.Items.TryGetValue(typeof(HubSession), out var session)
             ? (HubSession)session!
-            : throw ApiProblem.Later("Unavailable", "This node cannot serve now; connect again.");
+            : throw ApiProblem.Retryable("Unavailable", "This node cannot serve now; connect again.");
 
     public UserCall NewCall() => new(gateway, credentials);
 
@@ -76,6 +76,6 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         gateway.Host.Presence.Disconnected(credentials.User!);
         gateway.Leave();
         if (!_ended.IsCancellationRequested)
-            context.SendAway();
+            context.CloseForReconnect();
     }
 }

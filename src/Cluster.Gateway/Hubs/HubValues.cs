@@ -17,7 +17,7 @@ internal static class HubValues
     /// JSON.
     /// </summary>
     /// <exception cref="ApiProblem">The argument is not an object, or is nested too deeply.</exception>
-    public static JsonDocument FieldsOf(object? argument)
+    public static JsonDocument ParseFields(object? argument)
     {
         var json = argument switch
         {
@@ -35,14 +35,14 @@ internal static class HubValues
         }
         catch (JsonException)
         {
-            if (ClientFrame.TooDeep(json, id: 1) is not null)
+            if (ClientFrame.RejectIfTooDeep(json, id: 1) is not null)
                 throw new ApiProblem(CustomData.TooDeep);
         }
         throw ApiProblem.Invalid("""The fields must be an object, such as { "room": "lobby" }.""");
     }
 
     /// <summary>Converts JSON to dictionaries, lists, strings, numbers and booleans.</summary>
-    public static object? Of(byte[] json)
+    public static object? ToPlainValue(byte[] json)
     {
         using var document = JsonDocument.Parse(json);
         return ToPlainValue(document.RootElement);

@@ -22,7 +22,7 @@ internal sealed class PresenceFilter : IHubFilter
         if (UserOf(context) is not { } user || !context.Context.Items.TryAdd(s_countedKey, user))
             return;
         host.Presence.Connected(user);
-        context.Context.Ended().UnsafeRegister(_ => host.Presence.Disconnected(user), null);
+        context.Context.CreateEndedToken().UnsafeRegister(_ => host.Presence.Disconnected(user), null);
     }
 
     /// <summary>
@@ -32,7 +32,7 @@ internal sealed class PresenceFilter : IHubFilter
     private static string? UserOf(HubLifetimeContext context)
     {
         var options = context.ServiceProvider.GetRequiredService<IOptions<ClusterGatewayOptions>>().Value;
-        var user = (context.Context.GetHttpContext() is { } http ? Credentials.Of(http, options).User : null)
+        var user = (context.Context.GetHttpContext() is { } http ? Credentials.FromRequest(http, options).User : null)
             ?? context.Context.UserIdentifier;
         return user is not null && ChatNames.IsUser(user) ? user : null;
     }

@@ -18,7 +18,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
 
     public Task<object?> Command(string? name, object? fields) =>
         WithHubErrorsAsync(async () =>
-            HubValues.Of(
+            HubValues.ToPlainValue(
                 await commands
                     .ExecuteAsync(HubSession.Of(Context), HubCommand.Parse(name ?? "", fields))
                     .ConfigureAwait(false)
@@ -36,7 +36,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
             {
                 ["event"] = sent.Name,
                 ["cursor"] = sent.Cursor,
-                ["data"] = HubValues.Of(sent.Json),
+                ["data"] = HubValues.ToPlainValue(sent.Json),
             };
         }
     }
@@ -66,7 +66,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
                 if (next.Name == StreamEvent.Left)
                     yield break;
             }
-            throw ApiProblem.Later("Unavailable", "The stream was interrupted; listen again from your cursor.");
+            throw ApiProblem.Retryable("Unavailable", "The stream was interrupted; listen again from your cursor.");
         }
         finally
         {
@@ -84,7 +84,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
         {
             return await call().ConfigureAwait(false);
         }
-        catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection: var rejection })
+        catch (Exception cause) when (ApiProblem.From(cause) is { Rejection: var rejection })
         {
             throw new HubException(
                 $"{rejection.Code}{(rejection.RetryAfterMs is null ? "" : " (retry)")}: {rejection.Message}"

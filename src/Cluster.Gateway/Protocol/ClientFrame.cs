@@ -59,11 +59,11 @@ internal abstract record ClientFrame
         public EntityFields? Entity { get; init; }
 
         /// <summary>The names in the <c>users</c> field that did not resolve to a user.</summary>
-        public ImmutableArray<string> Unknown { get; init; } = [];
+        public ImmutableArray<string> UnknownUsers { get; init; } = [];
     }
 
     /// <summary>An invalid command. The error reply carries its id, which is 0 if the id itself is invalid.</summary>
-    public sealed record BadCommand(long Id, string Why) : ClientFrame
+    public sealed record BadCommand(long Id, string Reason) : ClientFrame
     {
         public string Code { get; init; } = Rejection.BadCommand;
 
@@ -72,7 +72,7 @@ internal abstract record ClientFrame
     }
 
     /// <summary>A frame that is neither a valid hello nor a command.</summary>
-    public sealed record Bad(string Why) : ClientFrame;
+    public sealed record Malformed(string Reason) : ClientFrame;
 
     public static ClientFrame Parse(ReadOnlyMemory<byte> frame)
     {
@@ -83,7 +83,8 @@ internal abstract record ClientFrame
         }
         catch (JsonException)
         {
-            return TooDeep(frame.Span) ?? (ClientFrame)new Bad("The frame is not JSON; send one JSON object a frame.");
+            return RejectIfTooDeep(frame.Span)
+                ?? (ClientFrame)new Malformed("The frame is not JSON; send one JSON object a frame.");
         }
         using (document)
         {
@@ -91,18 +92,18 @@ internal abstract record ClientFrame
             {
                 var root = document.RootElement;
                 if (root.ValueKind != JsonValueKind.Object)
-                    return new Bad("The frame is not a JSON object.");
+                    return new Malformed("The frame is not a JSON object.");
                 return TextOf(root, "op") switch
                 {
                     "hello" => ParseHello(root),
                     "cmd" => ParseCommand(root),
-                    null => new Bad("The frame has no op; send hello or cmd."),
-                    var op => new Bad($"Unknown op {Mistakes.Quoted(op)}; send hello or cmd."),
+                    null => new Malformed("The frame has no op; send hello or cmd."),
+                    var op => new Malformed($"Unknown op {InputMistakes.Quoted(op)}; send hello or cmd."),
                 };
             }
             catch (InvalidOperationException)
             {
-                return new Bad("The frame contains invalid UTF-8 or an unpaired surrogate.");
+                return new Malformed("The frame contains invalid UTF-8 or an unpaired surrogate.");
             }
         }
     }
@@ -119,7 +120,7 @@ internal abstract record ClientFrame
     /// or has no id.
     /// </summary>
     /// <remarks>It scans with <see cref="Utf8JsonReader"/>, which takes linear time at any depth.</remarks>
-    public static BadCommand? TooDeep(ReadOnlySpan<byte> frame, long id = 0)
+    public static BadCommand? RejectIfTooDeep(ReadOnlySpan<byte> frame, long id = 0)
     {
         var prev = 0L;
         try
@@ -154,12 +155,12 @@ internal abstract record ClientFrame
             root.TryGetProperty("token", out var token)
             && token.ValueKind is not (JsonValueKind.String or JsonValueKind.Null)
         )
-            return new Bad("hello: token must be a string.");
+            return new Malformed("hello: token must be a string.");
         var rooms = ImmutableArray.CreateBuilder<ResumedRoom>();
         if (root.TryGetProperty("rooms", out var list) && list.ValueKind != JsonValueKind.Null)
         {
             if (list.ValueKind != JsonValueKind.Array)
-                return new Bad("hello: rooms must be an array.");
+                return new Malformed("hello: rooms must be an array.");
             foreach (var entry in list.EnumerateArray())
             {
                 if (
@@ -168,7 +169,7 @@ internal abstract record ClientFrame
                     || NumberOf(entry, "after", 0) is not (>= 0 and var after)
                     || NumberOf(entry, "newest", -1) is not (>= -1 and var newest)
                 )
-                    return new Bad(
+                    return new Malformed(
                         "hello: each entry of rooms needs a room and an after of 0 or more; "
                             + "newest, if given, must be 0 or more."
                     );
@@ -210,12 +211,15 @@ internal abstract record ClientFrame
             return new BadCommand(id, "prev must be an integer of 0 or more that is less than id.");
         if (name == "say" && HasOnlyTextAndRoom(root, address))
             return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
-        if (EntityFields.AreOf(name))
+        if (EntityFields.IsEntityCommand(name))
             return ParseEntity(root, id, name);
         return ParseAllFields(root, id, name, address, prev) switch
         {
             BadCommand bad => bad with { Prev = prev },
-            Command parsed when FieldCheck.WhyNot(root, parsed) is { } error => new BadCommand(id, $"{name}: {error}")
+            Command parsed when FieldCheck.FindMistake(root, parsed) is { } error => new BadCommand(
+                id,
+                $"{name}: {error}"
+            )
             {
                 Prev = prev,
             },
@@ -308,23 +312,25 @@ internal abstract record ClientFrame
     /// A public room whose name starts with such a prefix gets the empty address, which is later rejected as an invalid
     /// name.
     /// </remarks>
-    public static string? AddressOf(JsonElement of) =>
-        TextOf(of, "room") is { } room ? (RoomKey.KindOf(room) == RoomKind.Public ? room : "")
-        : TextOf(of, "conference") is { } conference ? ConferenceKey.Of(conference)
-        : TextOf(of, "private") is { } id ? RoomKey.Private(id)
-        : TextOf(of, "direct") is { } other ? RoomKey.DirectOf(other)
+    public static string? AddressOf(JsonElement element) =>
+        TextOf(element, "room") is { } room ? (RoomKey.KindOf(room) == RoomKind.Public ? room : "")
+        : TextOf(element, "conference") is { } conference ? ConferenceKey.Of(conference)
+        : TextOf(element, "private") is { } id ? RoomKey.Private(id)
+        : TextOf(element, "direct") is { } other ? RoomKey.DirectOf(other)
         : null;
 
-    public static string? TextOf(JsonElement of, string name) =>
-        of.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+    public static string? TextOf(JsonElement element, string name) =>
+        element.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
+            ? value.GetString()
+            : null;
 
     /// <summary>
     /// Returns an integer field, <paramref name="absent"/> if the field is missing or null, or null if it is not an
     /// integer.
     /// </summary>
-    public static long? NumberOf(JsonElement of, string name, long absent)
+    public static long? NumberOf(JsonElement element, string name, long absent)
     {
-        if (!of.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
+        if (!element.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
             return absent;
         return value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) ? number : null;
     }

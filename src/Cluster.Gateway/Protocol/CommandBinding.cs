@@ -6,10 +6,10 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>The kind of room address that a command of the client protocol requires.</summary>
-internal enum Addressee
+internal enum AddressRequirement
 {
-    Nobody,
-    RoomOrNobody,
+    None,
+    OptionalRoom,
 
     /// <summary>A chat room or a conference.</summary>
     Room,
@@ -21,14 +21,14 @@ internal enum Addressee
 /// Maps one <c>cmd</c> of the client protocol to a request. Commands that need the state of their connection use this
 /// base class directly, and the session handles them by name.
 /// </summary>
-/// <param name="to">The kind of address that the command requires.</param>
-/// <param name="lacks">
+/// <param name="address">The kind of address that the command requires.</param>
+/// <param name="describeMissing">
 /// Describes the fields that a frame is missing, as text that completes "NAME needs ..."; returns null if none is
 /// missing.
 /// </param>
-internal class CommandBinding(Addressee to, Func<ClientFrame.Command, string?>? lacks = null)
+internal class CommandBinding(AddressRequirement address, Func<ClientFrame.Command, string?>? describeMissing = null)
 {
-    public Addressee To { get; } = to;
+    public AddressRequirement Address { get; } = address;
 
     /// <summary>
     /// Returns a rejection if the address or a required field is missing; otherwise null. The dispatcher validates the
@@ -37,12 +37,13 @@ internal class CommandBinding(Addressee to, Func<ClientFrame.Command, string?>? 
     public Rejection? Check(ClientFrame.Command frame)
     {
         var isConference = frame.Room is not null && ConferenceKey.Is(frame.Room);
-        var error = To switch
+        var error = Address switch
         {
-            Addressee.Conference when !isConference => $"{frame.Name} needs a conference.",
-            Addressee.ChatRoom when isConference => $"There is no {frame.Name} in a conference.",
-            Addressee.Room or Addressee.ChatRoom when frame.Room is null => $"{frame.Name} needs a room.",
-            _ => lacks?.Invoke(frame) is { } missing ? $"{frame.Name} needs {missing}." : null,
+            AddressRequirement.Conference when !isConference => $"{frame.Name} needs a conference.",
+            AddressRequirement.ChatRoom when isConference => $"There is no {frame.Name} in a conference.",
+            AddressRequirement.Room or AddressRequirement.ChatRoom when frame.Room is null =>
+                $"{frame.Name} needs a room.",
+            _ => describeMissing?.Invoke(frame) is { } missing ? $"{frame.Name} needs {missing}." : null,
         };
         return error is null ? null : new Rejection(Rejection.BadCommand, error);
     }
@@ -50,51 +51,57 @@ internal class CommandBinding(Addressee to, Func<ClientFrame.Command, string?>? 
 
 /// <summary>Binds a command that changes a room. Such a command is ordered, and takes effect at most once.</summary>
 internal sealed class RoomBinding(
-    Addressee to,
+    AddressRequirement address,
     Func<string, ClientFrame.Command, RoomCommand> command,
-    Func<ClientFrame.Command, string?>? lacks = null
-) : CommandBinding(to, lacks)
+    Func<ClientFrame.Command, string?>? describeMissing = null
+) : CommandBinding(address, describeMissing)
 {
-    public RoomCommand CommandOf(string user, ClientFrame.Command frame) => command(user, frame);
+    public RoomCommand CreateCommand(string user, ClientFrame.Command frame) => command(user, frame);
 }
 
 /// <summary>Binds an unordered request that a client can safely retry.</summary>
-internal abstract class QueryBinding(Addressee to, Func<ClientFrame.Command, string?>? lacks)
-    : CommandBinding(to, lacks)
+internal abstract class QueryBinding(AddressRequirement address, Func<ClientFrame.Command, string?>? describeMissing)
+    : CommandBinding(address, describeMissing)
 {
     /// <summary>True if the reply may be large. A connection runs such queries one at a time.</summary>
     public bool IsPage { get; init; }
 
-    public abstract Request RequestOf(string? room, ClientFrame.Command frame);
+    public abstract Request CreateRequest(string? room, ClientFrame.Command frame);
 
-    /// <summary>Dispatches a request from <see cref="RequestOf"/>, and returns the encoded reply frame.</summary>
-    public abstract Task<byte[]> AnswerAsync(Request request, QueryContext context);
+    /// <summary>Dispatches a request from <see cref="CreateRequest"/>, and returns the encoded reply frame.</summary>
+    public abstract Task<byte[]> ExecuteToFrameAsync(Request request, QueryContext context);
 
     /// <summary>
-    /// Dispatches a request from <see cref="RequestOf"/>, and returns a delegate that writes the reply's fields.
+    /// Dispatches a request from <see cref="CreateRequest"/>, and returns a delegate that writes the reply's fields.
     /// </summary>
-    public abstract ValueTask<Result<Action<Utf8JsonWriter>>> FieldsAsync(Request request, QueryContext context);
+    public abstract ValueTask<Result<Action<Utf8JsonWriter>>> ExecuteToFieldsAsync(
+        Request request,
+        QueryContext context
+    );
 }
 
 /// <inheritdoc />
 internal sealed class QueryBinding<T>(
-    Addressee to,
+    AddressRequirement address,
     Func<string?, ClientFrame.Command, Request<T>> request,
     Action<Utf8JsonWriter, T, QueryContext>? write = null,
-    Func<ClientFrame.Command, string?>? lacks = null
-) : QueryBinding(to, lacks)
+    Func<ClientFrame.Command, string?>? describeMissing = null
+) : QueryBinding(address, describeMissing)
 {
-    public override Request RequestOf(string? room, ClientFrame.Command frame) => request(room, frame);
+    public override Request CreateRequest(string? room, ClientFrame.Command frame) => request(room, frame);
 
-    public override async Task<byte[]> AnswerAsync(Request request, QueryContext context)
+    public override async Task<byte[]> ExecuteToFrameAsync(Request request, QueryContext context)
     {
-        var (fields, rejection) = await FieldsAsync(request, context).ConfigureAwait(false);
+        var (fields, rejection) = await ExecuteToFieldsAsync(request, context).ConfigureAwait(false);
         return rejection is null
             ? ServerFrames.Ok(context.Frame.Id, fields)
             : ServerFrames.Error(context.Frame.Id, rejection);
     }
 
-    public override async ValueTask<Result<Action<Utf8JsonWriter>>> FieldsAsync(Request request, QueryContext context)
+    public override async ValueTask<Result<Action<Utf8JsonWriter>>> ExecuteToFieldsAsync(
+        Request request,
+        QueryContext context
+    )
     {
         var (value, rejection) = await context
             .Dispatcher.DispatchAsync(context.Caller, (Request<T>)request)

@@ -7,7 +7,6 @@ using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Users;
-using To = ActorCluster.Gateway.Addressee;
 
 namespace ActorCluster.Gateway;
 
@@ -19,77 +18,81 @@ internal static class CommandBindings
 {
     private static readonly Dictionary<string, CommandBinding> s_bindings = new(StringComparer.Ordinal)
     {
-        ["create"] = new RoomBinding(To.Room, BindCreate),
+        ["create"] = new RoomBinding(AddressRequirement.Room, BindCreate),
         ["join"] = new RoomBinding(
-            To.Room,
+            AddressRequirement.Room,
             (user, _) => new JoinCommand(user) { IsAttended = true },
             frame => frame.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null
         ),
-        ["leave"] = new RoomBinding(To.Room, (user, _) => new LeaveCommand(user)),
-        ["say"] = new RoomBinding(To.Room, BindSay, frame =>
+        ["leave"] = new RoomBinding(AddressRequirement.Room, (user, _) => new LeaveCommand(user)),
+        ["say"] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
             frame.Text is null && !frame.Fields.IsStreamed ? "a text; the empty text is legal" : null
         ),
         ["append"] = new QueryBinding<Nothing>(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (room, frame) =>
                 new AppendRequest(room!, frame.Fields.Seq, frame.Fields.Piece, frame.Text ?? "", frame.Fields.IsLast),
-            lacks: RequireSeq
+            describeMissing: RequireSeq
         ),
         ["stopMessage"] = new RoomBinding(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (user, frame) => new EndStreamCommand(user, frame.Fields.Seq, StreamState.Stopped),
             RequireSeq
         ),
         ["edit"] = new RoomBinding(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (user, frame) => new EditCommand(user, frame.Fields.Seq, frame.Text!) { Data = frame.Fields.Data },
             RequireSeqAndText
         ),
-        ["delete"] = new RoomBinding(To.Room, (user, frame) => new DeleteCommand(user, frame.Fields.Seq), RequireSeq),
+        ["delete"] = new RoomBinding(
+            AddressRequirement.Room,
+            (user, frame) => new DeleteCommand(user, frame.Fields.Seq),
+            RequireSeq
+        ),
         ["react"] = new RoomBinding(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (user, frame) => new ReactCommand(user, frame.Fields.Seq, frame.Text!, frame.Fields.IsOff),
             RequireSeqAndText
         ),
         ["pinMessage"] = new RoomBinding(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (user, frame) => new PinCommand(user, frame.Fields.Seq),
             RequireSeq
         ),
         ["unpinMessage"] = new RoomBinding(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (user, frame) => new PinCommand(user, frame.Fields.Seq, IsOff: true),
             RequireSeq
         ),
         ["pinnedMessages"] = new QueryBinding<MessagePage>(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (room, frame) => new PinnedMessagesRequest(room!, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
             IsPage = true,
         },
-        ["do"] = new RoomBinding(To.Room, BindAction, frame =>
+        ["do"] = new RoomBinding(AddressRequirement.Room, BindAction, frame =>
             frame.Conference is null && frame.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null
         ),
-        ["setData"] = new RoomBinding(To.ChatRoom, (user, frame) =>
+        ["setData"] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
             new SetDataCommand(user, frame.Fields.Type, frame.Fields.Data)
         ),
         ["info"] = new QueryBinding<RoomInfo?>(
-            To.ChatRoom,
+            AddressRequirement.ChatRoom,
             (room, _) => new RoomInfoRequest(room!),
             (json, room, _) => RoomFrames.WriteInfo(json, room ?? new RoomInfo(""))
         ),
         ["read"] = new QueryBinding<Nothing>(
-            To.Room,
+            AddressRequirement.Room,
             (room, frame) => new ReadUpToRequest(room!, frame.Fields.Seq),
-            lacks: RequireSeq
+            describeMissing: RequireSeq
         ),
-        ["typing"] = new(To.ChatRoom),
-        ["focus"] = new(To.RoomOrNobody),
-        ["history"] = new(To.Room, RequireHistoryRange),
+        ["typing"] = new(AddressRequirement.ChatRoom),
+        ["focus"] = new(AddressRequirement.OptionalRoom),
+        ["history"] = new(AddressRequirement.Room, RequireHistoryRange),
         ["search"] = new QueryBinding<MessagePage>(
-            To.RoomOrNobody,
+            AddressRequirement.OptionalRoom,
             (room, frame) => new SearchRequest(room, BindSearchQuery(frame), frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
         )
@@ -97,7 +100,7 @@ internal static class CommandBindings
             IsPage = true,
         },
         ["mentions"] = new QueryBinding<MessagePage>(
-            To.Nobody,
+            AddressRequirement.None,
             (_, frame) => new MentionsRequest(frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
         )
@@ -105,31 +108,35 @@ internal static class CommandBindings
             IsPage = true,
         },
         ["directory"] = new QueryBinding<DirectoryPage>(
-            To.Nobody,
+            AddressRequirement.None,
             (_, frame) => new DirectoryRequest(frame.Text ?? "", frame.Fields.Behind, frame.Limit),
             (json, page, _) => WriteDirectory(json, page)
         )
         {
             IsPage = true,
         },
-        ["block"] = new RoomBinding(To.ChatRoom, (user, frame) => new BlockCommand(user, frame.Fields.IsOff)),
+        ["block"] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
+            new BlockCommand(user, frame.Fields.IsOff)
+        ),
         ["blocked"] = new QueryBinding<IReadOnlyList<string>>(
-            To.Nobody,
+            AddressRequirement.None,
             (_, _) => new BlockedUsersRequest(),
             (json, users, _) => UserFrames.WriteBlocked(json, users)
         ),
         ["members"] = new QueryBinding<IReadOnlyList<RoomMember>>(
-            To.Room,
+            AddressRequirement.Room,
             (room, frame) =>
                 new MembersRequest(room!, frame.Fields.Behind, frame.Limit) { Invited = frame.Fields.Invited },
             (json, members, _) => RoomFrames.WriteMembers(json, members)
         ),
-        ["attach"] = new(To.ChatRoom, frame => frame.Fields.Bytes < 0 ? "bytes, the length of the file" : null),
-        ["file"] = new(To.ChatRoom, frame =>
+        ["attach"] = new(AddressRequirement.ChatRoom, frame =>
+            frame.Fields.Bytes < 0 ? "bytes, the length of the file" : null
+        ),
+        ["file"] = new(AddressRequirement.ChatRoom, frame =>
             RoomFile.IsId(frame.Fields.File) ? null : "the id of one file, as given in the message that carries it"
         ),
         ["rooms"] = new QueryBinding<OwnRoomsPage>(
-            To.Nobody,
+            AddressRequirement.None,
             (_, frame) => new OwnRoomsRequest(Math.Max(0, frame.After)),
             WriteOwnRooms
         )
@@ -137,37 +144,38 @@ internal static class CommandBindings
             IsPage = true,
         },
         ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(
-            To.Nobody,
-            (_, frame) => new PresenceQuery(frame.Users) { Unknown = frame.Unknown.Length },
+            AddressRequirement.None,
+            (_, frame) => new PresenceQuery(frame.Users) { UnknownCount = frame.UnknownUsers.Length },
             WriteOnline
         ),
         ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
-            To.Nobody,
-            (_, frame) => new UsersRequest(frame.Users, frame.Text, frame.Limit) { Unknown = frame.Unknown.Length },
+            AddressRequirement.None,
+            (_, frame) =>
+                new UsersRequest(frame.Users, frame.Text, frame.Limit) { UnknownCount = frame.UnknownUsers.Length },
             (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)
         ),
-        ["renew"] = new(To.Nobody),
+        ["renew"] = new(AddressRequirement.None),
         ["status"] = new QueryBinding<Nothing>(
-            To.Nobody,
+            AddressRequirement.None,
             (_, frame) => new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? ""),
-            lacks: frame =>
+            describeMissing: frame =>
                 frame.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null
         ),
-        ["watch"] = new(To.Nobody, RequireWatchableUsers),
-        ["ping"] = new(To.Nobody),
-        ["schedule"] = new RoomBinding(To.Conference, (user, frame) =>
+        ["watch"] = new(AddressRequirement.None, RequireWatchableUsers),
+        ["ping"] = new(AddressRequirement.None),
+        ["schedule"] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
             new ConferenceCommand.Schedule(user, frame.Conference!.Plan!)
         ),
-        ["reschedule"] = new RoomBinding(To.Conference, (user, frame) =>
+        ["reschedule"] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
             new ConferenceCommand.Reschedule(user, frame.Conference!.Plan!.Starts)
         ),
         ["state"] = new QueryBinding<(ConferenceState State, MembershipStatus Status)>(
-            To.Conference,
+            AddressRequirement.Conference,
             (room, _) => new ConferenceStateRequest(room!),
             WriteState
         ),
         ["guestLink"] = new QueryBinding<(string Token, DateTimeOffset Expires)>(
-            To.Conference,
+            AddressRequirement.Conference,
             BindGuestLink,
             WriteGuestLink
         ),
@@ -176,13 +184,13 @@ internal static class CommandBindings
         ["answer"] = MediaCall(),
         ["candidates"] = MediaCall(),
         ["stop"] = MediaCall(),
-        [EntityFields.Send] = new(To.Nobody),
-        [EntityFields.State] = new(To.Nobody),
-        [EntityFields.Follow] = new(To.Nobody),
-        [EntityFields.Unfollow] = new(To.Nobody),
+        [EntityFields.Send] = new(AddressRequirement.None),
+        [EntityFields.State] = new(AddressRequirement.None),
+        [EntityFields.Follow] = new(AddressRequirement.None),
+        [EntityFields.Unfollow] = new(AddressRequirement.None),
     };
 
-    public static Rejection Unknown { get; } =
+    public static Rejection UnknownCommand { get; } =
         new(
             Rejection.BadCommand,
             "Unknown cmd. The client protocol lists all commands, such as join, say and history."
@@ -199,7 +207,7 @@ internal static class CommandBindings
 
     private static QueryBinding<MediaReply> MediaCall() =>
         new(
-            To.Conference,
+            AddressRequirement.Conference,
             (room, frame) => new MediaCallRequest(room!, frame.Media!),
             (json, reply, _) => MediaFields.Write(json, reply)
         );
@@ -260,14 +268,14 @@ internal static class CommandBindings
 
     private static void WriteOwnRooms(Utf8JsonWriter json, OwnRoomsPage page, QueryContext context)
     {
-        RoomFrames.WriteOwn(json, page.Rooms, context.Caller.User);
+        RoomFrames.WriteOwnRooms(json, page.Rooms, context.Caller.User);
         if (page.Next > 0)
             json.WriteNumber("after", page.Next);
     }
 
     private static void WriteDirectory(Utf8JsonWriter json, DirectoryPage page)
     {
-        RoomFrames.WriteListed(json, page.Rooms);
+        RoomFrames.WriteDirectoryEntries(json, page.Rooms);
         if (page.Next.Length > 0)
             json.WriteString("behind", page.Next);
     }
@@ -298,7 +306,7 @@ internal static class CommandBindings
         foreach (var presence in presences.Where(presence => presence.IsOnline))
             json.WriteStringValue(presence.User);
         json.WriteEndArray();
-        UserFrames.WriteUnknown(json, context.Frame.Unknown);
+        UserFrames.WriteUnknown(json, context.Frame.UnknownUsers);
     }
 
     private static void WriteState(

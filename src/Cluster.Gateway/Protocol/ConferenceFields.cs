@@ -25,7 +25,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
             error = $"act is one of {s_actionNames}.";
         else if (!TryReadText(root, "whom", out var whom))
             error = "whom must be a string.";
-        else if (whom.Length > 0 && !GatewayLimits.IsName(whom))
+        else if (whom.Length > 0 && !GatewayLimits.IsUserName(whom))
             error = $"whom has 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
         else
             return new ConferenceFields(null, act, whom, media);
@@ -40,7 +40,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
         if (
             !TryReadNumber(root, "starts", -1, out var starts)
             || !TryReadNumber(root, "expected", 0, out var expected)
-            || !TryReadNumber(root, "peopleMax", Conference.PeopleMax, out var peopleMax)
+            || !TryReadNumber(root, "peopleMax", Conference.ParticipantsMax, out var peopleMax)
         )
             return null;
         if (!TryReadFlag(root, "lobby", out var hasLobby) || !TryReadFlag(root, "webinar", out var isWebinar))
@@ -56,7 +56,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
             HasLobby = hasLobby,
             IsWebinar = isWebinar,
         };
-        error = plan.Fault() ?? "";
+        error = plan.FindError() ?? "";
         return error.Length > 0 ? null : new ConferenceFields(plan, default, "", media);
     }
 

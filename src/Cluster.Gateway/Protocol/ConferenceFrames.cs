@@ -21,11 +21,11 @@ internal static class ConferenceFrames
             json.WriteNumber("members", status.Members);
         ConferenceJson.WritePlace(json, state.ServerOf(user) ?? state.Media);
         json.WriteStartArray("hosts");
-        foreach (var participant in state.People.Where(p => p.IsHost))
+        foreach (var participant in state.Participants.Where(p => p.IsHost))
             json.WriteStringValue(participant.Name);
         json.WriteEndArray();
         json.WriteStartArray("people");
-        foreach (var participant in state.People.Where(p => p.Standing == PersonStanding.Here))
+        foreach (var participant in state.Participants.Where(p => p.Status == ParticipantStatus.Here))
         {
             json.WriteStartObject();
             json.WriteString("user", participant.Name);
@@ -40,7 +40,7 @@ internal static class ConferenceFrames
         }
         json.WriteEndArray();
         json.WriteStartArray("waiting");
-        foreach (var participant in state.People.Where(p => p.Standing == PersonStanding.Waiting))
+        foreach (var participant in state.Participants.Where(p => p.Status == ParticipantStatus.Waiting))
             json.WriteStringValue(participant.Name);
         json.WriteEndArray();
         json.WriteEndObject();

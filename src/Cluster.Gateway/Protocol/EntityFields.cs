@@ -28,7 +28,7 @@ internal sealed record EntityFields(string Kind, string Id)
     /// <summary>The id of the command that opened the stream. Set only for <see cref="Unfollow"/>.</summary>
     public long Stream { get; private init; }
 
-    public static bool AreOf(string command) => command is Send or State or Follow or Unfollow;
+    public static bool IsEntityCommand(string command) => command is Send or State or Follow or Unfollow;
 
     /// <summary>
     /// Parses the fields. If one is missing or invalid, returns a description that completes "NAME needs ...".

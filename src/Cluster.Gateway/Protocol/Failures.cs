@@ -10,7 +10,7 @@ internal static class Failures
     /// <summary>
     /// The value of <see cref="Rejection.RetryAfterMs"/> that lets the client choose the retry delay.
     /// </summary>
-    public const int AnyPause = 0;
+    public const int AnyRetryDelay = 0;
 
     /// <summary>
     /// The rejection for an unexpected exception. The command may have taken effect, and a retry is safe.
@@ -25,7 +25,7 @@ internal static class Failures
     /// True if the database is unavailable. The retry delay then spreads the clients out, and brings them back within a
     /// second of the database's recovery.
     /// </param>
-    public static Rejection? Of(Exception cause, bool isDatabaseUnavailable = false) =>
+    public static Rejection? ToRejection(Exception cause, bool isDatabaseUnavailable = false) =>
         cause switch
         {
             HostException failure => new(CodeOf(failure.Kind), failure.ForClients)
@@ -38,7 +38,7 @@ internal static class Failures
         };
 
     private static Rejection Unavailable(string message) =>
-        new(nameof(HostFailure.Unavailable), message) { RetryAfterMs = AnyPause };
+        new(nameof(HostFailure.Unavailable), message) { RetryAfterMs = AnyRetryDelay };
 
     private static string CodeOf(HostFailure kind) =>
         (kind is HostFailure.NotStarted ? HostFailure.Unavailable : kind).ToString();
@@ -49,6 +49,6 @@ internal static class Failures
             return null;
         if (isDatabaseUnavailable)
             return Rejections.DatabaseUnavailable().RetryAfterMs;
-        return failure.Kind is HostFailure.Busy ? Rejections.BusyForMs : AnyPause;
+        return failure.Kind is HostFailure.Busy ? Rejections.RetryDelayMs : AnyRetryDelay;
     }
 }

@@ -98,7 +98,7 @@ internal sealed class FieldCheck
     /// <summary>Returns a message that describes the first mistake, or null if there is none.</summary>
     /// <param name="root">The fields as the client sent them.</param>
     /// <param name="command">The command that was parsed from those fields.</param>
-    public static string? WhyNot(JsonElement root, ClientFrame.Command command) =>
+    public static string? FindMistake(JsonElement root, ClientFrame.Command command) =>
         s_fields.TryGetValue(command.Name, out var commandFields)
             ? new FieldCheck(root, command, commandFields).FindFirstMistake()
             : null;
@@ -118,7 +118,7 @@ internal sealed class FieldCheck
             ? value.GetRawText().Trim('"')
             : "";
 
-    private bool IsSet(string name) => Mistakes.IsSet(ValueOf(name));
+    private bool IsSet(string name) => InputMistakes.IsSet(ValueOf(name));
 
     /// <summary>
     /// Reports a conflicting room address. Only one address field is read (none if the HTTP path names the room), so a
@@ -126,7 +126,7 @@ internal sealed class FieldCheck
     /// </summary>
     private string? CheckAddress()
     {
-        if (_command.Room is "" || CommandBindings.Find(_command.Name) is { To: Addressee.Nobody })
+        if (_command.Room is "" || CommandBindings.Find(_command.Name) is { Address: AddressRequirement.None })
             return null;
         string? first = null;
         foreach (var name in Addresses.Where(IsSet))
@@ -150,7 +150,7 @@ internal sealed class FieldCheck
             ("off" or "invited" or "streamed" or "last" or "onlyMessages", not JsonValueKind.True) when IsSet(name) =>
                 $"{name} is true or false.",
             ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>
-                Mistakes.OfTime(name, number),
+                InputMistakes.CheckTimestamp(name, number),
             _ => null,
         };
 
@@ -159,19 +159,19 @@ internal sealed class FieldCheck
     {
         if (
             Array.Find(_commandFields, field =>
-                !_sentFields.ContainsKey(field) && Mistakes.IsMisspelling(name, field)
+                !_sentFields.ContainsKey(field) && InputMistakes.IsMisspelling(name, field)
             ) is
             { } intended
         )
-            return $"there is no field {Mistakes.Quoted(name)}; it is called {intended}.";
+            return $"there is no field {InputMistakes.Quoted(name)}; it is called {intended}.";
         if (EssentialField() is { } essential && !_sentFields.ContainsKey(essential))
-            return $"{essential} is missing, and {Mistakes.Quoted(name)} would be ignored. "
+            return $"{essential} is missing, and {InputMistakes.Quoted(name)} would be ignored. "
                 + $"If that is meant, give {essential} as null.";
 
         // A paged command lists its position field first.
         if (
             _commandFields is [("after" or "before" or "behind") and var position, ..]
-            && Mistakes.IsPosition(name, ValueOf(name))
+            && InputMistakes.IsPosition(name, ValueOf(name))
         )
             return $"{name} would be ignored; continue with {position}.";
         return (_command.Name, name) switch

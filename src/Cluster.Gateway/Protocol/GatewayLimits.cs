@@ -12,7 +12,7 @@ internal static class GatewayLimits
     public const int HelloBytes = 1024 * 1024;
 
     /// <summary>The maximum number of commands of one connection that await a reply.</summary>
-    public const int Unanswered = 128;
+    public const int PendingCommands = 128;
 
     /// <summary>The number of malformed frames at which a connection is closed.</summary>
     public const int BadFrames = 10;
@@ -33,7 +33,7 @@ internal static class GatewayLimits
     public const int UnsentBytes = 1024 * 1024;
 
     /// <summary>In a room with more members than this, consecutive joins and leaves are sent as one digest.</summary>
-    public const int DigestAbove = 50;
+    public const int DigestMemberThreshold = 50;
 
     /// <summary>
     /// The maximum number of concurrent uploads on a node. Each holds one chunk in memory, or two parts for S3.
@@ -47,24 +47,24 @@ internal static class GatewayLimits
     public const int Downloads = 128;
     public const int DownloadsPerUser = 16;
 
-    public static readonly TimeSpan HelloWithin = TimeSpan.FromSeconds(10);
-    public static readonly TimeSpan UnsentFor = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan HelloTimeout = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
-    public static readonly TimeSpan SilenceAfterPing = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan PongTimeout = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan DigestEvery = TimeSpan.FromSeconds(1);
-    public static readonly TimeSpan TokenEvery = TimeSpan.FromMinutes(20);
+    public static readonly TimeSpan TokenRefreshInterval = TimeSpan.FromMinutes(20);
 
     /// <summary>Returns true if the string is a valid user name.</summary>
-    public static bool IsName(string name) => ChatNames.IsUser(name);
+    public static bool IsUserName(string name) => ChatNames.IsUser(name);
 
     /// <summary>
     /// An upload is aborted after this long without data, so that a dead connection does not keep its slot.
     /// </summary>
-    public static readonly TimeSpan UploadSilence = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan UploadIdleTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Returns the timeout of an upload: the time that it takes at 200 KB per second, but at least 15 minutes.
     /// </summary>
-    public static TimeSpan UploadWithin(long bytes) =>
-        TimeSpan.FromSeconds(Math.Clamp(bytes / 200_000, 15 * 60, (long)FileContents.WriteMax.TotalSeconds));
+    public static TimeSpan UploadTimeout(long bytes) =>
+        TimeSpan.FromSeconds(Math.Clamp(bytes / 200_000, 15 * 60, (long)FileContents.MaxWriteDuration.TotalSeconds));
 }

@@ -149,7 +149,7 @@ internal static class MediaFields
     private static MediaStream? ReadStream(JsonElement stream) =>
         stream.ValueKind == JsonValueKind.Object
         && ReadText(stream, "user") is { } user
-        && GatewayLimits.IsName(user)
+        && GatewayLimits.IsUserName(user)
         && stream.TryGetProperty("kind", out var kind)
         && ReadKind(kind) is { } mediaKind
             ? new MediaStream(user, mediaKind)

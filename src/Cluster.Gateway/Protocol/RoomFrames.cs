@@ -54,7 +54,7 @@ internal static class RoomFrames
         json.WriteEndArray();
     }
 
-    public static void WriteOwn(Utf8JsonWriter json, IReadOnlyList<OwnRoom> rooms, string user)
+    public static void WriteOwnRooms(Utf8JsonWriter json, IReadOnlyList<OwnRoom> rooms, string user)
     {
         json.WriteStartArray("rooms");
         foreach (var room in rooms)
@@ -70,7 +70,7 @@ internal static class RoomFrames
             json.WriteNumber("mentions", room.Mentions);
     }
 
-    public static void WriteListed(Utf8JsonWriter json, IReadOnlyList<RoomInfo> rooms)
+    public static void WriteDirectoryEntries(Utf8JsonWriter json, IReadOnlyList<RoomInfo> rooms)
     {
         json.WriteStartArray("listed");
         foreach (var room in rooms)

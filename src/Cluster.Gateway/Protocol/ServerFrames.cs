@@ -44,9 +44,9 @@ internal static class ServerFrames
     /// Writes the time until the credentials expire, if they do. It is a duration, because the client's clock may be
     /// wrong.
     /// </summary>
-    public static void WriteExpiry(Utf8JsonWriter json, TimeSpan? left)
+    public static void WriteExpiry(Utf8JsonWriter json, TimeSpan? remaining)
     {
-        if (left is { } time)
+        if (remaining is { } time)
             json.WriteNumber("expiresInMs", (long)time.TotalMilliseconds);
     }
 
@@ -74,7 +74,7 @@ internal static class ServerFrames
             WriteHosts(json, hosts);
             json.WriteStartObject("limits");
             json.WriteNumber("textChars", ChatRoom.TextCharactersMax);
-            json.WriteNumber("unanswered", GatewayLimits.Unanswered);
+            json.WriteNumber("unanswered", GatewayLimits.PendingCommands);
             json.WriteNumber("frameBytes", GatewayLimits.FrameBytes);
             json.WriteEndObject();
         });
@@ -114,7 +114,7 @@ internal static class ServerFrames
     /// Encodes new text of a streamed message. Without a room, the result is the payload of a <see cref="StreamEvent"/>
     /// instead of a frame.
     /// </summary>
-    public static byte[] Grow(Growth growth, string? room = null) =>
+    public static byte[] Grow(DraftUpdate growth, string? room = null) =>
         Write(json =>
         {
             if (room is not null)
@@ -123,7 +123,7 @@ internal static class ServerFrames
                 WriteAddress(json, room);
             }
 
-            json.WriteNumber("of", growth.Of);
+            json.WriteNumber("of", growth.MessageSeq);
             json.WriteString("text", growth.Text);
             if (growth.Replaces)
                 json.WriteBoolean("replace", true);
@@ -134,7 +134,7 @@ internal static class ServerFrames
         Write(json =>
         {
             json.WriteString("op", "presence");
-            UserFrames.WritePeople(json, presences);
+            UserFrames.WritePresences(json, presences);
         });
 
     /// <summary>Encodes a notice that the user's room list has changed.</summary>
@@ -174,7 +174,7 @@ internal static class ServerFrames
     /// Adds <c>"cut":true</c> to the <c>ok</c> of a leave, which tells the client that the room's last items were not
     /// sent.
     /// </summary>
-    public static byte[] Cut(byte[] ok) => [.. ok.AsSpan(0, ok.Length - 1), .. ",\"cut\":true}"u8];
+    public static byte[] WithCutFlag(byte[] ok) => [.. ok.AsSpan(0, ok.Length - 1), .. ",\"cut\":true}"u8];
 
     public static byte[] Error(
         long id,
@@ -191,7 +191,7 @@ internal static class ServerFrames
             json.WriteString("code", code);
             json.WriteString("message", message);
             json.WriteBoolean("retry", retry);
-            if (afterMs is > Failures.AnyPause and var after)
+            if (afterMs is > Failures.AnyRetryDelay and var after)
                 json.WriteNumber("afterMs", after);
             if (starts is not null)
                 json.WriteNumber("starts", starts.Value.ToUnixTimeMilliseconds());

@@ -36,7 +36,7 @@ internal static class UserFrames
         json.WriteEndArray();
     }
 
-    public static void WritePeople(Utf8JsonWriter json, IReadOnlyList<PersonPresence> presences)
+    public static void WritePresences(Utf8JsonWriter json, IReadOnlyList<PersonPresence> presences)
     {
         json.WriteStartArray("people");
         foreach (var presence in presences)

@@ -87,7 +87,7 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
             app.UseAuthorization();
         app.Run(context =>
         {
-            context.Features.Set(Credentials.Of(context, options));
+            context.Features.Set(Credentials.FromRequest(context, options));
             return Task.CompletedTask;
         });
         return app.Build();

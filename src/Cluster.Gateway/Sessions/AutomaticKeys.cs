@@ -17,7 +17,7 @@ internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repositor
         for (var attempt = 0; attempt < KeyRepository.AttemptsMax; attempt++)
         {
             var last = repository.LastNumber();
-            if (KeyRules.Equivalent(manager.GetAllKeys(), activationDate) is { } existing)
+            if (KeyRules.FindEquivalent(manager.GetAllKeys(), activationDate) is { } existing)
                 return existing;
             // A new key would be revoked from the start, which would make every node create yet another.
             if (repository.GetAllElements().Max(KeyRules.RevokesAllBefore) is { } date && date > DateTimeOffset.UtcNow)

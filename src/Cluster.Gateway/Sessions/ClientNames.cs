@@ -35,7 +35,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// <summary>
     /// Records that a user was erased. From then on, the directory is asked before each message to that user.
     /// </summary>
-    public void Erased(string id)
+    public void NoteUserErased(string id)
     {
         if (_partners.ContainsValue(id))
             ImmutableInterlocked.Update(ref _erased, static (known, one) => known.Add(one), id);
@@ -52,9 +52,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
             RoomKind.Direct => ChatNames.IsUser(name)
                 ? RoomKey.Direct(user, _partners.GetValueOrDefault(name, name))
                 : null,
-            RoomKind.Private => ChatNames.TryForm(name) is { } id ? RoomKey.Private(id) : null,
-            RoomKind.Conference => ChatNames.TryForm(name) is { } conference ? ConferenceKey.Of(conference) : null,
-            _ => host.FormerNames.GetValueOrDefault(name) ?? ChatNames.TryForm(name),
+            RoomKind.Private => ChatNames.TryNormalize(name) is { } id ? RoomKey.Private(id) : null,
+            RoomKind.Conference => ChatNames.TryNormalize(name) is { } conference ? ConferenceKey.Of(conference) : null,
+            _ => host.ClassicNames.GetValueOrDefault(name) ?? ChatNames.TryNormalize(name),
         };
     }
 
@@ -64,7 +64,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// <remarks>
     /// The user id in an existing conversation keeps its meaning, even if the directory resolves it to another user.
     /// </remarks>
-    public async ValueTask<bool> LearnAsync(Caller caller, string room)
+    public async ValueTask<bool> ResolvePartnerAsync(Caller caller, string room)
     {
         if (!IsUnresolved(room))
             return true;
@@ -106,7 +106,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         // A conversation with a deleted user can still be read, but not written to.
         if (
             command.Room is { } room
-            && !await LearnAsync(caller, room).ConfigureAwait(false)
+            && !await ResolvePartnerAsync(caller, room).ConfigureAwait(false)
             && (IsWrite(command) || !await HasConversationWithAsync(RoomKey.NameOf(room)).ConfigureAwait(false))
         )
             return UserLookup.Unknown(RoomKey.NameOf(room));
@@ -172,7 +172,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         return command with
         {
             Users = [.. command.Users.Where(ids.ContainsKey).Select(name => ids[name])],
-            Unknown = [.. command.Users.Where(name => !ids.ContainsKey(name))],
+            UnknownUsers = [.. command.Users.Where(name => !ids.ContainsKey(name))],
         };
     }
 

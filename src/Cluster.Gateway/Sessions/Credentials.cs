@@ -26,7 +26,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     public string? DisplayName { get; private init; }
 
     /// <summary>If <see cref="User"/> is null, a message that explains why and how to fix it.</summary>
-    public string Fault { get; private init; } = "";
+    public string Error { get; private init; } = "";
 
     /// <summary>The id of the application's sign-in session (the <c>sid</c> claim); null if there is none.</summary>
     public string? Session => (Principal.FindFirst("sid") ?? Principal.FindFirst(ClaimTypes.Sid))?.Value;
@@ -36,7 +36,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     /// Cookies and bearer tokens report their expiry in the authentication result. Other handlers may only provide an
     /// <c>exp</c> claim.
     /// </remarks>
-    public static Credentials Of(HttpContext context, ClusterGatewayOptions options)
+    public static Credentials FromRequest(HttpContext context, ClusterGatewayOptions options)
     {
         var principal = context.User;
         var expiry = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.ExpiresUtc
@@ -45,7 +45,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
             ? FindClaimValue(principal, claim)
             : principal.Identity?.Name ?? FindClaimValue(principal, "sub");
         if (user is null || !ChatNames.IsUser(user))
-            return new(principal, expiry) { Fault = DescribeMissingUser(context, options) };
+            return new(principal, expiry) { Error = DescribeMissingUser(context, options) };
         var displayNameClaim = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
         var displayName =
             displayNameClaim.Length > 0 && FindClaimValue(principal, displayNameClaim) is { } value
@@ -61,12 +61,12 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     /// <summary>Creates the caller for the dispatcher. <see cref="User"/> must not be null.</summary>
     public Caller ToCaller() => new(User!, Principal) { Guest = Guest };
 
-    public static Credentials Rejected(string error) => new(new ClaimsPrincipal()) { Fault = error };
+    public static Credentials Rejected(string error) => new(new ClaimsPrincipal()) { Error = error };
 
     /// <summary>
     /// Returns the message for a request that authentication or authorization has rejected. It never quotes the token.
     /// </summary>
-    public static string WhyRejected(HttpRequest request) =>
+    public static string DescribeRejection(HttpRequest request) =>
         request.Headers.Authorization.Count > 0
             ? "The access token was not accepted: it has expired, or is not for this server. Get a new one."
             : "The request names no user of 1 to 64 characters; sign in first.";
@@ -76,7 +76,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
             ? $"The sign-in has no user id of 1 to 64 characters "
                 + $"in '{options.UserIdClaim ?? "Identity.Name' or 'sub"}'; "
                 + "sign in with one, or set UserIdClaim in AddClusterGateway."
-            : WhyRejected(context.Request);
+            : DescribeRejection(context.Request);
 
     private static string? FindClaimValue(ClaimsPrincipal principal, string type)
     {

@@ -17,7 +17,7 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
     /// Stores the user's display name unless it was stored recently. It waits briefly, so that the name is available
     /// before the user's first message. After a failure, the next sign-in tries again.
     /// </summary>
-    public async Task NoteAsync(Credentials credentials)
+    public async Task StoreAsync(Credentials credentials)
     {
         if (credentials is not { User: { } user, DisplayName: { } name })
             return;

@@ -31,7 +31,7 @@ internal static class Guests
     /// </summary>
     /// <param name="authorization">The request's <c>Authorization</c> header.</param>
     /// <param name="links">Validates guest links; null if the server admits no guests.</param>
-    public static Credentials CredentialsOf(string authorization, GuestLinks? links)
+    public static Credentials Authenticate(string authorization, GuestLinks? links)
     {
         if (links is null)
             return Credentials.Rejected("This server admits no guests (AllowsGuests).");
@@ -47,7 +47,7 @@ internal static class Guests
         if (link.Expires <= links.Now)
             return Credentials.Rejected("This guest link has expired. Ask a host for a new one.");
         if (
-            ChatNames.TryForm(Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded)))
+            ChatNames.TryNormalize(Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded)))
             is not { Length: <= NameCharactersMax } name
         )
             return Credentials.Rejected(

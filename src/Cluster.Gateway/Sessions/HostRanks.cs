@@ -16,6 +16,6 @@ internal static class HostRanks
         list.IndexOf(node) is >= 0 and var index ? (ulong)index : ulong.MaxValue;
 
     /// <summary>Ranks a node for a key by rendezvous hashing, which gives the same result in every process.</summary>
-    public static ulong For(string node, string key) =>
+    public static ulong ByHash(string node, string key) =>
         BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes($"{node}\n{key}")));
 }

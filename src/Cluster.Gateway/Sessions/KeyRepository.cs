@@ -57,7 +57,7 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
                 foreach (var (number, data) in rows)
                 {
                     // Skip a row that was encrypted with a retired secret. The cookies of its key are no longer valid.
-                    if (box.Value.Open(data) is not { } decrypted)
+                    if (box.Value.Decrypt(data) is not { } decrypted)
                         continue;
                     elements.Insert(0, XElement.Parse(decrypted.Text));
                     if (decrypted.IsCurrent)
@@ -65,7 +65,7 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
                     await db.RunAsync(
                             $"UPDATE {tableName} SET data = @data WHERE number = @number",
                             ("number", number),
-                            ("data", box.Value.Close(decrypted.Text))
+                            ("data", box.Value.Encrypt(decrypted.Text))
                         )
                         .ConfigureAwait(false);
                 }
@@ -76,10 +76,10 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
     /// <summary>Stores a key or a revocation, or throws.</summary>
     public void StoreElement(XElement element, string friendlyName)
     {
-        if (KeyRules.Fault(element, DateTimeOffset.UtcNow) is { } error)
+        if (KeyRules.Validate(element, DateTimeOffset.UtcNow) is { } error)
             throw new InvalidOperationException(error);
         var onlyAfter = s_onlyAfter;
-        var data = box.Value.Close(element.ToString(SaveOptions.DisableFormatting));
+        var data = box.Value.Encrypt(element.ToString(SaveOptions.DisableFormatting));
         var isStored = RunBlocking(
             async (db, tableName) =>
             {
@@ -152,7 +152,7 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         {
             return await work().ConfigureAwait(false);
         }
-        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {
             throw new IOException(
                 NotStarted() is { } advice ? $"The keys are in the cluster's database. {advice}" : cause.Message,

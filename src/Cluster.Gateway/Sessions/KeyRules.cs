@@ -12,7 +12,7 @@ internal static class KeyRules
     /// <summary>
     /// Returns a valid key that makes a new key with the given activation date unnecessary; null if there is none.
     /// </summary>
-    public static IKey? Equivalent(IEnumerable<IKey> keys, DateTimeOffset activation) =>
+    public static IKey? FindEquivalent(IEnumerable<IKey> keys, DateTimeOffset activation) =>
         keys.FirstOrDefault(key =>
             !key.IsRevoked
             && key.ExpirationDate > activation
@@ -28,7 +28,7 @@ internal static class KeyRules
             : null;
 
     /// <summary>Returns an error message if the element must not be stored; otherwise null.</summary>
-    public static string? Fault(XElement element, DateTimeOffset now) =>
+    public static string? Validate(XElement element, DateTimeOffset now) =>
         RevokesAllBefore(element) is { } date && date > now + s_clockSkewMax
             ? $"The revocation date {date:u} is in the future, and no user could sign in until then. "
                 + "Pass DateTimeOffset.UtcNow."

@@ -17,7 +17,7 @@ internal sealed class RoomPolicyAdapter(IRoomPolicy policy) : IApplicationPolicy
     /// <summary>
     /// Creates the authorizer for the registered policy. Returns null if the application has registered none.
     /// </summary>
-    public static Authorizer? AuthorizerOf(IServiceProvider services, IGatewayNode node)
+    public static Authorizer? CreateAuthorizer(IServiceProvider services, IGatewayNode node)
     {
         if (!ApplicationCalls.IsRegistered<IRoomPolicy>(services))
             return null;
@@ -29,7 +29,7 @@ internal sealed class RoomPolicyAdapter(IRoomPolicy policy) : IApplicationPolicy
         );
     }
 
-    public ValueTask<string?> WhyNotAsync(
+    public ValueTask<string?> FindRejectionReasonAsync(
         ClaimsPrincipal user,
         RoomEffects effect,
         string room,

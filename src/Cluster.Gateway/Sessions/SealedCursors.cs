@@ -19,13 +19,13 @@ internal sealed class SealedCursors(Func<ImmutableArray<string>> secrets) : ICur
         new SecretBox(string.Join(',', secrets()), "actorcluster list cursor v1")
     );
 
-    public string Seal(string position) => Prefix + _box.Value.Close(position);
+    public string Seal(string position) => Prefix + _box.Value.Encrypt(position);
 
     public string? Open(string cursor)
     {
         if (!cursor.StartsWith(Prefix, StringComparison.Ordinal))
             return cursor;
         var text = cursor[Prefix.Length..];
-        return Base64.IsValid(text, out var bytes) && bytes >= BytesMin ? _box.Value.Open(text)?.Text : null;
+        return Base64.IsValid(text, out var bytes) && bytes >= BytesMin ? _box.Value.Decrypt(text)?.Text : null;
     }
 }

@@ -29,7 +29,7 @@ internal sealed class SecretBox(string secrets, string purpose)
     /// <summary>
     /// Encrypts a string with the first secret. Returns the nonce, the tag and the ciphertext, in Base64.
     /// </summary>
-    public string Close(string text)
+    public string Encrypt(string text)
     {
         var plain = Encoding.UTF8.GetBytes(text);
         var encrypted = new byte[NonceBytes + TagBytes + plain.Length];
@@ -44,9 +44,9 @@ internal sealed class SecretBox(string secrets, string purpose)
         return Convert.ToBase64String(encrypted);
     }
 
-    /// <summary>Decrypts a result of <see cref="Close"/>.</summary>
+    /// <summary>Decrypts a result of <see cref="Encrypt"/>.</summary>
     /// <returns>The text, and whether the first secret decrypted it; null if no secret does.</returns>
-    public (string Text, bool IsCurrent)? Open(string text)
+    public (string Text, bool IsCurrent)? Decrypt(string text)
     {
         var encrypted = Convert.FromBase64String(text);
         var plain = new byte[encrypted.Length - NonceBytes - TagBytes];
@@ -72,5 +72,5 @@ internal sealed class SecretBox(string secrets, string purpose)
     }
 
     private static byte[] DeriveKey(string secret, string purpose) =>
-        [.. DerivedKeys.Of(secret, purpose, Rounds, KeyBytes)];
+        [.. DerivedKeys.Get(secret, purpose, Rounds, KeyBytes)];
 }

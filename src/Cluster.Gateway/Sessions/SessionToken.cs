@@ -13,13 +13,13 @@ namespace ActorCluster.Gateway;
 internal sealed class SessionToken(Func<ImmutableArray<string>> secrets)
 {
     /// <summary>How long a client may be disconnected and still resume its session.</summary>
-    public static readonly TimeSpan Resumable = TimeSpan.FromHours(1);
+    public static readonly TimeSpan ResumeWindow = TimeSpan.FromHours(1);
 
     /// <summary>
     /// The lifetime of a token. It includes the refresh interval, because a client's newest token may already be that
     /// old when the client disconnects.
     /// </summary>
-    public static readonly TimeSpan Lifetime = Resumable + GatewayLimits.TokenEvery;
+    public static readonly TimeSpan Lifetime = ResumeWindow + GatewayLimits.TokenRefreshInterval;
 
     private const byte Version = 1;
 

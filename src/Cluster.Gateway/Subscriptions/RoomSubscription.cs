@@ -15,7 +15,7 @@ internal enum ReadOutcome
     Current,
 
     /// <summary>The items came from the journal. More may be available without a wake-up.</summary>
-    Behind,
+    CatchingUp,
 
     /// <summary>
     /// The next items have expired, and the cursor has moved past them. Notify the client, and read again.
@@ -48,10 +48,10 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
     private readonly int _rechecksAtStart = start.Rechecks;
-    private volatile RoomRelay? _fanout;
+    private volatile RoomFanout? _fanout;
     private volatile int _pendingRechecks;
     private volatile bool _isClosed;
-    private (long Since, GrowthCursor Cursor)? _growth;
+    private (long Since, DraftCursor Cursor)? _growth;
 
     public string Key => key;
 
@@ -67,10 +67,10 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <summary>
     /// The audience events that the cursor has passed but that the client has not received yet; null if there are none.
     /// </summary>
-    public AudienceDigest? Held { get; private set; }
+    public AudienceDigest? PendingDigest { get; private set; }
 
     /// <summary>
-    /// The cursor: the last sequence number that was sent to the client or added to <see cref="Held"/>.
+    /// The cursor: the last sequence number that was sent to the client or added to <see cref="PendingDigest"/>.
     /// </summary>
     public long After { get; set; } = start.Access.Clamp(start.After);
 
@@ -78,13 +78,14 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// The node's shared fanout of the room's events. Null while nothing may be sent: before the subscription opens,
     /// during a recheck, and after it closes.
     /// </summary>
-    public RoomRelay? Relay => _pendingRechecks == 0 && !_isClosed ? _fanout : null;
+    public RoomFanout? Fanout => _pendingRechecks == 0 && !_isClosed ? _fanout : null;
 
     /// <summary>
-    /// Like <see cref="Relay"/>, but also null unless this node knows that the user is still a member. The cursor may
+    /// Like <see cref="Fanout"/>, but also null unless this node knows that the user is still a member. The cursor may
     /// not have reached the end of the membership yet.
     /// </summary>
-    public RoomRelay? RelayOfMember => Relay is { } fanout && fanout.HasNoneFrom(After, EndsWith) ? fanout : null;
+    public RoomFanout? FanoutIfMember =>
+        Fanout is { } fanout && fanout.HasNoneFrom(After, EndsMembership) ? fanout : null;
 
     /// <summary>
     /// True if the database has reverted to an earlier state. The client must then open a new subscription from its
@@ -100,7 +101,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
             _ = RecheckAsync();
         }
 
-        Interlocked.Exchange(ref _fanout, subscriber.Relays.Follow(key, this));
+        Interlocked.Exchange(ref _fanout, subscriber.Fanouts.SubscribeToRoom(key, this));
 
         // Close may have run before the fanout was assigned. The later of the two calls must unsubscribe, or the fanout
         // would notify this subscription forever.
@@ -126,7 +127,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// </summary>
     public async Task<bool> RecheckAsync()
     {
-        if (await subscriber.WhyNotAsync(RoomEffects.Read, key).ConfigureAwait(false) is not { } rejection)
+        if (await subscriber.AuthorizeAsync(RoomEffects.Read, key).ConfigureAwait(false) is not { } rejection)
         {
             Interlocked.Decrement(ref _pendingRechecks);
             Wake();
@@ -154,13 +155,13 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <exception cref="InvalidDataException">A newer release wrote one of the items.</exception>
     public async ValueTask<ReadOutcome> ReadAsync(List<RoomItem> into, int max)
     {
-        if (Relay is not { } fanout)
+        if (Fanout is not { } fanout)
             return ReadOutcome.Current;
         var outcome =
             fanout.TryRead(After, into, max, out var last) || last is null
                 ? ReadOutcome.Current
                 : await ReadJournalAsync(fanout, last.Value, into, max).ConfigureAwait(false);
-        if (Relay is null)
+        if (Fanout is null)
             into.Clear(); // The items may be newer than a recheck that started during the read.
         return outcome;
     }
@@ -169,7 +170,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public RoomItem Take(RoomItem item)
     {
         After = item.Seq;
-        if (_growth is not null && Relay is { Drafts.IsEmpty: true })
+        if (_growth is not null && Fanout is { Drafts.IsEmpty: true })
             _growth = null;
 
         // Report the user's move to another media server as a placed item, after which clients of every release
@@ -180,40 +181,40 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
                 Event = new ConferenceEvent.Placed(moved.Server),
                 Encoded = null,
             }
-            : Access.Shown(item);
+            : Access.Redact(item);
     }
 
     /// <summary>
     /// Returns the text that was added to streamed messages since the last call. Call it after sending the items that
     /// were read, and send each result immediately.
     /// </summary>
-    public IEnumerable<Growth> TakeGrowth()
+    public IEnumerable<DraftUpdate> TakeGrowth()
     {
-        if (Relay?.Drafts is not { IsEmpty: false } drafts)
+        if (Fanout?.Drafts is not { IsEmpty: false } drafts)
             yield break;
         if (_growth?.Since != Access.Since)
-            _growth = (Access.Since, new GrowthCursor());
+            _growth = (Access.Since, new DraftCursor());
         var growthCursor = _growth.Value.Cursor;
         growthCursor.KeepOnly(drafts);
-        if (RelayOfMember is null)
+        if (FanoutIfMember is null)
             yield break;
         foreach (var (messageSeq, (draft, head)) in drafts)
         {
-            var isMessageVisible = Relay is not null && messageSeq >= Access.From && head <= After;
+            var isMessageVisible = Fanout is not null && messageSeq >= Access.From && head <= After;
             if (isMessageVisible && growthCursor.Advance(messageSeq, draft.Text) is { } growth)
                 yield return growth;
         }
     }
 
     /// <summary>
-    /// Adds an item to <see cref="Held"/> if it is about another member of a webinar's audience. If this returns true,
-    /// do not call <see cref="Take"/> for the item.
+    /// Adds an item to <see cref="PendingDigest"/> if it is about another member of a webinar's audience. If this
+    /// returns true, do not call <see cref="Take"/> for the item.
     /// </summary>
-    public bool TryHold(RoomItem item, TimeSpan now)
+    public bool TryAddToDigest(RoomItem item, TimeSpan now)
     {
         if (!item.Event.IsOfAudience || item.Event.User == User)
             return false;
-        Held = (Held ?? new AudienceDigest(item.Seq, now)).With(item);
+        PendingDigest = (PendingDigest ?? new AudienceDigest(item.Seq, now)).With(item);
         After = item.Seq;
         return true;
     }
@@ -221,20 +222,20 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <summary>
     /// Returns and clears the pending digest. Send the digest when it is due, and before any later item.
     /// </summary>
-    public AudienceDigest? TakeHeld()
+    public AudienceDigest? TakePendingDigest()
     {
-        var held = Held;
-        Held = null;
+        var held = PendingDigest;
+        PendingDigest = null;
         return held;
     }
 
     /// <summary>
     /// Returns true if the item ends the user's membership. Such an item is the last that the user receives.
     /// </summary>
-    public bool EndsWith(RoomItem item) => Access.EndsWith(item, User);
+    public bool EndsMembership(RoomItem item) => Access.EndsWith(item, User);
 
     /// <summary>Returns the reason to report to the client when the given event has ended the membership.</summary>
-    public Rejection ReasonOf(RoomEvent? last) =>
+    public Rejection EndReasonFor(RoomEvent? last) =>
         last switch
         {
             LeftEvent { IsReplaced: true } => Rejections.OtherDevice(room),
@@ -244,7 +245,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         };
 
     /// <inheritdoc />
-    public abstract void RoomChanged(RoomRelay fanout);
+    public abstract void RoomChanged(RoomFanout fanout);
 
     /// <inheritdoc />
     public void DraftsChanged() => Wake();
@@ -273,7 +274,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <summary>
     /// Reads from the journal, for a cursor that is older than the events that this node has in memory.
     /// </summary>
-    private async Task<ReadOutcome> ReadJournalAsync(RoomRelay fanout, long last, List<RoomItem> into, int max)
+    private async Task<ReadOutcome> ReadJournalAsync(RoomFanout fanout, long last, List<RoomItem> into, int max)
     {
         var rows = await fanout.ReadAsync(After, max).ConfigureAwait(false);
         if (rows is null || fanout.IsOutdated)
@@ -282,7 +283,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         if (expiredUpTo > After)
             return await SkipAsync(expiredUpTo).ConfigureAwait(false);
         into.AddRange(rows.TakeWhile((item, i) => item.Seq == After + 1 + i && item.Seq <= last));
-        return ReadOutcome.Behind;
+        return ReadOutcome.CatchingUp;
     }
 
     private async Task<ReadOutcome> SkipAsync(long upTo)
@@ -302,7 +303,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         }
 
         After = upTo;
-        Held = null;
+        PendingDigest = null;
         return ReadOutcome.Skipped;
     }
 

@@ -26,7 +26,7 @@ internal readonly record struct StreamPosition(long After, long At = 0)
 /// <summary>The position at which a room's stream actually starts, and the events that it may show.</summary>
 /// <param name="Access">The range of events that the user may read during the current membership.</param>
 /// <param name="After">The sequence number that precedes the first item.</param>
-/// <param name="Rechecks">The value of <see cref="Subscriber.Rechecks"/> before the policy was asked.</param>
+/// <param name="Rechecks">The value of <see cref="Subscriber.RecheckCount"/> before the policy was asked.</param>
 internal sealed record StreamStart(RoomAccess Access, long After, int Rechecks)
 {
     /// <summary>The time of the item at <see cref="After"/>; 0 if unknown.</summary>

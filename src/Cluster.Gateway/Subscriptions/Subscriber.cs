@@ -8,7 +8,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>The services that all room subscriptions of a node share.</summary>
-internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomRelays Relays)
+internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomFanouts Fanouts)
 {
     public CommandIds Ids { get; } = new();
 }
@@ -39,9 +39,9 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <summary>
     /// The number of rechecks that have started. Read it before sending a request whose reply opens a subscription.
     /// </summary>
-    public int Rechecks => _rechecks;
+    public int RecheckCount => _rechecks;
 
-    public RoomRelays Relays => services.Relays;
+    public RoomFanouts Fanouts => services.Fanouts;
 
     /// <summary>
     /// Checks that the user may read a room, and returns the allowed start position that is closest to the requested
@@ -50,7 +50,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <exception cref="HostException">The room, the database or the policy did not reply.</exception>
     public async Task<Result<StreamStart>> FindStartAsync(string room, StreamPosition from)
     {
-        var rechecks = Rechecks;
+        var rechecks = RecheckCount;
         var (membership, rejection) = await MembershipAsync(room).ConfigureAwait(false);
         if (rejection is not null)
             return rejection;
@@ -64,7 +64,9 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             StreamPosition.OwnJoin => membership.JoinedSeq,
             _ => from.After,
         };
-        var lastCommon = await Relays.SharedAsync(room, requested, from.At, membership.Bounds).ConfigureAwait(false);
+        var lastCommon = await Fanouts
+            .FindLastCommonEventAsync(room, requested, from.At, membership.Bounds)
+            .ConfigureAwait(false);
         var readable = access.Clamp(lastCommon);
         var after = from.Newest < 0 ? readable : Math.Max(readable, membership.Head - from.Newest);
         return Result.Of(
@@ -171,7 +173,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <summary>
     /// Asks the policy. Returns null if it allows the effects, and a rejection if it denies them or fails.
     /// </summary>
-    internal async Task<Rejection?> WhyNotAsync(RoomEffects effects, string room)
+    internal async Task<Rejection?> AuthorizeAsync(RoomEffects effects, string room)
     {
         try
         {
@@ -179,7 +181,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         }
         catch (HostException failure)
         {
-            return Failures.Of(failure);
+            return Failures.ToRejection(failure);
         }
     }
 
@@ -189,7 +191,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         try
         {
             await services.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false);
-            services.Ids.Answered(request.Id);
+            services.Ids.Release(request.Id);
         }
         catch (HostException)
         {

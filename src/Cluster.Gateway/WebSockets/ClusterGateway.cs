@@ -18,7 +18,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>Tracks all client connections of this node, and holds the services that they share.</summary>
 /// <remarks>Thread-safe. When the node stops, every client is told to reconnect to another node.</remarks>
-internal sealed class ClusterGateway : IChatFront, IDisposable
+internal sealed class ClusterGateway : IClientTransport, IDisposable
 {
     private static readonly TimeSpan s_closeTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_tickInterval = TimeSpan.FromMilliseconds(250);
@@ -30,7 +30,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private readonly IGatewayNode _node;
     private readonly ILogger<ClusterGateway> _log;
     private readonly TimeProvider _time;
-    private readonly RoomRelays _fanouts;
+    private readonly RoomFanouts _fanouts;
     private readonly Timer _tickTimer;
     private volatile bool _isStopped;
     private int _connections;
@@ -48,8 +48,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Meters? meters = null
     )
     {
-        meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
-        meters?.Show("client.limit", "connection", "How many clients this node takes.", () => node.ConnectionsMax);
+        meters?.ObserveCount("client.connections", "connection", "Clients of this node.", () => _connections);
+        meters?.ObserveCount("client.limit", "connection", "How many clients this node takes.", () =>
+            node.ConnectionsMax
+        );
         meters?.Connections = () => _connections;
         host.RoomsChanged += NotifyRoomListChanged;
         host.MarkedRead += NotifyReadPosition;
@@ -58,11 +60,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         _log = log;
         _time = time ?? TimeProvider.System;
         if (files is not null)
-            Files = new FileDesk(host, files, () => node.Secrets, _time);
-        _fanouts = new RoomRelays(host, log.RoomsUnreadable);
+            Files = new FileUrlService(host, files, () => node.Secrets, _time);
+        _fanouts = new RoomFanouts(host, log.RoomsUnreadable);
 
         // Subscribe after the fanouts do, so that reconnecting clients do not find an outdated fanout.
-        host.WentBack += ReconnectAllClients;
+        host.CommitsLost += ReconnectAllClients;
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
@@ -71,24 +73,24 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         {
             DisplayNames.Forget(user);
             foreach (var (session, _) in _sessions)
-                session.Names.Erased(user);
+                session.Names.NoteUserErased(user);
             ProfilesChanged(new HashSet<string> { user });
-            foreach (var session in _byUser.Of(user))
-                session.EntityStreams?.EndAll(OpenKinds.NotAllowed);
+            foreach (var session in _byUser.Find(user))
+                session.EntityStreams?.EndAll(ExposedKinds.NotAllowed);
         };
         Dispatcher = new CommandDispatcher(host)
         {
             Media = media,
             ListsRooms = Options.ListsPublicRooms,
             GuestLinks = Options.AllowsGuests ? new GuestLinks(() => node.Secrets, _time) : null,
-            Authorizer = RoomPolicyAdapter.AuthorizerOf(services, node),
+            Authorizer = RoomPolicyAdapter.CreateAuthorizer(services, node),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
         Subscriptions = new SubscriptionServices(Dispatcher, _fanouts);
-        Kinds = new OpenKinds(services, log);
-        _tickTimer = new Timer(_ => Tick(), null, Beat.Until(s_tickInterval), s_tickInterval);
+        Kinds = new ExposedKinds(services, log);
+        _tickTimer = new Timer(_ => Tick(), null, TimerAlignment.UntilNextTick(s_tickInterval), s_tickInterval);
     }
 
     public SessionToken Tokens { get; }
@@ -105,21 +107,21 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public IChatHost Host => _host;
 
-    public RoomRelays Relays => _fanouts;
+    public RoomFanouts Fanouts => _fanouts;
 
     public SubscriptionServices Subscriptions { get; }
 
-    public OpenKinds Kinds { get; }
+    public ExposedKinds Kinds { get; }
 
     public bool IsStopped => _isStopped;
 
-    public bool TakesClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
+    public bool AcceptsClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
 
     /// <summary>The error message for clients while this node does not accept them.</summary>
-    public string NotServing => $"Node {NodeName} cannot serve now; try the next host.";
+    public string NotServingMessage => $"Node {NodeName} cannot serve now; try the next host.";
 
     /// <summary>The error message for clients while this node is at its connection limit.</summary>
-    public string Full =>
+    public string FullMessage =>
         $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); "
         + "try the next host.";
 
@@ -127,11 +129,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public CommandDispatcher Dispatcher { get; }
 
     /// <summary>Serves uploads and downloads; null if the node has no file store.</summary>
-    public FileDesk? Files { get; }
+    public FileUrlService? Files { get; }
 
     public string NodeName => _node.Name;
 
-    public int Sessions => _sessions.Count;
+    public int SessionCount => _sessions.Count;
 
     public int ConnectionsMax => _node.ConnectionsMax;
 
@@ -139,7 +141,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// The period over which this node's clients should spread their reconnects if it fails. The other nodes can handle
     /// two reconnects per millisecond.
     /// </summary>
-    public int SpreadMs => Sessions / 2;
+    public int SpreadMs => SessionCount / 2;
 
     /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     public TimeSpan Now => _time.GetElapsedTime(0);
@@ -181,24 +183,24 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public async Task ServeAsync(WebSocket socket, Handshake handshake)
     {
         var credentials = handshake.Credentials;
-        if (!TakesClients)
+        if (!AcceptsClients)
         {
-            await SayByeAsync(socket, "NotServing", NotServing).ConfigureAwait(false);
+            await RejectAsync(socket, "NotServing", NotServingMessage).ConfigureAwait(false);
             return;
         }
         if (credentials.User is null)
         {
-            await SayByeAsync(socket, "NoUser", credentials.Fault).ConfigureAwait(false);
+            await RejectAsync(socket, "NoUser", credentials.Error).ConfigureAwait(false);
             return;
         }
         if (credentials.ExpiresAt <= UtcNow)
         {
-            await SayByeAsync(socket, "Expired", "The sign-in has expired; connect again with new credentials.")
+            await RejectAsync(socket, "Expired", "The sign-in has expired; connect again with new credentials.")
                 .ConfigureAwait(false);
             return;
         }
 
-        await DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
+        await DisplayNames.StoreAsync(credentials).ConfigureAwait(false);
         var session = new GatewaySession(this, socket, handshake, _log)
         {
             CameByListenUrl = CameByListenUrl(handshake),
@@ -219,7 +221,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// Either the older socket is dead, or two clients share a token. In that case the older one reconnects with a new
     /// id.
     /// </remarks>
-    public void Greeted(ClientId client, GatewaySession session)
+    public void RegisterClient(ClientId client, GatewaySession session)
     {
         GatewaySession? older = null;
         _clients.AddOrUpdate(client, session, (_, known) =>
@@ -234,7 +236,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             );
     }
 
-    public void Ended(GatewaySession session, ClientId client)
+    public void Unregister(GatewaySession session, ClientId client)
     {
         _sessions.TryRemove(session, out _);
         _byUser.Remove(session);
@@ -254,9 +256,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
                 .OrderBy(node =>
                     _node.Affinity switch
                     {
-                        Affinity.User => HostRanks.For(node.Name, session.User),
-                        Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
-                        Affinity.None => HostRanks.For(node.Name, session.SignIn.Client.ToString()),
+                        Affinity.User => HostRanks.ByHash(node.Name, session.User),
+                        Affinity.Ip => HostRanks.ByHash(node.Name, $"{session.RemoteAddress?.MapToIPv6()}"),
+                        Affinity.None => HostRanks.ByHash(node.Name, session.SignIn.Client.ToString()),
                         _ => HostRanks.InList(node.Name, _node.HostOrder),
                     }
                 ),
@@ -265,7 +267,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public int Disconnect(string user, string? session)
     {
         var found = _byUser
-            .Of(user)
+            .Find(user)
             .Where(open => session is null || open.SignIn.Credentials.Session == session)
             .ToList();
         found.ForEach(open => open.SignOut());
@@ -275,10 +277,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public async Task<int> RecheckAsync(string user)
     {
-        var subscribers = _byUser.Of(user).Select(session => session.Subscriber).Concat(Streams.SubscribersOf(user));
+        var subscribers = _byUser.Find(user).Select(session => session.Subscriber).Concat(Streams.SubscribersOf(user));
         var roomRechecks = subscribers.Select(subscriber => subscriber.RecheckAsync());
         var entityRechecks = _byUser
-            .Of(user)
+            .Find(user)
             .Select(session => session.EntityStreams?.RecheckAsync() ?? Task.FromResult(0));
         return (await Task.WhenAll(roomRechecks.Concat(entityRechecks)).ConfigureAwait(false)).Sum();
     }
@@ -303,7 +305,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     {
         _host.RoomsChanged -= NotifyRoomListChanged;
         _host.MarkedRead -= NotifyReadPosition;
-        _host.WentBack -= ReconnectAllClients;
+        _host.CommitsLost -= ReconnectAllClients;
         _tickTimer.Dispose();
         Files?.Dispose();
         _fanouts.Dispose();
@@ -385,24 +387,24 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             _ = session.GoAwayAsync(
                 ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)),
                 s_closeTimeout,
-                atOnce: true
+                dropQueued: true
             );
     }
 
     private void NotifyRoomListChanged(string user)
     {
-        foreach (var session in _byUser.Of(user))
-            session.RoomList.Changed();
+        foreach (var session in _byUser.Find(user))
+            session.RoomList.OnListChanged();
     }
 
-    private void NotifyReadPosition(ReadMark position)
+    private void NotifyReadPosition(ReadPositionUpdate position)
     {
-        foreach (var session in _byUser.Of(position.User))
-            session.RoomList.Read(position);
+        foreach (var session in _byUser.Find(position.User))
+            session.RoomList.OnReadPositionChanged(position);
     }
 
     /// <summary>Rejects a connection with a <c>bye</c> frame, which a browser can read, and closes it.</summary>
-    public static async Task SayByeAsync(WebSocket socket, string code, string message)
+    public static async Task RejectAsync(WebSocket socket, string code, string message)
     {
         using var timeout = new CancellationTokenSource(s_closeTimeout);
         try

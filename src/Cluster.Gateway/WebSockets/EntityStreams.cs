@@ -39,7 +39,7 @@ internal sealed class EntityStreams(GatewaySession session)
     /// <summary>
     /// Sends the reply, starts the stream and returns null, or returns a rejection for the caller to send.
     /// </summary>
-    public async Task<Rejection?> FollowAsync(long id, OpenKind kind, EntityFields fields)
+    public async Task<Rejection?> FollowAsync(long id, ExposedKind kind, EntityFields fields)
     {
         // The stream is registered before the policy is asked, so that no recheck misses it.
         var stream = new EntitySubscription(id, kind, fields.Id);
@@ -53,7 +53,7 @@ internal sealed class EntityStreams(GatewaySession session)
 
         try
         {
-            if (await kind.WhyNotWatchAsync(session.Caller, fields.Id).ConfigureAwait(false) is { } denied)
+            if (await kind.AuthorizeWatchAsync(session.Caller, fields.Id).ConfigureAwait(false) is { } denied)
                 return denied;
             var (after, at) = await FindStartAsync(stream, fields.Cursor.After, fields.Cursor.At).ConfigureAwait(false);
             lock (_lock)
@@ -61,7 +61,7 @@ internal sealed class EntityStreams(GatewaySession session)
                 if (stream.EndedBy is { } reason)
                     return reason;
                 stream.IsOpen = true;
-                session.Commands.Answer(EntityFrames.Following(id, after, at));
+                session.Commands.SendReply(EntityFrames.Following(id, after, at));
             }
 
             _ = RunAsync(stream, after);
@@ -111,7 +111,7 @@ internal sealed class EntityStreams(GatewaySession session)
         await Parallel
             .ForEachAsync(streams, s_recheckParallelism, async (stream, _) =>
             {
-                var denied = await stream.Kind.WhyNotWatchAsync(session.Caller, stream.Entity).ConfigureAwait(false);
+                var denied = await stream.Kind.AuthorizeWatchAsync(session.Caller, stream.Entity).ConfigureAwait(false);
                 if (denied is not null && End(stream, denied))
                     Interlocked.Increment(ref ended);
             })
@@ -130,9 +130,9 @@ internal sealed class EntityStreams(GatewaySession session)
         long requestedAt
     )
     {
-        var bounds = await stream.Kind.Relays.BoundsAsync(stream.Key).ConfigureAwait(false);
+        var bounds = await stream.Kind.Fanouts.BoundsAsync(stream.Key).ConfigureAwait(false);
         var after = await stream
-            .Kind.Relays.SharedAsync(stream.Key, requested, requestedAt, bounds)
+            .Kind.Fanouts.FindLastCommonEventAsync(stream.Key, requested, requestedAt, bounds)
             .ConfigureAwait(false);
         if (after == requested && requestedAt > 0)
             return (after, requestedAt);
@@ -142,7 +142,7 @@ internal sealed class EntityStreams(GatewaySession session)
     private async Task RunAsync(EntitySubscription stream, long after)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(session.Closed, stream.Ended.Token);
-        using var reader = new RelayReader<JsonItem>(stream.Kind.Relays, stream.Key, after);
+        using var reader = new FanoutReader<JsonItem>(stream.Kind.Fanouts, stream.Key, after);
         try
         {
             await foreach (var item in reader.ReadAsync(stop.Token).ConfigureAwait(false))
@@ -160,7 +160,10 @@ internal sealed class EntityStreams(GatewaySession session)
             if (cause is not (HostException or InvalidDataException))
                 session.Log.SessionFailed(cause, session.User);
             var isTransient = cause is HostException { IsRetryable: true };
-            End(stream, isTransient ? Failures.Of(cause)! : stream.Kind.Faulted(stream.Entity, cause.Message));
+            End(
+                stream,
+                isTransient ? Failures.ToRejection(cause)! : stream.Kind.ReportFailure(stream.Entity, cause.Message)
+            );
         }
     }
 
@@ -169,7 +172,7 @@ internal sealed class EntityStreams(GatewaySession session)
     /// </summary>
     private async Task<bool> TrySendAsync(EntitySubscription stream, JsonItem item)
     {
-        await session.Writer.UntilRoomyAsync().ConfigureAwait(false);
+        await session.Writer.WaitForCapacityAsync().ConfigureAwait(false);
         var frame = EntityFrames.Event(stream.Id, stream.Kind.Upgraded(item));
         while (true)
         {
@@ -212,11 +215,11 @@ internal sealed class EntityStreams(GatewaySession session)
     }
 
     /// <summary>The state of one entity subscription. It is changed under the session's lock.</summary>
-    private sealed class EntitySubscription(long id, OpenKind kind, string entity)
+    private sealed class EntitySubscription(long id, ExposedKind kind, string entity)
     {
         public long Id => id;
 
-        public OpenKind Kind => kind;
+        public ExposedKind Kind => kind;
 
         public string Entity => entity;
 

@@ -8,7 +8,7 @@ namespace ActorCluster.Gateway;
 internal readonly record struct Handshake(HttpContext Context, Credentials Credentials)
 {
     /// <summary>The prefix of file URLs, relative to the gateway's URL.</summary>
-    public string FilesAt =>
+    public string FileUrlPrefix =>
         Context.Request.Path.Value!.Split('/')[^1] is { Length: > 0 } last
             ? $"{Uri.EscapeDataString(last)}/files/"
             : "files/";

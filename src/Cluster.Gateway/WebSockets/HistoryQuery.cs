@@ -16,7 +16,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     /// <summary>How long to wait for the room before the page is read from memory and flagged as stale.</summary>
     private static readonly TimeSpan s_roomTimeout = TimeSpan.FromSeconds(2);
 
-    public async Task AnswerAsync()
+    public async Task ReplyAsync()
     {
         // If this node cannot reach the database, try memory first. For anything else the room is still asked, because
         // its node may reach the database.
@@ -29,7 +29,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         try
         {
             access = await session
-                .DispatchAsync(new AccessRequest(key) { AlsoAfterTheEnd = true, Patience = s_roomTimeout })
+                .DispatchAsync(new AccessRequest(key) { AlsoAfterTheEnd = true, ReplyTimeout = s_roomTimeout })
                 .ConfigureAwait(false);
         }
         catch (Exception cause)
@@ -49,9 +49,9 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         }
 
         if (access.Rejection is { } rejection)
-            session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
+            session.Commands.SendReply(ServerFrames.Error(command.Id, rejection));
         else
-            await session.Pages.TryAnswerAsync(() => ReadAsync(RangeOf(access.Value))).ConfigureAwait(false);
+            await session.Pages.TryReplyAsync(() => ReadAsync(RangeOf(access.Value))).ConfigureAwait(false);
     }
 
     private static int BytesOf(RoomItem item) => ServerFrames.Item(item).Length;
@@ -63,13 +63,13 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             is not { } rejection
         )
             return await TryReplyFromMemoryAsync().ConfigureAwait(false);
-        session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
+        session.Commands.SendReply(ServerFrames.Error(command.Id, rejection));
         return true;
     }
 
     /// <summary>Replies from memory if possible. Call it only after the policy has allowed reading.</summary>
     private Task<bool> TryReplyFromMemoryAsync() =>
-        session.Pages.TryAnswerAsync(() => Task.FromResult(ReadFromMemory()));
+        session.Pages.TryReplyAsync(() => Task.FromResult(ReadFromMemory()));
 
     private HistoryRange RangeOf(RoomAccess access) =>
         command.Fields.Before > 0
@@ -90,7 +90,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         {
             var part = rest with { Limit = Math.Min(rest.Limit, ItemsPerRead) };
             if (
-                await session.Gateway.Relays.PageAsync(key, part.After, part.Count, part.Last).ConfigureAwait(false)
+                await session.Gateway.Fanouts.PageAsync(key, part.After, part.Count, part.Last).ConfigureAwait(false)
                 is not { } read
             )
                 return ReadFromMemory() ?? ServerFrames.Error(command.Id, Rejections.DatabaseUnavailable());
@@ -119,12 +119,12 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     {
         if (
             command.Fields.OnlyMessages
-            || session.Subscriptions.Find(command.Room!) is not { Relay.Newest: var head } cursor
+            || session.Subscriptions.Find(command.Room!) is not { Fanout.Newest: var head } cursor
         )
             return null;
 
         // Check the membership after reading the head, so that the check covers the whole page.
-        if (session.Subscriptions.RelayOfMember(cursor) is not { } fanout)
+        if (session.Subscriptions.FanoutIfMember(cursor) is not { } fanout)
             return null;
         var range = RangeOf(cursor.Access with { Head = head });
         List<RoomItem> items = [];

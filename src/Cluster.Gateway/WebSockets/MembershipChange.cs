@@ -8,14 +8,14 @@ namespace ActorCluster.Gateway;
 /// Handles one create, join or leave command of a WebSocket, whose reply also starts or ends the room's stream.
 /// </summary>
 /// <remarks>
-/// Create it before the command is dispatched, and call <see cref="Settle"/> once, whatever the outcome.
+/// Create it before the command is dispatched, and call <see cref="Complete"/> once, whatever the outcome.
 /// </remarks>
 internal sealed class MembershipChange
 {
     private readonly GatewaySession _session;
     private readonly ClientFrame.Command _command;
     private readonly string _key;
-    private readonly Stay _pending;
+    private readonly PendingMembershipReply _pending;
     private readonly int _rechecks;
     private readonly Task<MembershipStatus?>? _beforeLeave;
     private StreamStart? _streamStart;
@@ -26,8 +26,8 @@ internal sealed class MembershipChange
         _session = session;
         _command = command;
         _key = key;
-        _pending = Subscriptions.Stays.Begin(Room, isLeave);
-        _rechecks = session.Subscriber.Rechecks;
+        _pending = Subscriptions.MembershipReplies.Begin(Room, isLeave);
+        _rechecks = session.Subscriber.RecheckCount;
 
         // Ask now, because after the leave the room no longer reports what the user was allowed to read.
         if (isLeave && Subscriptions.Resumes.Has(Room))
@@ -49,14 +49,14 @@ internal sealed class MembershipChange
         _pending.IsLeave ? AcceptLeaveAsync(reply) : AcceptJoinAsync(reply);
 
     /// <summary>Sends the reply once all earlier membership commands for this room have been replied to.</summary>
-    public void Settle(byte[] replyFrame) => Subscriptions.Stays.Settle(Room, _pending, () =>
+    public void Complete(byte[] replyFrame) => Subscriptions.MembershipReplies.Complete(Room, _pending, () =>
         {
             if (_streamStart is null)
-                Subscriptions.Failed(Room, _pending, replyFrame);
+                Subscriptions.OnFailed(Room, _pending, replyFrame);
             else if (_pending.IsLeave)
-                Subscriptions.Left(Room, _leaveSeq, _streamStart, replyFrame);
+                Subscriptions.OnLeft(Room, _leaveSeq, _streamStart, replyFrame);
             else
-                Subscriptions.Joined(Room, _streamStart, replyFrame);
+                Subscriptions.OnJoined(Room, _streamStart, replyFrame);
         });
 
     private async Task<byte[]> AcceptLeaveAsync(RoomReply reply)
@@ -70,7 +70,7 @@ internal sealed class MembershipChange
         var needsJoinPermission = access.IsMember && access.Since != before!.JoinedSeq;
         if (
             needsJoinPermission
-            && await _session.Subscriber.WhyNotAsync(RoomEffects.Join, _key).ConfigureAwait(false) is not null
+            && await _session.Subscriber.AuthorizeAsync(RoomEffects.Join, _key).ConfigureAwait(false) is not null
         )
             access = default;
         _streamStart = new StreamStart(access, After: 0, _rechecks);

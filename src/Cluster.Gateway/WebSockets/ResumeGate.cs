@@ -9,14 +9,14 @@ namespace ActorCluster.Gateway;
 /// </remarks>
 internal sealed class ResumeGate(TimeProvider time)
 {
-    public const int AtOnce = 64;
+    public const int ConcurrentMax = 64;
 
     /// <summary>
     /// The maximum time for which one resume holds a slot, so that a room that does not reply cannot delay the others.
     /// </summary>
-    public static readonly TimeSpan PlaceKeptFor = TimeSpan.FromMilliseconds(250);
+    public static readonly TimeSpan SlotTimeout = TimeSpan.FromMilliseconds(250);
 
-    private readonly SemaphoreSlim _slots = new(AtOnce);
+    private readonly SemaphoreSlim _slots = new(ConcurrentMax);
 
     /// <summary>Starts one connection's resumes in their order. Connections take turns.</summary>
     /// <param name="resumes">The functions that each start one resume. They must not throw.</param>
@@ -35,7 +35,7 @@ internal sealed class ResumeGate(TimeProvider time)
 
     private async Task ReleaseSlotAfterAsync(Task resume)
     {
-        await resume.WaitAsync(PlaceKeptFor, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await resume.WaitAsync(SlotTimeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _slots.Release();
     }
 }

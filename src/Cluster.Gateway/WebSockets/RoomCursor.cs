@@ -13,7 +13,7 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     private readonly SessionWriter _writer = session.Writer;
     private volatile bool _isDirty;
 
-    public byte[] Prefix { get; } = ServerFrames.ItemsPrefix(room);
+    public byte[] FramePrefix { get; } = ServerFrames.ItemsPrefix(room);
 
     /// <summary>The monotonic time at which a frame of this room was last sent to the client.</summary>
     public TimeSpan SentAt { get; set; }
@@ -35,7 +35,7 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     /// <summary>
     /// The leaves that the stream has not reached yet, and the joins that follow them. Guarded by the session's lock.
     /// </summary>
-    public Queue<Turn> Turns { get; } = [];
+    public Queue<Transition> Transitions { get; } = [];
 
     /// <summary>
     /// True while the subscription is in the writer's queue. It is set under the session's lock. A thread that reads
@@ -51,20 +51,20 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     /// True if nothing holds back or ends the stream's items, so the writer may use its fast path. Each change of this
     /// state wakes the writer, which therefore needs no lock to read it.
     /// </summary>
-    public bool IsPlain => Relay is { Drafts.IsEmpty: true } && !HasEnded && !HasLeft && !WaitsForTime;
+    public bool CanUseFastPath => Fanout is { Drafts.IsEmpty: true } && !HasEnded && !HasLeft && !HasTimedWork;
 
     /// <summary>
     /// True if a digest or a leave is pending, so the writer must check the stream again even without new items.
     /// </summary>
-    public bool WaitsForTime => HeldSince is not null || Held is not null || Turns.Count > 0;
+    public bool HasTimedWork => HeldSince is not null || PendingDigest is not null || Transitions.Count > 0;
 
-    public override void RoomChanged(RoomRelay fanout) => _writer.LookAt(this, fanout);
+    public override void RoomChanged(RoomFanout fanout) => _writer.SendNewItems(this, fanout);
 
     public override void Typing(string user)
     {
         if (!session.Notifications.ShowsTypingIn(Key) || user == User)
             return;
-        if (session.Subscriptions.RelayOfMember(this) is not null)
+        if (session.Subscriptions.FanoutIfMember(this) is not null)
             _writer.Send(ServerFrames.Typing(Room, user));
     }
 
@@ -81,7 +81,7 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     /// <param name="Ok">The encoded reply; null if the membership ended without a request from this connection.</param>
     /// <param name="Since">The monotonic time at which it was queued.</param>
     /// <param name="Access">For a join, the events that the user may read during the new membership.</param>
-    internal readonly record struct Turn(
+    internal readonly record struct Transition(
         bool IsJoin,
         long Seq,
         byte[]? Ok,

@@ -5,7 +5,7 @@ internal sealed class SessionsByUser
 {
     private readonly Dictionary<string, GatewaySession[]> _sessions = new(StringComparer.Ordinal);
 
-    public GatewaySession[] Of(string user)
+    public GatewaySession[] Find(string user)
     {
         lock (_sessions)
             return _sessions.GetValueOrDefault(user, []);
@@ -14,14 +14,14 @@ internal sealed class SessionsByUser
     public void Add(GatewaySession session)
     {
         lock (_sessions)
-            _sessions[session.User] = [.. Of(session.User), session];
+            _sessions[session.User] = [.. Find(session.User), session];
     }
 
     public void Remove(GatewaySession session)
     {
         lock (_sessions)
         {
-            if (Array.FindAll(Of(session.User), other => other != session) is { Length: > 0 } rest)
+            if (Array.FindAll(Find(session.User), other => other != session) is { Length: > 0 } rest)
                 _sessions[session.User] = rest;
             else
                 _sessions.Remove(session.User);

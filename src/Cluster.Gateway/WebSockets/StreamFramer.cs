@@ -46,18 +46,18 @@ internal sealed class StreamFramer(GatewaySession session)
         long end;
         lock (session.Lock)
         {
-            end = cursor.Turns.TryPeek(out var transition) ? transition.Seq : long.MaxValue;
+            end = cursor.Transitions.TryPeek(out var transition) ? transition.Seq : long.MaxValue;
             if (outcome == ReadOutcome.Skipped && !cursor.HasEnded)
                 session.Writer.Send(ServerFrames.Skip(cursor.Room, cursor.After));
         }
 
         var after = cursor.After;
-        var hadPendingDigest = cursor.Held is not null;
+        var hadPendingDigest = cursor.PendingDigest is not null;
         var hasFrame = Write(cursor, end);
         if (hasFrame && !hadPendingDigest)
             Share(cursor, after);
         var mayHaveMore =
-            outcome == ReadOutcome.Behind
+            outcome == ReadOutcome.CatchingUp
             || _items.Count == ItemsPerFrame
             || Frame.Length >= GatewayLimits.FrameBytesSoft;
         if (outcome == ReadOutcome.Skipped || (cursor.After > after && mayHaveMore))
@@ -75,9 +75,9 @@ internal sealed class StreamFramer(GatewaySession session)
     /// are never summarized. Neither are those of a conference, which shows each participant.
     /// </summary>
     private static bool MayDigest(RoomCursor cursor, RoomItem item) =>
-        item is { MembersAfter: > GatewayLimits.DigestAbove, Event: JoinedEvent or LeftEvent }
+        item is { MembersAfter: > GatewayLimits.DigestMemberThreshold, Event: JoinedEvent or LeftEvent }
         && !ConferenceKey.Is(cursor.Room)
-        && !cursor.EndsWith(item);
+        && !cursor.EndsMembership(item);
 
     /// <summary>
     /// Offers the frame to the room's other sessions if it has only messages, which are the same for all. Joins and
@@ -87,7 +87,7 @@ internal sealed class StreamFramer(GatewaySession session)
     {
         if (
             Frame.Length <= SharedFrameBytes
-            && cursor.Relay is { HasSeveral: true } fanout
+            && cursor.Fanout is { HasSeveralSubscribers: true } fanout
             && cursor.After == _items[^1].Seq
             && _items.TrueForAll(item => item.Event is SaidEvent)
         )
@@ -111,7 +111,7 @@ internal sealed class StreamFramer(GatewaySession session)
                 var mayGrow = runEnd == _items.Count && _items.Count < ItemsPerFrame && end == long.MaxValue;
                 if (mayGrow && ShouldHoldBack(cursor))
                     break;
-                Frame.Add(cursor.Prefix, EncodeDigest(i, runEnd));
+                Frame.Add(cursor.FramePrefix, EncodeDigest(i, runEnd));
                 cursor.After = _items[runEnd - 1].Seq;
                 cursor.HeldSince = null;
                 i = runEnd;
@@ -119,20 +119,20 @@ internal sealed class StreamFramer(GatewaySession session)
             }
 
             var item = _items[i++];
-            if (item.Event.IsOfAudience && cursor.TryHold(item, session.Now))
+            if (item.Event.IsOfAudience && cursor.TryAddToDigest(item, session.Now))
                 continue;
             AddPendingDigest(cursor);
-            Frame.Add(cursor.Prefix, ServerFrames.Item(cursor.Take(item)));
+            Frame.Add(cursor.FramePrefix, ServerFrames.Item(cursor.Take(item)));
             cursor.HeldSince = null;
-            if (!cursor.EndsWith(item))
+            if (!cursor.EndsMembership(item))
                 continue;
-            session.Subscriptions.OwnLeaveShown(cursor, item.Event);
+            session.Subscriptions.OnOwnLeaveReached(cursor, item.Event);
             break;
         }
 
         if (
-            cursor.Held is { } pendingDigest
-            && cursor.Relay is not null
+            cursor.PendingDigest is { } pendingDigest
+            && cursor.Fanout is not null
             && (session.Now >= pendingDigest.DueAt || end != long.MaxValue)
         )
             AddPendingDigest(cursor);
@@ -144,8 +144,8 @@ internal sealed class StreamFramer(GatewaySession session)
 
     private void AddPendingDigest(RoomCursor cursor)
     {
-        if (cursor.TakeHeld() is { } digest)
-            Frame.Add(cursor.Prefix, digest.Encode());
+        if (cursor.TakePendingDigest() is { } digest)
+            Frame.Add(cursor.FramePrefix, digest.Encode());
     }
 
     /// <summary>

@@ -22,7 +22,7 @@ internal sealed record BackgroundTask(
     /// <summary>
     /// Whether this node should run the task now; see <see cref="TaskPlacement"/>. By default every node does.
     /// </summary>
-    public Func<bool> IsHere { get; init; } = static () => true;
+    public Func<bool> ShouldRunHere { get; init; } = static () => true;
 
     /// <summary>Whether the task must wait although the database is available.</summary>
     public Func<bool> IsPaused { get; init; } = static () => false;

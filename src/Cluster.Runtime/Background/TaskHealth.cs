@@ -34,8 +34,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
 
     public string Name => name;
 
-    /// <inheritdoc cref="BackgroundTask.IsHere" />
-    public Func<bool> IsHere { get; init; } = static () => true;
+    /// <inheritdoc cref="BackgroundTask.ShouldRunHere" />
+    public Func<bool> ShouldRunHere { get; init; } = static () => true;
 
     /// <summary>
     /// How long all steps have been failing, or the current one has been hanging; zero while the task works.
@@ -99,11 +99,11 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     private string Description => $"{consequence}, because the background task {name} fails on {node.Name}: {_error}";
 
     /// <summary>Records the start of a step.</summary>
-    /// <param name="longest">The time after which the step counts as hanging.</param>
-    public void Began(TimeSpan longest)
+    /// <param name="hangsAfter">The time after which the step counts as hanging.</param>
+    public void Began(TimeSpan hangsAfter)
     {
         lock (_lock)
-            _step = (Stopwatch.GetTimestamp(), node.Clock.GetUtcNow(), longest);
+            _step = (Stopwatch.GetTimestamp(), node.Clock.GetUtcNow(), hangsAfter);
     }
 
     public void Succeeded()
@@ -133,12 +133,12 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
         {
             _step = null;
             _failedAt = node.Clock.GetUtcNow();
-            _error = OneLine.Of(ReasonOf(cause));
-            if (node.StoreFault is not null)
+            _error = OneLine.Sanitize(ReasonOf(cause));
+            if (node.StoreError is not null)
                 _failures = 0;
             if (_failures++ == 0)
                 _failingSince = Stopwatch.GetTimestamp();
-            var isTasksOwnFailure = IsPersistentFailure || (node.StoreFault is null && !StoreErrors.IsOutage(cause));
+            var isTasksOwnFailure = IsPersistentFailure || (node.StoreError is null && !StoreErrors.IsOutage(cause));
             var mayLogAgain = _loggedAt is not { } last || Stopwatch.GetElapsedTime(last) >= s_logInterval;
             if (isTasksOwnFailure && mayLogAgain)
             {
@@ -160,7 +160,7 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
         {
             DbException driver => $"{StoreErrors.Describe(driver)}.",
             _ when cause is IOException or UnauthorizedAccessException or TimeoutException =>
-                $"{StoreErrors.WithCauses(cause).TrimEnd('.')}.",
+                $"{StoreErrors.DescribeWithCauses(cause).TrimEnd('.')}.",
             _ when cause.GetType().Namespace?.StartsWith(nameof(ActorCluster), StringComparison.Ordinal) == true =>
                 cause.Message,
             _ => $"{cause.GetType().Name}. The node's log has the details.",

@@ -8,7 +8,7 @@ internal static class TaskPacing
     /// <summary>
     /// A task that does not run on this node, or waits for the database, is checked again within this time.
     /// </summary>
-    public static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan s_firstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_busyPauseMax = TimeSpan.FromSeconds(5);
@@ -30,13 +30,13 @@ internal static class TaskPacing
         return Min(task.RetryMax, doubled > duration ? doubled : duration);
     }
 
-    public static TimeSpan AfterSkip(BackgroundTask task) => Aligned(task, Min(task.Period, LookEvery));
+    public static TimeSpan AfterSkip(BackgroundTask task) => Aligned(task, Min(task.Period, RecheckInterval));
 
     /// <summary>
-    /// Aligns a short period with <see cref="Beat"/>, so that an idle node wakes once for all its tasks.
+    /// Aligns a short period with <see cref="TimerAlignment"/>, so that an idle node wakes once for all its tasks.
     /// </summary>
     private static TimeSpan Aligned(BackgroundTask task, TimeSpan period) =>
-        task.Clock == TimeProvider.System && period <= LookEvery ? Beat.Until(period) : period;
+        task.Clock == TimeProvider.System && period <= RecheckInterval ? TimerAlignment.UntilNextTick(period) : period;
 
     private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
 }

@@ -27,7 +27,7 @@ internal static class TaskPlacement
     }
 
     /// <inheritdoc cref="Choose" />
-    public static Incarnation? Among(NodeState node, IEnumerable<Incarnation> candidates)
+    public static Incarnation? ChooseAmong(NodeState node, IEnumerable<Incarnation> candidates)
     {
         List<Incarnation> all = [.. candidates];
         var mayPassOverFirst = all is [{ FreeBy: not null }, ..] && node.MemberWithout(Capability) is null;
@@ -38,7 +38,7 @@ internal static class TaskPlacement
     /// Returns the oldest member that announces a capability, preferring members that are not draining.
     /// </summary>
     public static Incarnation? OldestWith(NodeState node, string capability) =>
-        Among(node, node.Snapshot.Members.Where(member => member.Has(capability)));
+        ChooseAmong(node, node.Snapshot.Members.Where(member => member.Has(capability)));
 
     public static bool IsSelf(this NodeState node, Incarnation? member) =>
         member is not null && member.Id == node.Membership?.Self.Id;

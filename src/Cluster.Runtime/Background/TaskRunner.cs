@@ -18,31 +18,34 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
     private readonly ConcurrentDictionary<TaskHealth, bool> _running = new();
 
     /// <summary>The tasks that currently run on this node, sorted by name.</summary>
-    public IEnumerable<TaskHealth> Here =>
-        _running.Keys.Where(task => task.IsHere()).OrderBy(task => task.Name, StringComparer.Ordinal);
+    public IEnumerable<TaskHealth> LocalTasks =>
+        _running.Keys.Where(task => task.ShouldRunHere()).OrderBy(task => task.Name, StringComparer.Ordinal);
 
-    public IEnumerable<BackgroundTaskStatus> Status => Here.Select(task => task.Status);
+    public IEnumerable<BackgroundTaskStatus> Status => LocalTasks.Select(task => task.Status);
 
     /// <summary>
     /// The findings about failing tasks. There are none during a database outage, which the node reports instead.
     /// </summary>
     public IEnumerable<Finding> Findings =>
-        node.StoreFault is null ? Here.Select(task => task.Finding).OfType<Finding>() : [];
+        node.StoreError is null ? LocalTasks.Select(task => task.Finding).OfType<Finding>() : [];
 
     /// <summary>
     /// Runs the task's steps until <paramref name="stop"/> is cancelled. A controller calls this once for each term.
     /// </summary>
     /// <exception cref="OperationCanceledException">The task was stopped.</exception>
     public Task RunAsync(BackgroundTask task, CancellationToken stop) =>
-        WatchAsync(new TaskHealth(task.Name, task.Consequence, node, log) { IsHere = task.IsHere }, async health =>
-        {
-            var pause = task.FirstAfter ?? TaskPacing.AfterSuccess(task, NextStep.AfterPeriod, TimeSpan.Zero);
-            while (true)
+        WatchAsync(
+            new TaskHealth(task.Name, task.Consequence, node, log) { ShouldRunHere = task.ShouldRunHere },
+            async health =>
             {
-                await PauseAsync(task, pause, stop).ConfigureAwait(false);
-                pause = await StepAsync(task, health, stop).ConfigureAwait(false);
+                var pause = task.FirstAfter ?? TaskPacing.AfterSuccess(task, NextStep.AfterPeriod, TimeSpan.Zero);
+                while (true)
+                {
+                    await PauseAsync(task, pause, stop).ConfigureAwait(false);
+                    pause = await StepAsync(task, health, stop).ConfigureAwait(false);
+                }
             }
-        });
+        );
 
     /// <summary>
     /// Reports the health of work that runs its own loop, because other code wakes it and it has more to do when it is
@@ -86,7 +89,7 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
     /// <summary>Runs or skips one step, and returns the pause before the next.</summary>
     private async Task<TimeSpan> StepAsync(BackgroundTask task, TaskHealth health, CancellationToken stop)
     {
-        if (node.StoreFault is not null || task.IsPaused() || !task.IsHere())
+        if (node.StoreError is not null || task.IsPaused() || !task.ShouldRunHere())
         {
             health.Skipped();
             return TaskPacing.AfterSkip(task);

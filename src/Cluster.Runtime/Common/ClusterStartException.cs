@@ -10,7 +10,7 @@ public sealed class ClusterStartException : Exception
 {
     /// <summary>Creates the exception for a rejected start, with exit code 64.</summary>
     public ClusterStartException(string message, Exception? cause = null)
-        : this(ExitCodes.Refused, message, cause) { }
+        : this(ExitCodes.Rejected, message, cause) { }
 
     /// <summary>Creates the exception with a specific exit code.</summary>
     /// <param name="exitCode">The code with which the process should exit.</param>

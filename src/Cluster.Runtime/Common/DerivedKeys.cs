@@ -24,7 +24,7 @@ internal static class DerivedKeys
     /// <param name="purpose">The salt, so that each use has a key of its own.</param>
     /// <param name="rounds">The iterations of HMAC-SHA256.</param>
     /// <param name="length">The key's length in bytes.</param>
-    public static ImmutableArray<byte> Of(string secret, string purpose, int rounds, int length)
+    public static ImmutableArray<byte> Get(string secret, string purpose, int rounds, int length)
     {
         if (s_cache.Count >= CacheSizeMax)
             s_cache.Clear();

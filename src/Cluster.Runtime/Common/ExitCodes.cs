@@ -7,7 +7,7 @@ internal static class ExitCodes
     public const int Left = 0;
 
     /// <summary>The start was rejected. One log line gives the reason.</summary>
-    public const int Refused = 64;
+    public const int Rejected = 64;
 
     /// <summary>An internal error occurred, such as a violated invariant.</summary>
     public const int Invariant = 70;
@@ -18,7 +18,7 @@ internal static class ExitCodes
     /// <summary>
     /// The database was unavailable for longer than <c>Cluster:Node:FrozenMax</c>. The node should be restarted.
     /// </summary>
-    public const int StoreMissed = 76;
+    public const int StoreUnavailable = 76;
 
     /// <summary>The database is not the expected one. An operator must intervene.</summary>
     public const int StoreMismatch = 78;

@@ -9,7 +9,7 @@ internal static class OneLine
     /// <summary>
     /// Replaces control, format and line-break characters with spaces, and truncates a long text with an ellipsis.
     /// </summary>
-    public static string Of(string text, int lengthMax = 1_000)
+    public static string Sanitize(string text, int lengthMax = 1_000)
     {
         var line = new StringBuilder();
         foreach (var rune in text.EnumerateRunes())

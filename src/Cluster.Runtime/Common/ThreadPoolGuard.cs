@@ -41,7 +41,7 @@ internal static class ThreadPoolGuard
     /// </param>
     /// <param name="waiting">The number of queued work items.</param>
     /// <returns>Null if more threads would not help.</returns>
-    public static int? Needed(int busy, int runnable, long waiting)
+    public static int? ThreadsNeeded(int busy, int runnable, long waiting)
     {
         var isCpuBound = busy >= SmallPoolSize && 2 * runnable > busy;
         if (isCpuBound)
@@ -63,7 +63,7 @@ internal static class ThreadPoolGuard
                 applicationMinimum = minimum; // The application may change its minimum at any time.
             if (
                 IsStarved()
-                && Needed(BusyThreads(), RunnableThreads(), ThreadPool.PendingWorkItemCount) is { } needed
+                && ThreadsNeeded(BusyThreads(), RunnableThreads(), ThreadPool.PendingWorkItemCount) is { } needed
                 && needed > minimum
             )
             {

@@ -33,7 +33,7 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
         var isRequestStored = false;
         for (
             var startedAt = Stopwatch.GetTimestamp();
-            Stopwatch.GetElapsedTime(startedAt) < host.SwitchWithin;
+            Stopwatch.GetElapsedTime(startedAt) < host.SwitchTimeout;
             await Task.Delay(PollInterval, cancel).ConfigureAwait(false)
         )
         {
@@ -49,7 +49,8 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
                     return result;
                 if (isRequestStored)
                     continue;
-                isRequestStored = row.Wanted == to || await host.Store.WantAsync(row, to).ConfigureAwait(false);
+                isRequestStored =
+                    row.RequestedNode == to || await host.Store.RequestMoveAsync(row, to).ConfigureAwait(false);
                 host.Wake();
             }
             catch (StoreUnavailableException)
@@ -62,7 +63,7 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
             false,
             lastRow?.Token ?? 0,
             isRequestStored
-                ? $"{name} has not stopped on {lastRow?.Node} within {host.SwitchWithin.TotalSeconds:0} s. "
+                ? $"{name} has not stopped on {lastRow?.Node} within {host.SwitchTimeout.TotalSeconds:0} s. "
                     + $"It goes to {to} as soon as it has."
                 : "The database is unavailable; check the status before you retry."
         );

@@ -11,21 +11,21 @@ namespace ActorCluster.Controllers;
 
 /// <summary>
 /// Hosts all controllers of this node incarnation. One loop polls their rows in the database and lets each controller's
-/// <see cref="ControllerSeat"/> take a step.
+/// <see cref="ControllerRunner"/> take a step.
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class ControllerHost : IAsyncDisposable
 {
     /// <summary>
     /// In a cluster with more members than this, nodes that run no controller poll half as often. That is still within
-    /// <see cref="ControllerTimes.Patience"/>.
+    /// <see cref="ControllerTimes.SuccessionDelay"/>.
     /// </summary>
     private const int LargeClusterThreshold = 10;
 
     private readonly ControllerTimes _times;
     private readonly MembershipAgent _membership;
     private readonly ILogger _log;
-    private readonly ImmutableArray<ControllerSeat> _runners;
+    private readonly ImmutableArray<ControllerRunner> _runners;
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Task _loop;
@@ -50,7 +50,7 @@ internal sealed class ControllerHost : IAsyncDisposable
         Store = new ControllerStore(store);
         _runners =
         [
-            .. setups.Select(setup => new ControllerSeat(
+            .. setups.Select(setup => new ControllerRunner(
                 setup,
                 times,
                 Store,
@@ -61,7 +61,8 @@ internal sealed class ControllerHost : IAsyncDisposable
                 log
             )
             {
-                Came = (term, reason) => events.Note(db => RecordTakeoverAsync(store, db, setup.Plan, term, reason)),
+                OnTakeover = (term, reason) =>
+                    events.Enqueue(db => RecordTakeoverAsync(store, db, setup.Plan, term, reason)),
             }),
         ];
         _loop = Task.Run(RunAsync);
@@ -78,7 +79,7 @@ internal sealed class ControllerHost : IAsyncDisposable
     /// <summary>
     /// How long a switch waits for its result. It is somewhat longer than the time that work has to stop.
     /// </summary>
-    public TimeSpan SwitchWithin => _times.SwitchWithin * 1.2;
+    public TimeSpan SwitchTimeout => _times.SwitchTimeout * 1.2;
 
     /// <summary>
     /// Whether this node may run controllers: hosting has begun, and the node is a member that is not leaving.
@@ -140,13 +141,13 @@ internal sealed class ControllerHost : IAsyncDisposable
     /// Stops all controllers on this node and releases them to other nodes. After a timeout, work that has not stopped
     /// is left to <see cref="DisposeAsync"/>.
     /// </summary>
-    /// <param name="isToldToStop">True if an operator stops the node, false if it stops because of a failure.</param>
-    public async Task LeaveAsync(bool isToldToStop)
+    /// <param name="isGracefulStop">True if an operator stops the node, false if it stops because of a failure.</param>
+    public async Task LeaveAsync(bool isGracefulStop)
     {
-        _isGracefulStop = isToldToStop;
+        _isGracefulStop = isGracefulStop;
         _isLeaving = true;
         Wake();
-        await Task.WhenAny(_left.Task, _loop, Task.Delay(_times.SwitchWithin)).ConfigureAwait(false);
+        await Task.WhenAny(_left.Task, _loop, Task.Delay(_times.SwitchTimeout)).ConfigureAwait(false);
     }
 
     /// <summary>Stops the loop and ends all terms. No controller runs on this node when the call returns.</summary>
@@ -182,14 +183,16 @@ internal sealed class ControllerHost : IAsyncDisposable
             }
             catch (Exception cause)
             {
-                _log.LookFailed(cause);
+                _log.PollFailed(cause);
                 shouldPause = true;
             }
             if (!shouldPause)
                 continue;
             var isIdleInLargeCluster =
                 _membership.Snapshot.Members.Count() > LargeClusterThreshold && _runners.All(runner => runner.IsIdle);
-            await _wake.WaitAsync(Beat.Until(_times.LookEvery * (isIdleInLargeCluster ? 2 : 1))).ConfigureAwait(false);
+            await _wake
+                .WaitAsync(TimerAlignment.UntilNextTick(_times.PollInterval * (isIdleInLargeCluster ? 2 : 1)))
+                .ConfigureAwait(false);
         }
     }
 
@@ -208,12 +211,16 @@ internal sealed class ControllerHost : IAsyncDisposable
             var mayHost = MayHost && !runner.IsUnfit;
             var isRegistered = row?.Hosts.Contains(_membership.Self.Id) == true;
             if (mayHost && !isRegistered)
-                shouldPollAgain |= await Store.EnterAsync(runner.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+                shouldPollAgain |= await Store
+                    .RegisterHostAsync(runner.Plan.Name, _membership.Self.Id)
+                    .ConfigureAwait(false);
             if (!mayHost && isRegistered)
-                shouldPollAgain |= await Store.LeaveAsync(runner.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+                shouldPollAgain |= await Store
+                    .UnregisterHostAsync(runner.Plan.Name, _membership.Self.Id)
+                    .ConfigureAwait(false);
             if (row is not null)
                 shouldPollAgain |= await runner
-                    .TurnAsync(row, _membership.Snapshot, mayHost, _isGracefulStop)
+                    .StepAsync(row, _membership.Snapshot, mayHost, _isGracefulStop)
                     .ConfigureAwait(false);
         }
         return shouldPollAgain;

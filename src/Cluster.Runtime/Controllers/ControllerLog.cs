@@ -9,10 +9,10 @@ namespace ActorCluster.Controllers;
 internal static partial class ControllerLog
 {
     [LoggerMessage(1101, LogLevel.Information, "Controller {Name} begins term {Token} here", EventName = "Begins")]
-    public static partial void Begins(this ILogger log, string name, long token);
+    public static partial void TermStarted(this ILogger log, string name, long token);
 
     [LoggerMessage(1102, LogLevel.Information, "Controller {Name} has ended term {Token} here", EventName = "Ended")]
-    public static partial void Ended(this ILogger log, string name, long token);
+    public static partial void TermEnded(this ILogger log, string name, long token);
 
     [LoggerMessage(
         1103,
@@ -20,10 +20,10 @@ internal static partial class ControllerLog
         "Controller {Name} loses term {Token}: it could not be renewed, or another node holds it",
         EventName = "Loses"
     )]
-    public static partial void Loses(this ILogger log, string name, long token);
+    public static partial void TermLost(this ILogger log, string name, long token);
 
     [LoggerMessage(1104, LogLevel.Error, "Controller {Name} failed; it restarts in {Pause}", EventName = "Failed")]
-    public static partial void Failed(this ILogger log, Exception cause, string name, TimeSpan pause);
+    public static partial void ControllerFailed(this ILogger log, Exception cause, string name, TimeSpan pause);
 
     [LoggerMessage(
         1105,
@@ -39,7 +39,7 @@ internal static partial class ControllerLog
         "Controller {Name} has not stopped {Seconds:0} s after it was asked to. No other node starts it until it has",
         EventName = "DoesNotEnd"
     )]
-    public static partial void DoesNotEnd(this ILogger log, string name, double seconds);
+    public static partial void ControllerNotStopping(this ILogger log, string name, double seconds);
 
     [LoggerMessage(
         1108,
@@ -48,7 +48,7 @@ internal static partial class ControllerLog
             + "Start one, or correct Cluster:Controllers:{Name}:Hosts",
         EventName = "NobodyMay"
     )]
-    public static partial void NobodyMay(this ILogger log, string name, string hosts);
+    public static partial void NoEligibleHost(this ILogger log, string name, string hosts);
 
     [LoggerMessage(
         1107,
@@ -56,5 +56,5 @@ internal static partial class ControllerLog
         "A check of the controllers failed and will be retried",
         EventName = "LookFailed"
     )]
-    public static partial void LookFailed(this ILogger log, Exception cause);
+    public static partial void PollFailed(this ILogger log, Exception cause);
 }

@@ -9,7 +9,7 @@ namespace ActorCluster.Controllers;
 internal static class ControllerNames
 {
     /// <summary>Returns a type's name in kebab case: <c>NightlyReport</c> becomes <c>nightly-report</c>.</summary>
-    public static string Of(Type type)
+    public static string FromType(Type type)
     {
         var name = new StringBuilder();
         for (var i = 0; i < type.Name.Length; i++)
@@ -22,10 +22,10 @@ internal static class ControllerNames
     }
 
     /// <summary>Returns one line for each error in a controller's name or options.</summary>
-    public static IEnumerable<string> Faults(string name, ControllerOptions options, IEnumerable<string> otherNames)
+    public static IEnumerable<string> Validate(string name, ControllerOptions options, IEnumerable<string> otherNames)
     {
-        if (!PlainName.Is(name))
-            yield return $"WithController: the name is '{name}'; {PlainName.Mend}.";
+        if (!PlainName.IsValid(name))
+            yield return $"WithController: the name is '{name}'; {PlainName.FixHint}.";
         if (otherNames.Contains(name, StringComparer.OrdinalIgnoreCase))
             yield return $"WithController: there are two controllers named '{name}'; give one of them another name.";
         foreach (var duplicate in options.HostList.CountBy(h => h).Where(h => h.Value > 1))

@@ -24,7 +24,7 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     /// <summary>
     /// Returns the effective mode. A controller without hosts or a mode of its own uses the cluster's.
     /// </summary>
-    public SingletonMode ModeIn(MembershipSnapshot snapshot) =>
+    public SingletonMode EffectiveMode(MembershipSnapshot snapshot) =>
         Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
 
     /// <summary>
@@ -48,7 +48,7 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
             .Members.Where(member => row.Hosts.Contains(member.Id) && (Hosts.IsEmpty || Hosts.Contains(member.Name)))
             .OrderBy(TierOf)
             .ThenBy(member => Hosts.IsEmpty && member.Has(Incarnation.NoLan));
-        return ModeIn(snapshot) == SingletonMode.LastOnline
+        return EffectiveMode(snapshot) == SingletonMode.LastOnline
             ? [.. hosts.ThenByDescending(member => member.Ordinal)]
             : [.. hosts.ThenBy(PositionInOrder)];
 
@@ -87,11 +87,11 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     /// <param name="newHolder">The node that takes over.</param>
     /// <param name="row">The controller's row before the takeover.</param>
     /// <param name="snapshot">The membership snapshot.</param>
-    public string WhyTo(Incarnation newHolder, ControllerRow row, MembershipSnapshot snapshot)
+    public string DescribeTakeover(Incarnation newHolder, ControllerRow row, MembershipSnapshot snapshot)
     {
         if (row.Token == 0)
             return "it was the first that could run it";
-        if (row.Wanted == newHolder.Name)
+        if (row.RequestedNode == newHolder.Name)
         {
             return Hosts.IsEmpty && newHolder.Mode == NodeMode.Controller
                 ? "it is in controller mode"

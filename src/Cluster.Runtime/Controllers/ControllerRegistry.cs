@@ -53,7 +53,7 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
         configure?.Invoke(options);
         var errors = ClusterOptionsBinder
             .Bind(options, settings.GetSection($"{ISettingsRoot.Controllers}:{name}"))
-            .Faults.AddRange(ControllerNames.Faults(name, options, Setups.Select(setup => setup.Plan.Name)));
+            .Faults.AddRange(ControllerNames.Validate(name, options, Setups.Select(setup => setup.Plan.Name)));
         if (!errors.IsEmpty)
             throw new ClusterStartException(string.Join('\n', errors));
 

@@ -13,7 +13,9 @@ namespace ActorCluster.Controllers;
 /// <param name="Renewal">
 /// A counter that changes with each takeover, renewal and release. Only the change matters, not the value.
 /// </param>
-/// <param name="Wanted">The name of the node that the controller should move to; empty if no move is requested.</param>
+/// <param name="RequestedNode">
+/// The name of the node that the controller should move to; empty if no move is requested.
+/// </param>
 /// <param name="Timeline">
 /// The database's timeline when the last term began or was renewed. It changes with a failover.
 /// </param>
@@ -23,7 +25,7 @@ internal sealed record ControllerRow(
     long IncarnationId = 0,
     long Token = 0,
     long Renewal = 0,
-    string Wanted = "",
+    string RequestedNode = "",
     string Timeline = ""
 )
 {

@@ -10,7 +10,7 @@ namespace ActorCluster.Controllers;
 internal static class ControllerRule
 {
     /// <summary>Returns the step that this node takes next.</summary>
-    public static ControllerStep Next(ControllerSight observed, SingletonMode mode, ControllerTimes times)
+    public static ControllerStep Next(ControllerObservation observed, SingletonMode mode, ControllerTimes times)
     {
         var rowNamesSelf = observed.Row.IncarnationId == observed.Self;
         if (observed.Own is { } ownTerm && !(rowNamesSelf && observed.Row.Token == ownTerm.Token))
@@ -26,9 +26,9 @@ internal static class ControllerRule
         if (!observed.MayHost)
             return rowNamesSelf ? ControllerStep.Release : ControllerStep.Wait;
         // The row names this node although nothing runs here, so the reply to its takeover was lost.
-        if (rowNamesSelf && !observed.MayBeOld)
+        if (rowNamesSelf && !observed.MayBeStale)
             return ControllerStep.Take;
-        var isThisNodesTurn = RankOf(observed) is { } rank && observed.FreeFor >= rank * times.Patience;
+        var isThisNodesTurn = RankOf(observed) is { } rank && observed.FreeFor >= rank * times.SuccessionDelay;
         return isThisNodesTurn ? ControllerStep.Take : ControllerStep.Wait;
     }
 
@@ -37,29 +37,33 @@ internal static class ControllerRule
     /// <param name="unchangedFor">How long the row has been unchanged.</param>
     /// <param name="snapshot">The membership snapshot, which shows whether the holder has crashed.</param>
     /// <param name="times">The times after which a row counts as free.</param>
-    /// <param name="mayBeOld">See <see cref="ControllerSight.MayBeOld"/>.</param>
+    /// <param name="mayBeStale">See <see cref="ControllerObservation.MayBeStale"/>.</param>
     public static bool IsFree(
         ControllerRow row,
         TimeSpan unchangedFor,
         MembershipSnapshot snapshot,
         ControllerTimes times,
-        bool mayBeOld
+        bool mayBeStale
     )
     {
-        if (unchangedFor >= times.TakenAfter)
+        if (unchangedFor >= times.FreeAfter)
             return true;
-        if (mayBeOld)
+        if (mayBeStale)
             return false;
         if (row.IncarnationId == 0)
             return true;
         // Only a crash counts. A holder that was downed for another reason may still be running, and not know it yet.
-        return unchangedFor >= times.DeadAfter
+        return unchangedFor >= times.FreeAfterCrash
             && snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } holder
             && DownReasons.IsCrash(holder.DownReason);
     }
 
     /// <summary>Returns the host that this node should hand the controller to; null if it should keep it.</summary>
-    public static HostSight? Preferred(ControllerSight observed, SingletonMode mode, ControllerTimes times)
+    public static CandidateHost? FindPreferredHost(
+        ControllerObservation observed,
+        SingletonMode mode,
+        ControllerTimes times
+    )
     {
         if (observed.Own is not { } ownTerm || observed.Succession.IsEmpty)
             return null;
@@ -67,13 +71,14 @@ internal static class ControllerRule
             observed.Succession[0].Tier
             < observed.Succession.FirstOrDefault(host => host.IncarnationId == observed.Self)?.Tier
         )
-            return ownTerm.HeldFor >= times.KnownAfter ? observed.Succession[0] : null;
+            return ownTerm.HeldFor >= times.MinHoldTime ? observed.Succession[0] : null;
         return mode switch
         {
             // A node that was chosen by a switch keeps the controller for the same settling time.
-            SingletonMode.PreferFirst when observed.GivesBack && ownTerm.HeldFor >= times.SettledAfter => observed
-                .Succession.TakeWhile(host => host.IncarnationId != observed.Self)
-                .FirstOrDefault(host => host.UpFor >= times.SettledAfter),
+            SingletonMode.PreferFirst when observed.IsFailbackAllowed && ownTerm.HeldFor >= times.SettledAfter =>
+                observed
+                    .Succession.TakeWhile(host => host.IncarnationId != observed.Self)
+                    .FirstOrDefault(host => host.UpFor >= times.SettledAfter),
             // A host that was already up when this node took over was passed over then, so only a newer one counts.
             SingletonMode.LastOnline
                 when observed.Succession[0] is var last
@@ -85,13 +90,13 @@ internal static class ControllerRule
 
     /// <summary>Returns the next step of the node that holds the controller.</summary>
     private static ControllerStep NextAsHolder(
-        ControllerSight observed,
+        ControllerObservation observed,
         OwnTerm ownTerm,
         SingletonMode mode,
         ControllerTimes times
     )
     {
-        var requestedNode = observed.Row.Wanted;
+        var requestedNode = observed.Row.RequestedNode;
         var canMove =
             requestedNode.Length > 0
             && observed.Succession.Any(host => host.Name == requestedNode && host.IncarnationId != observed.Self);
@@ -99,36 +104,36 @@ internal static class ControllerRule
         {
             if (ownTerm.HasEnded)
                 return ControllerStep.Release;
-            if (!ownTerm.IsToldToStop)
+            if (!ownTerm.IsStopRequested)
                 return ControllerStep.Stop;
         }
         else if (requestedNode.Length > 0)
         {
             return ControllerStep.Stay;
         }
-        else if (Preferred(observed, mode, times) is not null)
+        else if (FindPreferredHost(observed, mode, times) is not null)
         {
             return ControllerStep.Prefer;
         }
-        else if (ownTerm is { HasEnded: true, MayBeginAgain: true })
+        else if (ownTerm is { HasEnded: true, MayRestart: true })
         {
             return ControllerStep.Take; // Restarts the work in a new term, with a new fencing token.
         }
         // The term is also renewed while the work stops, so that no other node starts before it has.
-        return ownTerm.RenewedFor >= times.RenewEvery ? ControllerStep.Renew : ControllerStep.Wait;
+        return ownTerm.SinceRenewal >= times.RenewInterval ? ControllerStep.Renew : ControllerStep.Wait;
     }
 
     /// <summary>
     /// Returns how many hosts may try before this node; null if it may not run the controller. The target of a move
     /// request comes first, whatever the order of succession.
     /// </summary>
-    private static int? RankOf(ControllerSight observed)
+    private static int? RankOf(ControllerObservation observed)
     {
         var order = observed
             .Succession.Where(host =>
-                !observed.WaitsForItsNode || host.Name == observed.Row.Node || host.Name == observed.Row.Wanted
+                !observed.WaitsForItsNode || host.Name == observed.Row.Node || host.Name == observed.Row.RequestedNode
             )
-            .OrderByDescending(host => host.Name == observed.Row.Wanted)
+            .OrderByDescending(host => host.Name == observed.Row.RequestedNode)
             .Select(host => host.IncarnationId)
             .ToList();
         return order.IndexOf(observed.Self) is >= 0 and var rank ? rank : null;

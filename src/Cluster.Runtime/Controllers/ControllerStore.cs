@@ -14,7 +14,7 @@ namespace ActorCluster.Controllers;
 /// </remarks>
 internal sealed class ControllerStore : IAsyncDisposable
 {
-    private readonly StoreLine _connection;
+    private readonly StoreConnection _connection;
     private readonly string _controllerTable;
     private readonly string _hostTable;
     private readonly string _membershipTable;
@@ -22,7 +22,7 @@ internal sealed class ControllerStore : IAsyncDisposable
 
     public ControllerStore(StoreAddress store)
     {
-        _connection = new StoreLine(store, async db =>
+        _connection = new StoreConnection(store, async db =>
             Timeline = await store.Engine.TimelineAsync(db).ConfigureAwait(false)
         );
         _controllerTable = store.Table("ac_controller");
@@ -80,7 +80,7 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// false if the incarnation is already registered, or is not a member.
     /// </summary>
     /// <exception cref="StoreUnavailableException">The database did not reply; retry the call.</exception>
-    public async Task<bool> EnterAsync(string name, long incarnationId)
+    public async Task<bool> RegisterHostAsync(string name, long incarnationId)
     {
         await ChangeAsync(
                 $"DELETE FROM {_hostTable} WHERE life NOT IN (SELECT id FROM {_membershipTable} WHERE state = 'In')"
@@ -103,7 +103,7 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// Announces that this incarnation will not run the controller again, so that no other node waits for it.
     /// </summary>
     /// <exception cref="StoreUnavailableException">The database did not reply; retry the call.</exception>
-    public Task<bool> LeaveAsync(string name, long incarnationId) =>
+    public Task<bool> UnregisterHostAsync(string name, long incarnationId) =>
         ChangeAsync(
             $"DELETE FROM {_hostTable} WHERE name = @name AND life = @life",
             ("name", name),
@@ -115,17 +115,17 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// read, or the incarnation is not a member.
     /// </summary>
     /// <exception cref="StoreUnavailableException">The database did not reply; the row may have been taken.</exception>
-    public Task<bool> TakeAsync(ControllerRow seen, string node, long incarnationId) =>
+    public Task<bool> TakeAsync(ControllerRow lastRead, string node, long incarnationId) =>
         ChangeAsync(
             $"""
             UPDATE {_controllerTable}
             SET node = @node, life = @life, token = @next, renewal = renewal + 1, wanted = '', timeline = @timeline
             WHERE name = @name AND token = @token AND renewal = @renewal AND {_isMemberSql}
             """,
-            ("name", seen.Name),
-            ("token", seen.Token),
-            ("renewal", seen.Renewal),
-            ("next", seen.NextToken(Timeline)),
+            ("name", lastRead.Name),
+            ("token", lastRead.Token),
+            ("renewal", lastRead.Renewal),
+            ("next", lastRead.NextToken(Timeline)),
             ("timeline", Timeline),
             ("node", node),
             ("life", incarnationId)
@@ -151,22 +151,22 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// Releases the row, if it still has the holder and term that were read. A move request stays, so that its target
     /// may take the row first.
     /// </summary>
-    /// <param name="seen">The row as last read.</param>
+    /// <param name="lastRead">The row as last read.</param>
     /// <param name="keepsName">
     /// Whether the row keeps the node's name, so that the controller waits for that node.
     /// </param>
     /// <exception cref="StoreUnavailableException">
     /// The database did not reply; the row may have been released.
     /// </exception>
-    public Task<bool> ReleaseAsync(ControllerRow seen, bool keepsName = false) =>
+    public Task<bool> ReleaseAsync(ControllerRow lastRead, bool keepsName = false) =>
         ChangeAsync(
             $"""
             UPDATE {_controllerTable} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1
             WHERE name = @name AND token = @token AND life = @life
             """,
-            ("name", seen.Name),
-            ("token", seen.Token),
-            ("life", seen.IncarnationId)
+            ("name", lastRead.Name),
+            ("token", lastRead.Token),
+            ("life", lastRead.IncarnationId)
         );
 
     /// <summary>
@@ -176,12 +176,12 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// <exception cref="StoreUnavailableException">
     /// The database did not reply; the request may have been stored.
     /// </exception>
-    public Task<bool> WantAsync(ControllerRow seen, string node) =>
+    public Task<bool> RequestMoveAsync(ControllerRow lastRead, string node) =>
         ChangeAsync(
             $"UPDATE {_controllerTable} SET wanted = @to WHERE name = @name AND token = @token AND wanted = @before",
-            ("name", seen.Name),
-            ("token", seen.Token),
-            ("before", seen.Wanted),
+            ("name", lastRead.Name),
+            ("token", lastRead.Token),
+            ("before", lastRead.RequestedNode),
             ("to", node)
         );
 

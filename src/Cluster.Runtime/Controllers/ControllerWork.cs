@@ -39,7 +39,7 @@ internal sealed class ControllerWork
         _endProcess = endProcess;
         Term = new ControllerTerm(name, token, () => IsOver);
         _beganAt = times.Clock.GetTimestamp();
-        _expiresAtTicks = (requestedAt + times.LastsFor).Ticks;
+        _expiresAtTicks = (requestedAt + times.TermDuration).Ticks;
         Ended = RunAsync(run);
         // The watchdog has its own thread, so that work which blocks the thread pool cannot delay it.
         new Thread(RunWatchdog) { IsBackground = true, Name = $"controller {name}" }.Start();
@@ -51,7 +51,7 @@ internal sealed class ControllerWork
     public Task<Exception?> Ended { get; }
 
     /// <summary>Whether the work was asked to stop.</summary>
-    public bool IsToldToStop => _stop.IsCancellationRequested;
+    public bool IsStopRequested => _stop.IsCancellationRequested;
 
     /// <summary>The time since the work started.</summary>
     public TimeSpan RanFor => _times.Clock.GetElapsedTime(_beganAt);
@@ -63,10 +63,10 @@ internal sealed class ControllerWork
 
     /// <summary>Extends the term after a successful renewal. A term that is over stays over.</summary>
     /// <param name="requestedAt">The elapsed time just before the renewal was requested.</param>
-    public void Renewed(TimeSpan requestedAt)
+    public void Extend(TimeSpan requestedAt)
     {
         if (!IsOver)
-            Interlocked.Exchange(ref _expiresAtTicks, (requestedAt + _times.LastsFor).Ticks);
+            Interlocked.Exchange(ref _expiresAtTicks, (requestedAt + _times.TermDuration).Ticks);
     }
 
     /// <summary>Asks the work to stop. The term continues until it has.</summary>
@@ -106,7 +106,7 @@ internal sealed class ControllerWork
             if (WaitForEnd())
                 return;
             _endProcess(
-                $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term "
+                $"Controller {Term.Name}: its work goes on {_times.StopTimeout.TotalSeconds:0.#} s after term "
                     + $"{Term.Token} was over, and another node may begin. "
                     + "This process ends. Have RunAsync end when its CancellationToken is cancelled; "
                     + "a singleton actor must not block for so long."
@@ -124,7 +124,7 @@ internal sealed class ControllerWork
     /// </summary>
     private bool WaitForEnd()
     {
-        for (var remaining = _times.StopWithin; remaining > TimeSpan.Zero; )
+        for (var remaining = _times.StopTimeout; remaining > TimeSpan.Zero; )
         {
             var since = Stopwatch.GetTimestamp();
             if (Ended.Wait(remaining < CheckInterval ? remaining : CheckInterval))

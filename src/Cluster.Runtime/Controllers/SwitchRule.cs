@@ -45,8 +45,8 @@ internal static class SwitchRule
         }
         if (!isReachable(incarnation))
             return Reject($"{to} does not answer; nothing was changed.");
-        return row.Wanted != to && hosts.Any(h => h.Name == row.Wanted)
-            ? Reject($"{plan.Name} is on its way to {row.Wanted}.")
+        return row.RequestedNode != to && hosts.Any(h => h.Name == row.RequestedNode)
+            ? Reject($"{plan.Name} is on its way to {row.RequestedNode}.")
             : null;
 
         SwitchResult Reject(string reason) => new(false, row.Token, reason);
@@ -65,7 +65,7 @@ internal static class SwitchRule
                     row.Token,
                     $"{name} went to {row.Node}: {to} was lost meanwhile, or does not have it."
                 );
-        return row.Token == term && row.Wanted != to
+        return row.Token == term && row.RequestedNode != to
             ? new SwitchResult(false, row.Token, $"{name} stays with {row.Node}: {to} was lost meanwhile.")
             : null;
     }

@@ -12,10 +12,10 @@ namespace ActorCluster.Events;
 internal sealed record ClusterEvent(string Id, string Kind, string Node, string Text)
 {
     /// <summary>A node has joined.</summary>
-    public const string In = "in";
+    public const string Joined = "in";
 
     /// <summary>A node has marked itself as down, as in a graceful stop.</summary>
-    public const string Out = "out";
+    public const string Left = "out";
 
     /// <summary>A member was downed by another node.</summary>
     public const string Lost = "lost";
@@ -41,7 +41,7 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
     /// <summary>
     /// The kinds that are sent by default. Receivers written for a released version may not expect any other.
     /// </summary>
-    public static readonly string[] SentKinds = [In, Out, Lost, Link, Failover, Store, Checker, Schedule];
+    public static readonly string[] SentKinds = [Joined, Left, Lost, Link, Failover, Store, Checker, Schedule];
 
     public static readonly string[] Kinds = [.. SentKinds, Task];
 

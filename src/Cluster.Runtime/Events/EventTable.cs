@@ -37,8 +37,8 @@ internal sealed class EventTable(StoreAddress store, StoreSession db)
             ("id", clusterEvent.Id),
             ("kind", clusterEvent.Kind),
             ("node", clusterEvent.Node),
-            ("said", OneLine.Of(clusterEvent.Text)),
-            ("inputs", OneLine.Of(clusterEvent.Inputs))
+            ("said", OneLine.Sanitize(clusterEvent.Text)),
+            ("inputs", OneLine.Sanitize(clusterEvent.Inputs))
         );
 
     public Task<int> TrimAsync() =>
@@ -46,23 +46,28 @@ internal sealed class EventTable(StoreAddress store, StoreSession db)
             $"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {EventsKept})"
         );
 
-    public Task<List<ClusterEvent>> NewestAsync(int most, IEnumerable<string> kinds) =>
-        ReadAsync(kinds, $"ORDER BY at DESC, id DESC LIMIT {most}");
+    public Task<List<ClusterEvent>> ReadNewestAsync(int limit, IEnumerable<string> kinds) =>
+        ReadAsync(kinds, $"ORDER BY at DESC, id DESC LIMIT {limit}");
 
     /// <summary>
     /// Returns the recent events that a channel, given as its bit, has not delivered yet, the oldest first.
     /// </summary>
-    public Task<List<ClusterEvent>> UntoldAsync(int channel, IEnumerable<string> kinds, TimeSpan maxAge, int most) =>
+    public Task<List<ClusterEvent>> ReadUndeliveredAsync(
+        int channel,
+        IEnumerable<string> kinds,
+        TimeSpan maxAge,
+        int limit
+    ) =>
         ReadAsync(
             kinds,
             $"""
             AND (told & {channel}) = 0 AND at > {store.Sql.NowMs} - {(long)maxAge.TotalMilliseconds}
-            ORDER BY at, id LIMIT {most}
+            ORDER BY at, id LIMIT {limit}
             """
         );
 
     /// <summary>Records that a channel, given as its bit, has delivered the events.</summary>
-    public Task<int> ToldAsync(int channel, IEnumerable<ClusterEvent> events) =>
+    public Task<int> MarkDeliveredAsync(int channel, IEnumerable<ClusterEvent> events) =>
         db.RunAsync(
             $"UPDATE {_table} SET told = told | {channel} WHERE {store.Sql.Among("id", "ids")}",
             ("ids", store.Sql.List(events.Select(e => e.Id)))

@@ -7,7 +7,7 @@ namespace ActorCluster.Events;
 /// Writes events and other records for operators in the background, so that the code that reports them never waits for
 /// the database. While the database is unavailable, the newest writes stay queued. Thread-safe.
 /// </summary>
-internal sealed class EventWriter(StoreAddress store, StoreLine connection)
+internal sealed class EventWriter(StoreAddress store, StoreConnection connection)
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
@@ -16,8 +16,8 @@ internal sealed class EventWriter(StoreAddress store, StoreLine connection)
     );
 
     /// <summary>Queues an event for the event log.</summary>
-    public void Tell(ClusterEvent clusterEvent) =>
-        Note(async db =>
+    public void Report(ClusterEvent clusterEvent) =>
+        Enqueue(async db =>
         {
             var events = new EventTable(store, db);
             await events.AddAsync(clusterEvent).ConfigureAwait(false);
@@ -26,7 +26,7 @@ internal sealed class EventWriter(StoreAddress store, StoreLine connection)
 
     /// <summary>Queues a write.</summary>
     /// <param name="write">The body of a transaction, which may be retried.</param>
-    public void Note(Func<StoreSession, Task> write) => _writes.Writer.TryWrite(write);
+    public void Enqueue(Func<StoreSession, Task> write) => _writes.Writer.TryWrite(write);
 
     /// <summary>
     /// Runs the queued writes. After <paramref name="stop"/>, it writes the remaining ones until one fails.

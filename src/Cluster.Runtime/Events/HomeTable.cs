@@ -8,15 +8,15 @@ namespace ActorCluster.Events;
 /// <param name="Name">The name of the shard, media room or controller.</param>
 /// <param name="Node">The name of its node.</param>
 /// <param name="IncarnationId">The incarnation of that node.</param>
-/// <param name="Why">Why it runs there.</param>
-/// <param name="Before">The name of its previous node; empty if it had none.</param>
+/// <param name="Reason">Why it runs there.</param>
+/// <param name="PreviousNode">The name of its previous node; empty if it had none.</param>
 /// <param name="Since">When it came to this node.</param>
 internal sealed record Home(
     string Name,
     string Node,
     long IncarnationId,
-    string Why,
-    string Before = "",
+    string Reason,
+    string PreviousNode = "",
     DateTimeOffset Since = default
 );
 
@@ -73,12 +73,12 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
                 ("name", home.Name),
                 ("node", home.Node),
                 ("life", home.IncarnationId),
-                ("why", home.Why)
+                ("why", home.Reason)
             ))
         );
 
     /// <summary>Deletes all records of this kind except those that a query selects.</summary>
     /// <param name="namesQuery">An SQL query for the names to keep.</param>
-    public Task KeepAsync(string namesQuery) =>
+    public Task DeleteAllExceptAsync(string namesQuery) =>
         db.RunAsync($"DELETE FROM {_table} WHERE kind = @kind AND name NOT IN ({namesQuery})", ("kind", kind));
 }

@@ -24,8 +24,8 @@ internal sealed class LeaseRenewer
     private static readonly ConditionalWeakTable<ActorSystem, Lazy<LeaseRenewer>> s_renewers = [];
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, LeaseHold> _heldLeases = new(StringComparer.Ordinal);
-    private readonly Queue<LeaseWish> _requests = new();
+    private readonly Dictionary<string, HeldLease> _heldLeases = new(StringComparer.Ordinal);
+    private readonly Queue<LeaseRequest> _requests = new();
     private readonly SemaphoreSlim _wake = new(0);
     private readonly StoreAddress _store;
     private readonly ILoggingAdapter _log;
@@ -41,14 +41,14 @@ internal sealed class LeaseRenewer
     }
 
     /// <summary>Returns the actor system's renewer, which the first call creates.</summary>
-    public static LeaseRenewer Of(ActorSystem system) =>
+    public static LeaseRenewer For(ActorSystem system) =>
         s_renewers.GetValue(system, s => new(() => new LeaseRenewer(s))).Value;
 
     /// <summary>Returns the lease's fencing token; null unless its owner certainly still holds it.</summary>
     public long? TokenOf(LeaseSettings lease)
     {
         lock (_lock)
-            return FindHeld(lease) is { IsSure: true } held && !_ended.IsCompleted ? held.Token : null;
+            return FindHeld(lease) is { IsValid: true } held && !_ended.IsCompleted ? held.Token : null;
     }
 
     /// <summary>
@@ -57,11 +57,11 @@ internal sealed class LeaseRenewer
     /// <exception cref="LeaseException">
     /// The database failed or did not reply in time. This call has not acquired the lease.
     /// </exception>
-    public async Task<bool> AskAsync(LeaseWish request)
+    public async Task<bool> RequestAsync(LeaseRequest request)
     {
         lock (_lock)
         {
-            if (!request.Takes)
+            if (!request.IsAcquire)
                 Forget(request.Lease);
             if (_ended.IsCompleted)
                 throw new LeaseException("The actor system has ended.");
@@ -75,22 +75,22 @@ internal sealed class LeaseRenewer
         var timeout = request.Lease.TimeoutSettings.OperationTimeout;
         using var timeoutTimer = new Timer(
             _ =>
-                request.Answer.TrySetException(
+                request.Completion.TrySetException(
                     new LeaseTimeoutException($"The database has not answered within {timeout}.")
                 ),
             null,
             timeout,
             Timeout.InfiniteTimeSpan
         );
-        return await request.Answer.Task.ConfigureAwait(false);
+        return await request.Completion.Task.ConfigureAwait(false);
     }
 
     private async Task RunAsync()
     {
-        await using var table = LeaseTable.At(_store);
+        await using var table = LeaseTable.Create(_store);
         // Expiry has its own timer, because a statement may hang for longer than a lease lasts.
         await using var expiryTimer = new Timer(
-            _ => DropLeases(held => !held.IsSure, "it could not be renewed in time"),
+            _ => DropLeases(held => !held.IsValid, "it could not be renewed in time"),
             null,
             Tick,
             Tick
@@ -103,7 +103,7 @@ internal sealed class LeaseRenewer
                 continue;
             try
             {
-                var liveness = await table.EnterAsync().ConfigureAwait(false);
+                var liveness = await table.PrepareAsync().ConfigureAwait(false);
                 await RenewAsync(table, liveness, due).ConfigureAwait(false);
                 await ExecuteRequestsAsync(table, liveness, requests).ConfigureAwait(false);
                 _isFailing = false;
@@ -121,11 +121,11 @@ internal sealed class LeaseRenewer
     /// Dequeues requests in order, and stops before the second one for the same lease. Also returns all held leases if
     /// any of them is due for renewal.
     /// </summary>
-    private (List<LeaseWish> Wishes, List<LeaseSettings> Due) TakeNextBatch()
+    private (List<LeaseRequest> Wishes, List<LeaseSettings> Due) TakeNextBatch()
     {
         lock (_lock)
         {
-            var requests = new Dictionary<string, LeaseWish>(StringComparer.Ordinal);
+            var requests = new Dictionary<string, LeaseRequest>(StringComparer.Ordinal);
             while (
                 requests.Count < BatchSizeMax
                 && _requests.TryPeek(out var request)
@@ -133,15 +133,15 @@ internal sealed class LeaseRenewer
             )
             {
                 _requests.Dequeue();
-                if (!request.Takes)
+                if (!request.IsAcquire)
                     Forget(request.Lease); // The lease may have been acquired since the release was queued.
-                else if (request.Answer.Task.IsCompleted || TryCompleteFromMemory(request))
+                else if (request.Completion.Task.IsCompleted || TryCompleteFromMemory(request))
                     continue;
                 requests[request.Lease.LeaseName] = request;
             }
             if (_requests.Count > 0)
                 Wake();
-            List<LeaseSettings> due = _heldLeases.Values.Any(h => h.IsDue)
+            List<LeaseSettings> due = _heldLeases.Values.Any(h => h.IsRenewalDue)
                 ? [.. _heldLeases.Values.Select(h => h.Lease)]
                 : [];
             return ([.. requests.Values], due);
@@ -151,14 +151,14 @@ internal sealed class LeaseRenewer
     /// <summary>
     /// Completes a request for a lease that this actor system already holds. Returns false if the database must decide.
     /// </summary>
-    private bool TryCompleteFromMemory(LeaseWish request)
+    private bool TryCompleteFromMemory(LeaseRequest request)
     {
-        if (_heldLeases.GetValueOrDefault(request.Lease.LeaseName) is not { IsSure: true } held)
+        if (_heldLeases.GetValueOrDefault(request.Lease.LeaseName) is not { IsValid: true } held)
             return false;
         var isOwn = held.Lease.OwnerName == request.Lease.OwnerName;
         if (isOwn)
-            _heldLeases[request.Lease.LeaseName] = held with { Lost = request.Lost ?? held.Lost };
-        request.Answer.TrySetResult(isOwn);
+            _heldLeases[request.Lease.LeaseName] = held with { OnLost = request.OnLost ?? held.OnLost };
+        request.Completion.TrySetResult(isOwn);
         return true;
     }
 
@@ -174,19 +174,19 @@ internal sealed class LeaseRenewer
                 held => renewedTokens.GetValueOrDefault(held.Lease.LeaseName) != held.Token,
                 "the database lists another holder"
             );
-            foreach (var (name, held) in _heldLeases.Where(h => h.Value.IsSure).ToList())
-                _heldLeases[name] = held with { AskedAt = sentAt, Lock = liveness };
+            foreach (var (name, held) in _heldLeases.Where(h => h.Value.IsValid).ToList())
+                _heldLeases[name] = held with { RenewedAt = sentAt, Lock = liveness };
         }
     }
 
-    private async Task ExecuteRequestsAsync(LeaseTable table, LivenessLock liveness, List<LeaseWish> requests)
+    private async Task ExecuteRequestsAsync(LeaseTable table, LivenessLock liveness, List<LeaseRequest> requests)
     {
         await table
-            .ReleaseAsync([.. requests.Where(request => !request.Takes).Select(request => request.Lease)])
+            .ReleaseAsync([.. requests.Where(request => !request.IsAcquire).Select(request => request.Lease)])
             .ConfigureAwait(false);
         var sentAt = Stopwatch.GetTimestamp();
         var acquiredTokens = await table
-            .TakeAsync([.. requests.Where(request => request.Takes).Select(request => request.Lease)])
+            .AcquireAsync([.. requests.Where(request => request.IsAcquire).Select(request => request.Lease)])
             .ConfigureAwait(false);
         lock (_lock)
         {
@@ -194,20 +194,20 @@ internal sealed class LeaseRenewer
             foreach (var request in requests)
             {
                 var held = acquiredTokens.TryGetValue(request.Lease.LeaseName, out var token)
-                    ? new LeaseHold(request.Lease, token, sentAt, liveness, request.Lost)
+                    ? new HeldLease(request.Lease, token, sentAt, liveness, request.OnLost)
                     : null;
-                if (held is { IsSure: false })
-                    request.Answer.TrySetException(
+                if (held is { IsValid: false })
+                    request.Completion.TrySetException(
                         new LeaseTimeoutException("The database took longer than the lease lasts.")
                     );
                 // If the caller has timed out, the lease is not recorded here, so its row is not renewed and expires.
-                else if (request.Answer.TrySetResult(held is not null || !request.Takes) && held is not null)
+                else if (request.Completion.TrySetResult(held is not null || !request.IsAcquire) && held is not null)
                     _heldLeases[request.Lease.LeaseName] = held;
             }
         }
     }
 
-    private void Fail(List<LeaseWish> requests, Exception cause)
+    private void Fail(List<LeaseRequest> requests, Exception cause)
     {
         var detail = cause.InnerException switch
         {
@@ -215,32 +215,32 @@ internal sealed class LeaseRenewer
                 when cause is not ClusterStartException =>
                 $"{rejection.MessageText}. GRANT USAGE ON SCHEMA {_store.Schema}, and SELECT, INSERT, "
                     + $"UPDATE ON {_store.Table(LeaseTable.Name)} to its user.",
-            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnly,
-            _ => StoreErrors.WithCauses(cause).ReplaceLineEndings(" "),
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnlyMessage,
+            _ => StoreErrors.DescribeWithCauses(cause).ReplaceLineEndings(" "),
         };
         var reason = $"Leases cannot be kept in {StoreLocation.Describe(_store)}: {detail}";
         if (!_isFailing)
             _log.Warning("{0}", reason);
         _isFailing = true;
         foreach (var request in requests)
-            request.Answer.TrySetException(new LeaseException(reason));
+            request.Completion.TrySetException(new LeaseException(reason));
     }
 
     /// <summary>Drops the leases that match, and calls their owners' callbacks on the thread pool.</summary>
-    private void DropLeases(Func<LeaseHold, bool> isLost, string reason)
+    private void DropLeases(Func<HeldLease, bool> isLost, string reason)
     {
         lock (_lock)
         {
             foreach (var (name, held) in _heldLeases.Where(h => isLost(h.Value)).ToList())
             {
                 _heldLeases.Remove(name);
-                if (held.Lost is { } onLost)
+                if (held.OnLost is { } onLost)
                     _ = Task.Run(() => onLost(new LeaseException($"The lease {name} is lost: {reason}.")));
             }
         }
     }
 
-    private LeaseHold? FindHeld(LeaseSettings lease) =>
+    private HeldLease? FindHeld(LeaseSettings lease) =>
         _heldLeases.GetValueOrDefault(lease.LeaseName) is { } held && held.Lease.OwnerName == lease.OwnerName
             ? held
             : null;

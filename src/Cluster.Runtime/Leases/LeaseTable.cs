@@ -20,7 +20,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     public static readonly Migration Schema = new("leases", 1, Statements);
 
     private readonly long _incarnationId = Incarnation.NewId();
-    private readonly StoreLine _connection = new(store);
+    private readonly StoreConnection _connection = new(store);
     private readonly string _table = store.Table(Name);
     private readonly string _now = store.Sql.NowMs;
 
@@ -46,7 +46,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     /// <summary>Whether a statement that was abandoned may reach the database later.</summary>
     protected abstract bool HasLateStatements { get; }
 
-    public static LeaseTable At(StoreAddress store) =>
+    public static LeaseTable Create(StoreAddress store) =>
         store.IsPostgres ? new PostgresLeaseTable(store) : new SqliteLeaseTable(store);
 
     /// <summary>
@@ -68,7 +68,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     /// other methods.
     /// </summary>
     /// <exception cref="Hosting.ClusterStartException">The database cannot be used.</exception>
-    public async Task<LivenessLock> EnterAsync()
+    public async Task<LivenessLock> PrepareAsync()
     {
         if (_lock is { IsHeld: true })
             return _lock;
@@ -83,7 +83,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     /// Acquires the leases that no other owner holds, and returns their fencing tokens by name. Each name may occur
     /// only once.
     /// </summary>
-    public async Task<Dictionary<string, long>> TakeAsync(IReadOnlyCollection<LeaseSettings> leases)
+    public async Task<Dictionary<string, long>> AcquireAsync(IReadOnlyCollection<LeaseSettings> leases)
     {
         var holders = await RunAsync(
                 leases,
@@ -150,7 +150,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     /// <summary>
     /// Whether the table already exists, perhaps created by an administrator, so that no migration must be tried.
     /// </summary>
-    protected abstract Task<bool> IsProvidedAsync(StoreLine connection);
+    protected abstract Task<bool> IsProvidedAsync(StoreConnection connection);
 
     protected abstract Task<LivenessLock> TakeLockAsync(long incarnationId);
 

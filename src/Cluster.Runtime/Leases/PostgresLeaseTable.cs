@@ -22,7 +22,7 @@ internal sealed class PostgresLeaseTable(StoreAddress store) : LeaseTable(store)
     /// <summary>
     /// Checks whether the table exists, because a role that may use it need not have the privilege to create it.
     /// </summary>
-    protected override async Task<bool> IsProvidedAsync(StoreLine connection) =>
+    protected override async Task<bool> IsProvidedAsync(StoreConnection connection) =>
         await connection
             .ReadAsync(db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", Store.Table(Name))))
             .ConfigureAwait(false) > 0;
@@ -33,7 +33,7 @@ internal sealed class PostgresLeaseTable(StoreAddress store) : LeaseTable(store)
         try
         {
             // The lock is shared, because the server may not have noticed yet that the previous session has ended.
-            const string Take = $"SELECT {PostgresConnections.ThisServer} FROM pg_advisory_lock_shared(@life)";
+            const string Take = $"SELECT {PostgresConnections.ServerRunIdSql} FROM pg_advisory_lock_shared(@life)";
             var liveness = new LivenessLock(await db.CountAsync(Take, ("life", incarnationId)).ConfigureAwait(false));
             _ = HoldAsync(liveness, (NpgsqlConnection)db.Connection);
             return liveness;
@@ -46,10 +46,11 @@ internal sealed class PostgresLeaseTable(StoreAddress store) : LeaseTable(store)
     }
 
     protected override string CrashCondition(long incarnationId) =>
-        $"AND doubted <= {Store.Sql.NowMs} AND server = {PostgresConnections.ThisServer} AND (SELECT "
+        $"AND doubted <= {Store.Sql.NowMs} AND server = {PostgresConnections.ServerRunIdSql} AND (SELECT "
         + "pg_try_advisory_xact_lock(@life))";
 
-    protected override TimeSpan LockGracePeriod(LeaseSettings lease) => LeaseHold.WithoutLock(lease.TimeoutSettings);
+    protected override TimeSpan LockGracePeriod(LeaseSettings lease) =>
+        HeldLease.DurationWithoutLock(lease.TimeoutSettings);
 
     /// <summary>
     /// Keeps the lock's connection open. When either the lock or the connection ends, the other is ended too.

@@ -15,7 +15,7 @@ internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
 
     private string Folder => SqliteMembershipTable.FolderOf(Store);
 
-    protected override Task<bool> IsProvidedAsync(StoreLine connection) => Task.FromResult(false);
+    protected override Task<bool> IsProvidedAsync(StoreConnection connection) => Task.FromResult(false);
 
     protected override Task<LivenessLock> TakeLockAsync(long incarnationId)
     {

@@ -50,7 +50,7 @@ public sealed class StoreLease : Lease
                     + $"give {2 * LeaseRenewer.Tick.TotalMilliseconds} ms or more.",
                 nameof(settings)
             );
-        _renewer = LeaseRenewer.Of(system);
+        _renewer = LeaseRenewer.For(system);
     }
 
     /// <summary>
@@ -64,13 +64,13 @@ public sealed class StoreLease : Lease
 
     /// <inheritdoc />
     public override Task<bool> Acquire(Action<Exception?>? leaseLostCallback) =>
-        _renewer.AskAsync(new LeaseWish(Settings, Takes: true, leaseLostCallback));
+        _renewer.RequestAsync(new LeaseRequest(Settings, IsAcquire: true, leaseLostCallback));
 
     /// <summary>
     /// Releases the lease, which this node stops holding at once. Returns true when the database has recorded the
     /// release, even if the lease was not held.
     /// </summary>
-    public override Task<bool> Release() => _renewer.AskAsync(new LeaseWish(Settings, Takes: false, null));
+    public override Task<bool> Release() => _renewer.RequestAsync(new LeaseRequest(Settings, IsAcquire: false, null));
 
     /// <summary>
     /// Returns whether the lease is held, judging by the time since its last renewal. It makes no remote call, and is

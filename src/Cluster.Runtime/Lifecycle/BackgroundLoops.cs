@@ -28,7 +28,7 @@ internal sealed class BackgroundLoops
                     }
                     catch (Exception cause) when (!_stop.IsCancellationRequested)
                     {
-                        log.DutyFailed(cause);
+                        log.BackgroundLoopFailed(cause);
                     }
                 }
             })

@@ -29,7 +29,7 @@ internal sealed class ClusterNode
         Controllers = new ControllerRegistry(settings, state.Store.IsPostgres);
         Membership = createMembership(Controllers);
         _features = [Membership, new ControllersFeature(state, Controllers)];
-        Stages = new NodeStages(state, Membership, _features, Doubts, Migrations);
+        Stages = new NodeStages(state, Membership, _features, SettingWarnings, Migrations);
     }
 
     public NodeState State { get; }
@@ -44,7 +44,7 @@ internal sealed class ClusterNode
     public NodeStages Stages { get; }
 
     /// <summary>Warnings about settings that are probably mistakes. They are logged at the start.</summary>
-    public List<string> Doubts { get; } = [];
+    public List<string> SettingWarnings { get; } = [];
 
     /// <summary>
     /// The migrations of the application's own tables, which are applied after those of the features.
@@ -56,7 +56,7 @@ internal sealed class ClusterNode
     /// </summary>
     /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
     /// <exception cref="ClusterStartException">There is no database that the node can use.</exception>
-    public static ClusterNode Of(AkkaConfigurationBuilder akka) =>
+    public static ClusterNode GetOrAdd(AkkaConfigurationBuilder akka) =>
         Find(akka) ?? ExistingCluster.Attach(akka, section: null);
 
     public static ClusterNode? Find(AkkaConfigurationBuilder akka) =>
@@ -74,7 +74,7 @@ internal sealed class ClusterNode
     {
         PackageVersions.Verify();
         var node = new ClusterNode(state, settings, createMembership);
-        node.Doubts.AddRange(state.Options.Store.Doubts());
+        node.SettingWarnings.AddRange(state.Options.Store.Warnings());
         s_nodes.Add(akka, node);
         akka.Setups.OfType<StorePasswordSetup>().LastOrDefault()?.ApplyTo(state.Store);
         akka.AddSetup(new NodeSetup(state));

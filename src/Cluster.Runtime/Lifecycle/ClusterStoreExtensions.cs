@@ -77,7 +77,7 @@ public static class ClusterStoreExtensions
         if (services.Any(service => service.ServiceType == typeof(ClusterNode)))
             return services;
         return services
-            .AddSingleton(provider => ClusterNode.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()))
+            .AddSingleton(provider => ClusterNode.GetOrAdd(provider.GetRequiredService<AkkaConfigurationBuilder>()))
             .AddSingleton(provider => provider.GetRequiredService<ClusterNode>().State)
             .AddSingleton(provider => provider.GetRequiredService<ClusterNode>().Controllers)
             .AddSingleton<IControllers, ControllerClient>()

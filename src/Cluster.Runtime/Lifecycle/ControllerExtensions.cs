@@ -35,9 +35,9 @@ public static class ControllerExtensions
     {
         ArgumentNullException.ThrowIfNull(akka);
         ClusterNode
-            .Of(akka)
+            .GetOrAdd(akka)
             .Controllers.Add(
-                name ?? ControllerNames.Of(typeof(T)),
+                name ?? ControllerNames.FromType(typeof(T)),
                 configure,
                 ActivatorUtilities.GetServiceOrCreateInstance<T>
             );

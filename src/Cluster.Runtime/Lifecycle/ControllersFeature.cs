@@ -41,14 +41,14 @@ internal sealed class ControllersFeature(NodeState node, ControllerRegistry cont
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.Show("controllers.held", "controller", "Controllers that run here.", () =>
+        node.Meters.ObserveCount("controllers.held", "controller", "Controllers that run here.", () =>
             controllers.Host?.Rows.Count(row => row.IncarnationId == membership.Self.Id) ?? 0
         );
         controllers.Host?.BeginHosting();
     }
 
     public override Task StopServingAsync() =>
-        controllers.Host?.LeaveAsync(isToldToStop: node.End is null) ?? Task.CompletedTask;
+        controllers.Host?.LeaveAsync(isGracefulStop: node.End is null) ?? Task.CompletedTask;
 
     public override Task LeftAsync() => controllers.Host?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }

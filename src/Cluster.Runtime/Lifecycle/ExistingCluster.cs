@@ -45,16 +45,16 @@ internal static class ExistingCluster
         var options = new RuntimeOptions { Node = { Name = DefaultName(config) } };
         var (bindErrors, _, warnings) = ClusterOptionsBinder.Bind(options, RuntimeKeysOf(section));
         if (bindErrors.IsEmpty && options.Store.IsEmpty)
-            options.Store = JournalDatabase.Of(config);
+            options.Store = JournalDatabase.Find(config);
         options.Downing = new DowningOptions();
-        var errors = bindErrors.IsEmpty ? bindErrors.AddRange(options.Faults()) : bindErrors;
+        var errors = bindErrors.IsEmpty ? bindErrors.AddRange(options.Validate()) : bindErrors;
         if (!errors.IsEmpty)
             throw new ClusterStartException(string.Join('\n', errors));
 
         var state = new NodeState(options, ownsCluster: false);
         var node = ClusterNode.Add(akka, state, section, _ => new ExistingClusterFeature(state));
-        node.Doubts.AddRange(warnings);
-        node.Doubts.AddRange(
+        node.SettingWarnings.AddRange(warnings);
+        node.SettingWarnings.AddRange(
             from key in s_ignoredKeys
             where section.GetSection(key).Exists()
             select $"{section.Path}:{key} is ignored: "

@@ -26,14 +26,14 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
         if (cluster.DowningProvider is StoreDowningProvider)
         {
             var provided = await NodeSetup
-                .Of(system)!
-                .OfDowningProvider.Task.WaitAsync(context.Stopping)
+                .Find(system)!
+                .DowningProviderMembership.Task.WaitAsync(context.Stopping)
                 .ConfigureAwait(false);
-            if (provided.Database == Node.Origin!.Here)
+            if (provided.Database == Node.Origin!.CurrentIdentity)
                 return provided.Membership;
         }
 
-        var table = MembershipTable.At(Node.Store, Node.Times);
+        var table = MembershipTable.Create(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
         var membership = new MembershipAgent(
             system,

@@ -17,7 +17,7 @@ internal static class JournalDatabase
 
     /// <summary>Returns the options for the journal's database.</summary>
     /// <exception cref="ClusterStartException">There is no journal, or the node cannot use its database.</exception>
-    public static StoreOptions Of(Config config)
+    public static StoreOptions Find(Config config)
     {
         var plugin = ReadSetting(config, "akka.persistence.journal.plugin");
         if (plugin.Length == 0 || plugin.EndsWith(".inmem", StringComparison.Ordinal))
@@ -55,7 +55,7 @@ internal static class JournalDatabase
     /// </summary>
     private static StoreOptions OnPostgres(string connection, string schema)
     {
-        var text = PostgresText.Parse(connection);
+        var text = PostgresConnectionString.Parse(connection);
         var journalSchema = schema is "" or "public"
             ? CommaList
                 .Split(text.SearchPath ?? "")

@@ -16,7 +16,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
 
     public override IEnumerable<string?> Warnings =>
-        [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.Refusal(isAnybodyIn: true)];
+        [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.RejectionReason(hasMembers: true)];
 
     /// <summary>Whether the node has merged its settings with the cluster's.</summary>
     public bool HasSharedSettings { get; private set; }
@@ -37,36 +37,39 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership) =>
-        membership.StoreLostCommits += context.Log.WentBack;
+        membership.StoreLostCommits += context.Log.CommitsPossiblyLost;
 
     public override async Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
         await ShareSettingsAsync(context, membership).ConfigureAwait(false);
         context.WhileAlive.Start(Node.Events.RunAsync, context.Log);
-        if (Node.Origin is { } origin && origin.Here != origin.Before)
-            Node.Events.Note(db => origin.WriteAsync(db, Node.Store));
+        if (Node.Origin is { } origin && origin.CurrentIdentity != origin.RecordedIdentity)
+            Node.Events.Enqueue(db => origin.WriteAsync(db, Node.Store));
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        Node.Meters.Show("node.serving", "node", "1 while this node is a member and reaches the database.", () =>
-            Node.State == HostState.Serving ? 1 : 0
+        Node.Meters.ObserveCount(
+            "node.serving",
+            "node",
+            "1 while this node is a member and reaches the database.",
+            () => Node.State == HostState.Serving ? 1 : 0
         );
-        Node.Meters.Show("members.heard", "node", "Members that this node can reach, itself included.", () =>
+        Node.Meters.ObserveCount("members.heard", "node", "Members that this node can reach, itself included.", () =>
             membership.Snapshot.Members.Count(membership.IsReachable)
         );
     }
 
     public override async Task StoppedAsync()
     {
-        await Node.AdminLine.DisposeAsync().ConfigureAwait(false);
+        await Node.AdminConnection.DisposeAsync().ConfigureAwait(false);
         Node.Meters.Dispose();
     }
 
     /// <summary>Adds this node's values to the shared settings, and waits until it has read the result.</summary>
     private async Task ShareSettingsAsync(NodeContext context, MembershipAgent membership)
     {
-        var own = LiveOptions.Of(Node.Options);
+        var own = LiveOptions.FromConfiguration(Node.Options);
         var shared = membership.Snapshot.Live;
         while (
             !membership.Ended.IsCompleted
@@ -76,7 +79,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
             try
             {
                 shared = await Node
-                    .AdminLine.TransactAsync(db => new SettingTable(Node.Store, db).ChangeAsync(WithOwn))
+                    .AdminConnection.TransactAsync(db => new SettingTable(Node.Store, db).ChangeAsync(WithOwn))
                     .ConfigureAwait(false);
             }
             catch (StoreUnavailableException)
@@ -87,10 +90,10 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
             await Task.Delay(RetryAfter, context.Stopping).ConfigureAwait(false);
         }
         foreach (var difference in membership.Snapshot.Live.DifferencesTo(own))
-            context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
+            context.Log.SettingDiffers(difference.Key, difference.Here, difference.Cluster);
         HasSharedSettings = true;
 
         LiveSettings WithOwn(LiveSettings settings) =>
-            settings.Joined(membership.Snapshot.Cluster, membership.Self.Name, own);
+            settings.WithJoinedNode(membership.Snapshot.Cluster, membership.Self.Name, own);
     }
 }

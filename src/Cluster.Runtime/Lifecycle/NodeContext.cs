@@ -25,7 +25,7 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     public required CancellationToken Stopping { get; init; }
 
     /// <summary>Warnings about settings that were logged at the start.</summary>
-    public required IReadOnlyList<string> Doubts { get; init; }
+    public required IReadOnlyList<string> SettingWarnings { get; init; }
 
     /// <summary>The current warnings of all features.</summary>
     public required Func<IEnumerable<string>> Warnings { get; init; }
@@ -51,18 +51,18 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     public void Run(BackgroundTask task) => WhileServing.Start(stop => Tasks.RunAsync(task, stop), Log);
 
     /// <summary>Shows in the health check what the start waits for, and logs the first reason.</summary>
-    public void Waits(string reason)
+    public void ReportWait(string reason)
     {
         if (node.WaitsFor is null)
-            Log.Waits(reason);
+            Log.StartWaiting(reason);
         node.WaitsFor = reason;
     }
 
-    /// <summary>Like <see cref="Waits"/>, but also logs each different reason that follows the first.</summary>
-    public void WaitsForDatabase(string reason)
+    /// <summary>Like <see cref="ReportWait"/>, but also logs each different reason that follows the first.</summary>
+    public void ReportDatabaseWait(string reason)
     {
         if (_databaseReasons.IsNew(reason))
-            Log.Waits(reason);
+            Log.StartWaiting(reason);
         node.WaitsFor = reason;
     }
 }

@@ -76,7 +76,7 @@ internal abstract class NodeFeature
 
 /// <summary>Why a readiness probe did not pass.</summary>
 /// <param name="Reason">The text that the health check shows.</param>
-/// <param name="IsOfTheDatabase">
+/// <param name="IsCausedByDatabase">
 /// Whether the database is the cause, so that a restart of the node would not help.
 /// </param>
-internal sealed record ProbeFailure(string Reason, bool IsOfTheDatabase);
+internal sealed record ProbeFailure(string Reason, bool IsCausedByDatabase);

@@ -69,7 +69,7 @@ internal sealed class NodeStages
         )
         {
             Stopping = _host?.ApplicationStopping ?? CancellationToken.None,
-            Doubts = _settingWarnings,
+            SettingWarnings = _settingWarnings,
             Warnings = () => Warnings,
             Restart = Restart,
         };
@@ -84,7 +84,7 @@ internal sealed class NodeStages
         finally
         {
             foreach (var warning in _settingWarnings)
-                _context.Log.Doubtful(warning);
+                _context.Log.SettingWarning(warning);
         }
     }
 
@@ -106,7 +106,7 @@ internal sealed class NodeStages
         }
         catch (ClusterStartException rejection)
         {
-            _context!.Log.Refused(rejection.Message);
+            _context!.Log.StartRejected(rejection.Message);
             EndWith(new NodeEnd(rejection.ExitCode, rejection.Message, Restarts: false));
         }
         catch (OperationCanceledException) when (IsApplicationStopping)
@@ -119,12 +119,12 @@ internal sealed class NodeStages
             // others.
             if (IsApplicationStopping || _node.IsStopping)
                 return;
-            _context!.Log.Failed(cause);
+            _context!.Log.NodeLoopFailed(cause);
             EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, Restarts: false));
         }
         if (_node.End is not { } end)
             return;
-        if (_node.OwnsCluster && TestHost.Runs(_context!.Services))
+        if (_node.OwnsCluster && TestHost.IsTestHost(_context!.Services))
             throw new ClusterStartException(end.ExitCode, end.Reason);
         _host?.StopApplication();
     }
@@ -149,7 +149,7 @@ internal sealed class NodeStages
 
     private async Task RunAsync(NodeContext context)
     {
-        context.Log.Starts(
+        context.Log.NodeStarting(
             _node.Name,
             StoreLocation.Describe(_node.Store),
             Cluster.Get(context.System).SelfAddress.ToString()
@@ -161,7 +161,7 @@ internal sealed class NodeStages
             .RunAsync(
                 _node.Store,
                 [.. _features.SelectMany(feature => feature.Migrations), .. _applicationMigrations],
-                context.WaitsForDatabase,
+                context.ReportDatabaseWait,
                 [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()],
                 context.Stopping
             )
@@ -223,12 +223,12 @@ internal sealed class NodeStages
                 && await feature.ProbeAsync().ConfigureAwait(false) is { } failure
             )
             {
-                if (failure.IsOfTheDatabase || membership.StoreFault is not null)
+                if (failure.IsCausedByDatabase || membership.StoreError is not null)
                     failingSince = Stopwatch.GetTimestamp();
                 if (!_node.OwnsCluster)
-                    context.Waits(failure.Reason); // Only the application may restart its own node.
-                else if (failure.IsOfTheDatabase)
-                    context.WaitsForDatabase(failure.Reason);
+                    context.ReportWait(failure.Reason); // Only the application may restart its own node.
+                else if (failure.IsCausedByDatabase)
+                    context.ReportDatabaseWait(failure.Reason);
                 _node.WaitsFor = failure.Reason;
                 if (_node.OwnsCluster && Stopwatch.GetElapsedTime(failingSince) > ProbeTimeout)
                 {
@@ -237,7 +237,7 @@ internal sealed class NodeStages
                         $"{failure.Reason}, for {ProbeTimeout.TotalSeconds} s",
                         Restarts: true
                     );
-                    context.Log.Ends(end.Reason);
+                    context.Log.IncarnationEnding(end.Reason);
                     EndWith(end);
                     return false;
                 }
@@ -262,7 +262,7 @@ internal sealed class NodeStages
 
     private void Restart(string reason)
     {
-        _context!.Log.Ends(reason);
+        _context!.Log.IncarnationEnding(reason);
         EndWith(new NodeEnd(ExitCodes.Down, reason, Restarts: true), isRequestedRestart: true);
         _ = Task.Run(() => _host?.StopApplication()); // On another thread, because the stop waits for the caller.
     }

@@ -26,14 +26,14 @@ internal sealed class OwnClusterFeature : MembershipFeature
     {
         _controllers = controllers;
         _secret = secret;
-        Ways = new LinkWays(
+        Routes = new LinkRoutes(
             secret,
             () => node.Membership is { Joined.IsCompleted: true } membership ? membership.Snapshot.Incarnations : [],
             address => node.Membership?.Suspect(address)
         );
     }
 
-    public LinkWays Ways { get; }
+    public LinkRoutes Routes { get; }
 
     /// <summary>
     /// The rules by which the node resolves a network partition. They are the defaults until the node begins to join.
@@ -46,9 +46,10 @@ internal sealed class OwnClusterFeature : MembershipFeature
     /// <summary>
     /// Relays broken links; null before the node begins to join, and if <see cref="DowningOptions.Strict"/> is set.
     /// </summary>
-    public Detours? Detours { get; private set; }
+    public RelayedLinks? RelayedLinks { get; private set; }
 
-    public override IEnumerable<string?> Warnings => [.. CheckSettings(), .. Detours?.Warnings ?? [], .. base.Warnings];
+    public override IEnumerable<string?> Warnings =>
+        [.. CheckSettings(), .. RelayedLinks?.Warnings ?? [], .. base.Warnings];
 
     private DowningOptions Downing => Node.Options.Downing;
 
@@ -60,7 +61,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
                 $"{SeedNodes} is set, which can form a second cluster. "
                     + "Remove it: nodes find each other through the database."
             );
-        if (Ways.Transport is null || config.GetStringList("akka.remote.enabled-transports").Count > 1)
+        if (Routes.Transport is null || config.GetStringList("akka.remote.enabled-transports").Count > 1)
         {
             throw new ClusterStartException(
                 "akka.remote names a transport of its own, which would not ask for Cluster:Secret. "
@@ -75,7 +76,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
         var cluster = Cluster.Get(system);
         Witnesses = new Witnesses(Downing.WitnessList, context.Log);
         system.RegisterOnTermination(Witnesses.Dispose);
-        Rules = DowningRules.Of(Downing, context.Services.GetService<ISplitBrainResolver>()) with
+        Rules = DowningRules.Create(Downing, context.Services.GetService<ISplitBrainResolver>()) with
         {
             WitnessesSeen = Witnesses.SeenWithin,
             IsSpared = Downing.Strict
@@ -83,17 +84,17 @@ internal sealed class OwnClusterFeature : MembershipFeature
                 : null,
         };
 
-        var table = MembershipTable.At(Node.Store, Node.Times);
+        var table = MembershipTable.Create(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
         var originalClusterWait = Node.Origin!.HasMoved
-            ? new OriginalClusterWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address)))
+            ? new OriginalClusterWait(address => Routes.Transport!.Dialler.CanReachAsync(Address.Parse(address)))
             : null;
         var joiner = new OwnClusterJoiner(
             system,
             cluster,
             table,
             self,
-            Rules.Shared(Downing),
+            Rules.ToSharedSettings(Downing),
             _secret.Fingerprints,
             Node.Options,
             Task.WhenAll(context.WarmUps),
@@ -122,8 +123,15 @@ internal sealed class OwnClusterFeature : MembershipFeature
         });
         if (Downing.Strict)
             return;
-        Detours = new Detours(membership, Ways, Ways.Transport!, Downing.Heartbeat, Node.Events.Tell, context.Log);
-        context.WhileAlive.Start(Detours.RunAsync, context.Log);
+        RelayedLinks = new RelayedLinks(
+            membership,
+            Routes,
+            Routes.Transport!,
+            Downing.Heartbeat,
+            Node.Events.Report,
+            context.Log
+        );
+        context.WhileAlive.Start(RelayedLinks.RunAsync, context.Log);
     }
 
     private IEnumerable<string> CheckSettings()
@@ -133,8 +141,8 @@ internal sealed class OwnClusterFeature : MembershipFeature
         var members = membership.Snapshot.Members.UnionBy([membership.Self], member => member.Id).ToList();
         return
         [
-            .. SettingsChecks.OfAkka(system.Settings.Config, members.Count),
-            .. SettingsChecks.OfDowning(Downing, Rules.Resolver, members),
+            .. SettingsChecks.CheckAkka(system.Settings.Config, members.Count),
+            .. SettingsChecks.CheckDowning(Downing, Rules.Resolver, members),
         ];
     }
 }

@@ -7,7 +7,9 @@ namespace ActorCluster.Lifecycle;
 /// Checks that the application has only one version of the packages that use each other's internal types. A mix would
 /// otherwise fail at some later call with a <see cref="MissingMemberException"/> or a <see cref="TypeLoadException"/>.
 /// </summary>
-/// <remarks>Packages of other versions call this class, so its name and its members' signatures must not change.</remarks>
+/// <remarks>
+/// Packages of other versions call this class, so its name and its members' signatures must not change.
+/// </remarks>
 internal static class PackageVersions
 {
     private static readonly string[] s_packages =

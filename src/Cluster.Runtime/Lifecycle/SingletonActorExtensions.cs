@@ -58,7 +58,7 @@ public static class SingletonActorExtensions
                     + $"give 0 to {BufferSizeMax}."
             );
 
-        var node = ClusterNode.Of(akka);
+        var node = ClusterNode.GetOrAdd(akka);
         var proxy = new TaskCompletionSource<IActorRef>(TaskCreationOptions.RunContinuationsAsynchronously);
         node.Controllers.Add(
             name,

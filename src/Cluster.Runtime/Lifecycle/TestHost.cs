@@ -14,7 +14,7 @@ internal sealed class TestHost
         "Microsoft.AspNetCore.Hosting.Server.IServer, Microsoft.AspNetCore.Hosting.Server.Abstractions";
 
     /// <summary>Whether the host is marked, or uses ASP.NET Core's test server.</summary>
-    public static bool Runs(IServiceProvider services) =>
+    public static bool IsTestHost(IServiceProvider services) =>
         services.GetService<TestHost>() is not null
         || (
             Type.GetType(WebServerTypeName) is { } server
@@ -25,7 +25,7 @@ internal sealed class TestHost
     /// Whether <c>WebApplicationFactory</c>, or a tool such as <c>dotnet ef</c>, has called the entry point on this
     /// thread.
     /// </summary>
-    public static bool CallsTheEntryPoint() =>
+    public static bool IsCallingEntryPoint() =>
         new StackTrace()
             .GetFrames()
             .Any(frame =>

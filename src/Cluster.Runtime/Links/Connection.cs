@@ -20,7 +20,7 @@ internal sealed class Connection(SslStream stream, long frameBytesMax) : IDispos
     private readonly PipeWriter _writer = PipeWriter.Create(stream, new(minimumBufferSize: RecordBytes));
 
     /// <summary>Whether the exception means that a connection has ended, or could not be established.</summary>
-    public static bool IsBreak(Exception cause) =>
+    public static bool IsConnectionFailure(Exception cause) =>
         cause
             is IOException
                 or SocketException
@@ -68,7 +68,7 @@ internal sealed class Connection(SslStream stream, long frameBytesMax) : IDispos
     /// <summary>
     /// Copies all incoming bytes to another connection, with backpressure, until either connection ends.
     /// </summary>
-    public async Task PassToAsync(Connection other, CancellationToken cancel) =>
+    public async Task CopyToAsync(Connection other, CancellationToken cancel) =>
         await _reader.CopyToAsync(other._writer, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     public void Dispose() => stream.Dispose();

@@ -31,7 +31,7 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
         };
 
     /// <summary>Returns the timeout for one connection attempt, whether outbound or inbound.</summary>
-    public static CancellationTokenSource Limit(CancellationToken stop)
+    public static CancellationTokenSource CreateAttemptTimeout(CancellationToken stop)
     {
         var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(ConnectTimeout);
@@ -50,7 +50,7 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
                 .Last();
 
     /// <summary>Opens a plain TCP connection. The peer's kernel accepts it, however busy its node is.</summary>
-    public async Task<Socket> KnockAsync(Address at, CancellationToken cancel)
+    public async Task<Socket> ConnectTcpAsync(Address at, CancellationToken cancel)
     {
         var address = await ResolveAsync(at.Host, cancel).ConfigureAwait(false);
         var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -69,7 +69,7 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
     /// <summary>Connects to a node and authenticates as the TLS client.</summary>
     public async Task<Connection> DialAsync(Address to, CancellationToken cancel)
     {
-        var socket = await KnockAsync(to, cancel).ConfigureAwait(false);
+        var socket = await ConnectTcpAsync(to, cancel).ConfigureAwait(false);
         return await SecureAsync(socket, AuthenticateAsync).ConfigureAwait(false);
 
         Task AuthenticateAsync(SslStream tls) =>

@@ -28,7 +28,7 @@ internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
     public Task Add(Address peer)
     {
         End(peer);
-        return (_owners[LinkWays.KeyOf(peer)] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+        return (_owners[LinkRoutes.KeyOf(peer)] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
     }
 
     protected override void TellInternal(object message, IActorRef sender)
@@ -39,7 +39,7 @@ internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
 
     private void End(Address peer)
     {
-        if (_owners.TryRemove(LinkWays.KeyOf(peer), out var owner))
+        if (_owners.TryRemove(LinkRoutes.KeyOf(peer), out var owner))
             owner.SetResult();
     }
 }

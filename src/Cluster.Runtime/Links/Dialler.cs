@@ -5,10 +5,10 @@ using Akka.Remote.Transport;
 namespace ActorCluster.Links;
 
 /// <summary>
-/// Opens connections to other nodes, directly or through the intermediate node that <see cref="LinkWays"/> currently
+/// Opens connections to other nodes, directly or through the intermediate node that <see cref="LinkRoutes"/> currently
 /// names. Thread-safe.
 /// </summary>
-internal sealed class Dialler(Connector connector, LinkWays routes, CancellationToken stop)
+internal sealed class Dialler(Connector connector, LinkRoutes routes, CancellationToken stop)
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
@@ -32,17 +32,17 @@ internal sealed class Dialler(Connector connector, LinkWays routes, Cancellation
     /// </exception>
     public async Task<(Connection Connection, bool IsRelayed)> DialAsync(Address peer, TimeSpan timeout, Task abandoned)
     {
-        var member = routes.MemberAt(LinkWays.KeyOf(peer));
+        var member = routes.MemberAt(LinkRoutes.KeyOf(peer));
         var startedAt = Stopwatch.GetTimestamp();
         while (true)
         {
-            using var attemptTimeout = Connector.Limit(stop);
-            var through = routes.To(peer);
+            using var attemptTimeout = Connector.CreateAttemptTimeout(stop);
+            var through = routes.IntermediateFor(peer);
             var attempt = through is null
                 ? connector.DialAsync(peer, attemptTimeout.Token)
-                : Passage.DialAsync(connector, peer, through, attemptTimeout.Token);
+                : RelayedConnection.DialAsync(connector, peer, through, attemptTimeout.Token);
             while (await Task.WhenAny(attempt, Task.Delay(CheckInterval)).ConfigureAwait(false) != attempt)
-                if (ShouldGiveUp() || routes.To(peer) != through)
+                if (ShouldGiveUp() || routes.IntermediateFor(peer) != through)
                     await attemptTimeout.CancelAsync().ConfigureAwait(false);
             try
             {
@@ -52,13 +52,13 @@ internal sealed class Dialler(Connector connector, LinkWays routes, Cancellation
                 connection.Dispose();
                 throw new OperationCanceledException();
             }
-            catch (Exception cause) when (Connection.IsBreak(cause))
+            catch (Exception cause) when (Connection.IsConnectionFailure(cause))
             {
-                if (routes.To(peer) != through && !ShouldGiveUp())
+                if (routes.IntermediateFor(peer) != through && !ShouldGiveUp())
                     continue;
                 if (member is not null && !ShouldGiveUp())
                 {
-                    routes.Missed(member);
+                    routes.ReportUnreachable(member);
                     await Task.Delay(RetryDelay).ConfigureAwait(false);
                 }
                 if (member is null || ShouldGiveUp())
@@ -72,26 +72,28 @@ internal sealed class Dialler(Connector connector, LinkWays routes, Cancellation
             stop.IsCancellationRequested
             || abandoned.IsCompleted
             || Stopwatch.GetElapsedTime(startedAt) > timeout * 0.9
-            || (member is not null && routes.MemberAt(LinkWays.KeyOf(peer))?.Id != member.Id);
+            || (member is not null && routes.MemberAt(LinkRoutes.KeyOf(peer))?.Id != member.Id);
     }
 
     /// <summary>
     /// Whether a node accepts a connection now: directly, or through the intermediate node <paramref name="through"/>.
     /// </summary>
-    public async Task<bool> ReachesAsync(Address peer, Address? through = null)
+    public async Task<bool> CanReachAsync(Address peer, Address? through = null)
     {
-        using var attemptTimeout = Connector.Limit(stop);
+        using var attemptTimeout = Connector.CreateAttemptTimeout(stop);
         try
         {
             if (through is null)
-                (await connector.KnockAsync(peer, attemptTimeout.Token).ConfigureAwait(false)).Dispose();
+                (await connector.ConnectTcpAsync(peer, attemptTimeout.Token).ConfigureAwait(false)).Dispose();
             else
                 (
-                    await Passage.DialAsync(connector, peer, through, attemptTimeout.Token).ConfigureAwait(false)
+                    await RelayedConnection
+                        .DialAsync(connector, peer, through, attemptTimeout.Token)
+                        .ConfigureAwait(false)
                 ).Dispose();
             return true;
         }
-        catch (Exception cause) when (Connection.IsBreak(cause))
+        catch (Exception cause) when (Connection.IsConnectionFailure(cause))
         {
             return false;
         }

@@ -29,10 +29,10 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     /// <summary>
     /// Whether this node has opened the link. Only Akka.Remote knows which node an inbound link belongs to.
     /// </summary>
-    public bool IsDialled { get; init; }
+    public bool IsOutbound { get; init; }
 
     /// <summary>Whether this node has opened the link through an intermediate node.</summary>
-    public bool IsDetour { get; init; }
+    public bool IsRelayed { get; init; }
 
     /// <summary>The time since the last frame arrived.</summary>
     public TimeSpan SilentFor =>
@@ -94,7 +94,7 @@ internal sealed class Link(Connection connection, Address local, Address remote)
                 Interlocked.Add(ref _unsentBytes, -bytes);
             }
         }
-        catch (Exception cause) when (Connection.IsBreak(cause))
+        catch (Exception cause) when (Connection.IsConnectionFailure(cause))
         {
             // Leaves time to read the frames that have already arrived, because they may say why the peer has gone.
             await _closed.Task.WaitAsync(LastFramesTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -113,7 +113,7 @@ internal sealed class Link(Connection connection, Address local, Address remote)
                 Deliver(first);
             await connection.ReadAsync(Deliver).ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is TimeoutException || Connection.IsBreak(cause))
+        catch (Exception cause) when (cause is TimeoutException || Connection.IsConnectionFailure(cause))
         {
             if (cause is InvalidDataException)
                 warn($"The link with {RemoteAddress} is closed: {cause.Message}. Give all nodes the same value.");

@@ -28,7 +28,7 @@ internal sealed class LinkTransport : Transport
     private readonly ConcurrentDictionary<Link, Task> _links = new(ReferenceEqualityComparer.Instance);
     private readonly CancellationTokenSource _stop = new();
     private readonly SemaphoreSlim _handshakeSlots = new(HandshakesMax);
-    private readonly LinkWays _routes;
+    private readonly LinkRoutes _routes;
     private readonly Connector _connector;
     private readonly DialOwners _owners;
     private TcpListener? _listener;
@@ -41,7 +41,7 @@ internal sealed class LinkTransport : Transport
         Config = config;
         SchemeIdentifier = "ssl.tcp";
         MaximumPayloadBytes = config.GetByteSize("maximum-frame-size", null)!.Value;
-        _routes = system.Settings.Setup.Get<LinkWays>().Value;
+        _routes = system.Settings.Setup.Get<LinkRoutes>().Value;
         _connector = new Connector(
             _routes.Secret,
             MaximumPayloadBytes + EnvelopeBytes,
@@ -86,7 +86,7 @@ internal sealed class LinkTransport : Transport
         var (connection, isRelayed) = await Dialler
             .DialAsync(remoteAddress, Config.GetTimeSpan("connection-timeout"), abandoned)
             .ConfigureAwait(false);
-        var link = new Link(connection, _self, remoteAddress) { IsDialled = true, IsDetour = isRelayed };
+        var link = new Link(connection, _self, remoteAddress) { IsOutbound = true, IsRelayed = isRelayed };
         _ = RunAsync(link, first: null);
         _ = link.HangUpAfterAsync(abandoned);
         return link;
@@ -117,7 +117,7 @@ internal sealed class LinkTransport : Transport
                 await _handshakeSlots.WaitAsync().ConfigureAwait(false);
                 _ = Task.Run(() => ServeInboundAsync(socket, associationListener));
             }
-            catch (Exception cause) when (Connection.IsBreak(cause))
+            catch (Exception cause) when (Connection.IsConnectionFailure(cause))
             {
                 if (!_stop.IsCancellationRequested)
                     Warn($"An inbound link cannot be accepted: {cause.Message}");
@@ -132,13 +132,13 @@ internal sealed class LinkTransport : Transport
     /// </summary>
     private async Task ServeInboundAsync(Socket socket, IAssociationEventListener associationListener)
     {
-        using var timeout = Connector.Limit(_stop.Token);
+        using var timeout = Connector.CreateAttemptTimeout(_stop.Token);
         var from = (IPEndPoint)socket.RemoteEndPoint!;
         try
         {
             using var caller = await AuthenticateAsync().ConfigureAwait(false);
             var first = await caller.ReadOneAsync(timeout.Token).ConfigureAwait(false);
-            if (Passage.TargetOf(first) is not { } targetKey)
+            if (RelayedConnection.TargetOf(first) is not { } targetKey)
             {
                 var link = new Link(caller, _self, AddressOf($"{from.Address}", from.Port));
                 associationListener.Notify(new InboundAssociation(link));
@@ -149,10 +149,10 @@ internal sealed class LinkTransport : Transport
                 using var target = await _connector
                     .DialAsync(Address.Parse(member.Address), timeout.Token)
                     .ConfigureAwait(false);
-                await Passage.CarryAsync(caller, target, _stop.Token).ConfigureAwait(false);
+                await RelayedConnection.ForwardAsync(caller, target, _stop.Token).ConfigureAwait(false);
             }
         }
-        catch (Exception cause) when (Connection.IsBreak(cause))
+        catch (Exception cause) when (Connection.IsConnectionFailure(cause))
         {
             if (cause is AuthenticationException)
                 Warn(

@@ -12,7 +12,7 @@ internal interface INodeView
     string? NotStarted => null;
 
     /// <summary>Why the database heartbeat fails; null while it succeeds.</summary>
-    string? StoreFault => null;
+    string? StoreError => null;
 
     /// <summary>Members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }

@@ -110,7 +110,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
 
     /// <summary>Why the last call to the database failed; null while the database is available.</summary>
     /// <remarks>Missing heartbeats count as a failure too, because a driver takes up to 10 s to report one.</remarks>
-    public string? StoreFault => _outage.LastError ?? (HasLostStore ? "no answer" : null);
+    public string? StoreError => _outage.LastError ?? (HasLostStore ? "no answer" : null);
 
     /// <summary>
     /// Whether this node has lost both the database and a member, so that the others may have downed it without its
@@ -148,8 +148,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
         Wake();
     }
 
-    /// <inheritdoc cref="PeerMonitor.Expect" />
-    public void Expect(Incarnation incarnation) => _expectedViaRelay[incarnation.Id] = true;
+    /// <inheritdoc cref="PeerMonitor.ExpectRecovery" />
+    public void ExpectRecovery(Incarnation incarnation) => _expectedViaRelay[incarnation.Id] = true;
 
     /// <summary>
     /// Called when a member has quarantined this node. While the database is available, this node's row says whether it
@@ -236,7 +236,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         }
         catch (Exception cause)
         {
-            _log.Failed(cause);
+            _log.NodeLoopFailed(cause);
             End(
                 new NodeEnd(ExitCodes.Invariant, $"the node's membership loop failed: {cause.Message}", Restarts: false)
             );
@@ -285,7 +285,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         var isAnyInGracePeriod = !FollowsAkka && _downer.DownMarked(snapshot, Now);
         if (AdmitsOnlyRegistered && _joined.Task.IsCompleted)
             foreach (var unregistered in _downer.DownUnregistered(members, snapshot))
-                _log.Stranger(unregistered.ToString());
+                _log.UnregisteredMemberDowned(unregistered.ToString());
         var mustJoin =
             !_joined.Task.IsCompleted || (FollowsAkka && snapshot.Find(Self.Id)?.State != IncarnationState.Up);
         if (!_isLeaving && mustJoin)
@@ -364,7 +364,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private async Task<MembershipSnapshot> DownOthersAsync(MembershipSnapshot snapshot)
     {
         foreach (var expected in _expectedViaRelay.Where(_expectedViaRelay.TryRemove))
-            _decider.Monitor.Expect(expected.Key);
+            _decider.Monitor.ExpectRecovery(expected.Key);
         var candidates = _decider.Decide(snapshot, IsReachable, _suspects.Contains, Now);
         if (FollowsAkka)
             candidates = [.. candidates.Select(c => (c.Incarnation, AllowedByAkka(c.Incarnation, c.Reasons)))];
@@ -404,7 +404,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
             )
             {
                 isDown = await Table
-                    .DownAsync(incarnation, reason, _decider.Inputs(snapshot, incarnation, reason))
+                    .DownAsync(incarnation, reason, _decider.DescribeInputs(snapshot, incarnation, reason))
                     .ConfigureAwait(false);
                 if (isDown)
                     break;
@@ -415,13 +415,16 @@ internal sealed class MembershipAgent : IAsyncDisposable
         }
         if (partitioned.Count > 0)
             changed |= await Table
-                .DownPartitionedAsync(partitioned, _decider.Inputs(snapshot, partitioned[0], DownReason.Partitioned))
+                .DownPartitionedAsync(
+                    partitioned,
+                    _decider.DescribeInputs(snapshot, partitioned[0], DownReason.Partitioned)
+                )
                 .ConfigureAwait(false);
         return changed;
     }
 
     private ImmutableArray<DownReason> AllowedByAkka(Incarnation incarnation, ImmutableArray<DownReason> reasons) =>
-        ExistingClusterJoiner.Allowed(reasons, ExistingClusterJoiner.IsMember(_cluster, incarnation));
+        ExistingClusterJoiner.AllowedReasons(reasons, ExistingClusterJoiner.IsMember(_cluster, incarnation));
 
     /// <summary>Logs newly downed nodes. A crashed node cannot read its status, so it gets no grace period.</summary>
     private MembershipSnapshot RecordDowned(MembershipSnapshot snapshot)
@@ -431,7 +434,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         );
         foreach (var incarnation in newlyDown)
         {
-            _log.IsOut(
+            _log.NodeDown(
                 incarnation.DownReason == LeftGracefully ? LogLevel.Information : LogLevel.Warning,
                 incarnation.Name,
                 incarnation.DownReason
@@ -457,11 +460,11 @@ internal sealed class MembershipAgent : IAsyncDisposable
             _joined.TrySetResult();
             var others = snapshot.Members.Where(other => other.Id != Self.Id).Select(other => other.Name);
             var ifAlone = FollowsAkka ? "no other member that runs ActorCluster" : "nobody else";
-            _log.IsIn(Self.Name, string.Join(", ", others.DefaultIfEmpty(ifAlone)));
+            _log.NodeJoined(Self.Name, string.Join(", ", others.DefaultIfEmpty(ifAlone)));
             return TimeSpan.Zero; // The row has changed, so it is read again at once.
         }
         if (outcome.WaitReason is { } reason)
-            _log.Waits(reason);
+            _log.StartWaiting(reason);
         return JoiningInterval;
     }
 
@@ -490,7 +493,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         if (_times.StoreOutageMax > TimeSpan.Zero && _outage.Duration > _times.StoreOutageMax)
             End(
                 new NodeEnd(
-                    ExitCodes.StoreMissed,
+                    ExitCodes.StoreUnavailable,
                     $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): "
                         + $"{failure.Message}",
                     Restarts: false
@@ -505,9 +508,9 @@ internal sealed class MembershipAgent : IAsyncDisposable
     {
         if (!_ended.TrySetResult(end))
             return;
-        if (end.ExitCode is ExitCodes.Refused or ExitCodes.StoreMismatch)
-            _log.Refused(end.Reason);
+        if (end.ExitCode is ExitCodes.Rejected or ExitCodes.StoreMismatch)
+            _log.StartRejected(end.Reason);
         else
-            _log.Ends(end.Reason);
+            _log.IncarnationEnding(end.Reason);
     }
 }

@@ -12,7 +12,7 @@ internal static partial class NodeLog
         "Node {Name} starts on {Store}, links at {Address}",
         EventName = "Starts"
     )]
-    public static partial void Starts(this ILogger log, string name, string store, string address);
+    public static partial void NodeStarting(this ILogger log, string name, string store, string address);
 
     [LoggerMessage(
         1002,
@@ -20,16 +20,16 @@ internal static partial class NodeLog
         "Node {Name} has joined the cluster, with {Members}",
         EventName = "IsIn"
     )]
-    public static partial void IsIn(this ILogger log, string name, string members);
+    public static partial void NodeJoined(this ILogger log, string name, string members);
 
     [LoggerMessage(1003, LogLevel.Warning, "The start waits: {Reason}", EventName = "Waits")]
-    public static partial void Waits(this ILogger log, string reason);
+    public static partial void StartWaiting(this ILogger log, string reason);
 
     [LoggerMessage(EventId = 1004, Message = "{Name} is down: {Reason}", EventName = "IsOut")]
-    public static partial void IsOut(this ILogger log, LogLevel level, string name, string reason);
+    public static partial void NodeDown(this ILogger log, LogLevel level, string name, string reason);
 
     [LoggerMessage(1005, LogLevel.Warning, "The database is unavailable: {Reason}", EventName = "StoreAway")]
-    public static partial void StoreAway(this ILogger log, string reason);
+    public static partial void StoreUnavailable(this ILogger log, string reason);
 
     [LoggerMessage(
         1006,
@@ -37,13 +37,13 @@ internal static partial class NodeLog
         "The database is available again, after {Seconds:0.0} s",
         EventName = "StoreBack"
     )]
-    public static partial void StoreBack(this ILogger log, double seconds);
+    public static partial void StoreAvailableAgain(this ILogger log, double seconds);
 
     [LoggerMessage(1007, LogLevel.Warning, "This node incarnation is ending: {Reason}", EventName = "Ends")]
-    public static partial void Ends(this ILogger log, string reason);
+    public static partial void IncarnationEnding(this ILogger log, string reason);
 
     [LoggerMessage(1008, LogLevel.Critical, "{Reason}", EventName = "Refused")]
-    public static partial void Refused(this ILogger log, string reason);
+    public static partial void StartRejected(this ILogger log, string reason);
 
     [LoggerMessage(
         1009,
@@ -51,7 +51,7 @@ internal static partial class NodeLog
         "An internal loop of the node failed; the node stops",
         EventName = "Failed"
     )]
-    public static partial void Failed(this ILogger log, Exception cause);
+    public static partial void NodeLoopFailed(this ILogger log, Exception cause);
 
     [LoggerMessage(
         1010,
@@ -59,7 +59,7 @@ internal static partial class NodeLog
         "{Key} is a setting of the classic engine and has no effect here; you can remove it",
         EventName = "Ignored"
     )]
-    public static partial void Ignored(this ILogger log, string key);
+    public static partial void ClassicSettingIgnored(this ILogger log, string key);
 
     [LoggerMessage(
         1012,
@@ -67,10 +67,10 @@ internal static partial class NodeLog
         "The witness {Witness} does not count: {Answer}",
         EventName = "WitnessMissed"
     )]
-    public static partial void WitnessMissed(this ILogger log, string witness, string answer);
+    public static partial void WitnessUnreachable(this ILogger log, string witness, string answer);
 
     [LoggerMessage(EventId = 1013, Message = "{Finding}", EventName = "Found")]
-    public static partial void Found(this ILogger log, LogLevel level, string finding);
+    public static partial void FindingReported(this ILogger log, LogLevel level, string finding);
 
     [LoggerMessage(
         1015,
@@ -79,10 +79,10 @@ internal static partial class NodeLog
             + "Change that with: actorcluster settings set",
         EventName = "Differs"
     )]
-    public static partial void Differs(this ILogger log, string key, string here, string cluster);
+    public static partial void SettingDiffers(this ILogger log, string key, string here, string cluster);
 
     [LoggerMessage(1016, LogLevel.Information, "The imported {Key} becomes {Became}: {Why}", EventName = "Imported")]
-    public static partial void Imported(this ILogger log, string key, string became, string why);
+    public static partial void SettingImported(this ILogger log, string key, string became, string why);
 
     [LoggerMessage(
         1017,
@@ -90,7 +90,7 @@ internal static partial class NodeLog
         "A background loop of the node has failed and is restarted",
         EventName = "DutyFailed"
     )]
-    public static partial void DutyFailed(this ILogger log, Exception cause);
+    public static partial void BackgroundLoopFailed(this ILogger log, Exception cause);
 
     [LoggerMessage(
         1014,
@@ -98,7 +98,7 @@ internal static partial class NodeLog
         "The diagnostics could not run this time: {Reason}",
         EventName = "NotExamined"
     )]
-    public static partial void NotExamined(this ILogger log, string reason);
+    public static partial void DiagnosticsSkipped(this ILogger log, string reason);
 
     [LoggerMessage(
         1018,
@@ -107,7 +107,7 @@ internal static partial class NodeLog
             + "Its Cluster:Store probably names a copy",
         EventName = "Stranger"
     )]
-    public static partial void Stranger(this ILogger log, string address);
+    public static partial void UnregisteredMemberDowned(this ILogger log, string address);
 
     [LoggerMessage(
         1019,
@@ -143,10 +143,10 @@ internal static partial class NodeLog
         "The database may have lost commits, as after a fail-over. Rooms and clients read it again",
         EventName = "WentBack"
     )]
-    public static partial void WentBack(this ILogger log);
+    public static partial void CommitsPossiblyLost(this ILogger log);
 
     [LoggerMessage(1022, LogLevel.Warning, "{Warning}", EventName = "Doubtful")]
-    public static partial void Doubtful(this ILogger log, string warning);
+    public static partial void SettingWarning(this ILogger log, string warning);
 
     [LoggerMessage(
         1023,
@@ -154,7 +154,7 @@ internal static partial class NodeLog
         "Retention has removed {Events} events from {Rooms} rooms",
         EventName = "Expired"
     )]
-    public static partial void Expired(this ILogger log, long events, int rooms);
+    public static partial void EventsExpired(this ILogger log, long events, int rooms);
 
     [LoggerMessage(
         1024,

@@ -14,9 +14,9 @@ internal sealed class NodeSetup(NodeState node) : Setup
     /// Completed by <c>StoreDowningProvider</c> with its incarnation and the identity of its database, so that the node
     /// can share that incarnation and needs no second row.
     /// </summary>
-    public TaskCompletionSource<(MembershipAgent Membership, string Database)> OfDowningProvider { get; } =
+    public TaskCompletionSource<(MembershipAgent Membership, string Database)> DowningProviderMembership { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Returns the actor system's setup; null for an actor system that uses only leases or downing.</summary>
-    public static NodeSetup? Of(ActorSystem system) => system.Settings.Setup.Get<NodeSetup>().GetOrElse(null!);
+    public static NodeSetup? Find(ActorSystem system) => system.Settings.Setup.Get<NodeSetup>().GetOrElse(null!);
 }

@@ -32,10 +32,13 @@ internal sealed class NodeState : INodeView
     {
         Options = options;
         OwnsCluster = ownsCluster;
-        Store = StoreLocation.Of(options.Store) with { Reach = options.Store.Reach };
-        Times = NodeTimes.Of(options.Downing, Store.IsPostgres) with { StoreOutageMax = options.Node.FrozenMax };
-        AdminLine = new StoreLine(Store);
-        Events = new EventWriter(Store, AdminLine);
+        Store = StoreLocation.Resolve(options.Store) with { BeforeAccess = options.Store.BeforeAccess };
+        Times = NodeTimes.FromOptions(options.Downing, Store.IsPostgres) with
+        {
+            StoreOutageMax = options.Node.FrozenMax,
+        };
+        AdminConnection = new StoreConnection(Store);
+        Events = new EventWriter(Store, AdminConnection);
     }
 
     public RuntimeOptions Options { get; }
@@ -53,7 +56,7 @@ internal sealed class NodeState : INodeView
     /// <summary>
     /// A connection for operators' queries and for the event log, so that no other work waits behind them.
     /// </summary>
-    public StoreLine AdminLine { get; }
+    public StoreConnection AdminConnection { get; }
 
     public EventWriter Events { get; }
 
@@ -120,11 +123,11 @@ internal sealed class NodeState : INodeView
         {
             if (_end is not null || _isStopping || !_isReady || _membership is not { } membership)
                 return HostState.NotServing;
-            return membership.StoreFault is null ? HostState.Serving : HostState.StoreUnavailable;
+            return membership.StoreError is null ? HostState.Serving : HostState.StoreUnavailable;
         }
     }
 
-    public string? StoreFault => _membership?.StoreFault;
+    public string? StoreError => _membership?.StoreError;
 
     public string? NotStarted =>
         System is null
@@ -180,5 +183,5 @@ internal sealed class NodeState : INodeView
         && membership.IsReachable(incarnation);
 
     /// <summary>Creates the row with which this node registers in the membership table.</summary>
-    public Incarnation NewRow(Cluster cluster) => Incarnation.Of(cluster, Name).With(Options, Capabilities);
+    public Incarnation NewRow(Cluster cluster) => Incarnation.Create(cluster, Name).With(Options, Capabilities);
 }

@@ -6,7 +6,7 @@ namespace ActorCluster.Membership;
 internal sealed record NodeTimes
 {
     /// <summary>The times for the default options on SQLite.</summary>
-    public static readonly NodeTimes Default = Of(new DowningOptions(), isPostgres: false);
+    public static readonly NodeTimes Default = FromOptions(new DowningOptions(), isPostgres: false);
 
     /// <summary>
     /// After a restart of PostgreSQL, all nodes retake their locks within this time. No crash can be proved before.
@@ -54,7 +54,7 @@ internal sealed record NodeTimes
     /// <summary>A node that takes longer to bootstrap a cluster is downed.</summary>
     public TimeSpan BootstrapMax { get; init; } = TimeSpan.FromSeconds(15);
 
-    public static NodeTimes Of(DowningOptions options, bool isPostgres)
+    public static NodeTimes FromOptions(DowningOptions options, bool isPostgres)
     {
         var times = new NodeTimes
         {

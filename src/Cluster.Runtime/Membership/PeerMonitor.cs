@@ -54,7 +54,7 @@ internal sealed class PeerMonitor
     /// This works only once until it is reachable, so that relayed links which deliver nothing cannot postpone downing
     /// forever.
     /// </summary>
-    public void Expect(long incarnationId)
+    public void ExpectRecovery(long incarnationId)
     {
         if (
             _observed.TryGetValue(incarnationId, out var observation)

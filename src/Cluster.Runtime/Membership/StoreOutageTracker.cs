@@ -25,7 +25,7 @@ internal sealed class StoreOutageTracker(ILogger log)
     {
         if (_lastError is null)
             return;
-        log.StoreBack(Duration.TotalSeconds);
+        log.StoreAvailableAgain(Duration.TotalSeconds);
         _lastError = null;
     }
 
@@ -39,7 +39,7 @@ internal sealed class StoreOutageTracker(ILogger log)
             _loggedReasons.Clear();
         }
         if (_loggedReasons.IsNew(error))
-            log.StoreAway(error);
+            log.StoreUnavailable(error);
         _lastError = error;
         return isFirst;
     }

@@ -24,7 +24,7 @@ internal sealed class AkkaLogger(ILoggingAdapter log) : ILogger
         Func<TState, Exception?, string> formatter
     )
     {
-        var line = StandaloneOptions.Spelled(formatter(state, exception));
+        var line = StandaloneOptions.WithHoconKeys(formatter(state, exception));
         if (logLevel >= LogLevel.Error)
             log.Error(exception, "{0}", line);
         else if (logLevel == LogLevel.Warning)

@@ -44,9 +44,9 @@ internal sealed class StandaloneJoiner(
                     );
             }
             if (settings.DifferenceTo(snapshot.Settings) is { } difference)
-                return EndWith(ExitCodes.Refused, difference);
+                return EndWith(ExitCodes.Rejected, difference);
         }
-        return new JoinOutcome(IsMember: await table.EnterAsync(snapshot.Cluster, "").ConfigureAwait(false));
+        return new JoinOutcome(IsMember: await table.MarkUpAsync(snapshot.Cluster, "").ConfigureAwait(false));
     }
 
     private static JoinOutcome EndWith(int exitCode, string reason) =>

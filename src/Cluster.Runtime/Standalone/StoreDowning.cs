@@ -21,7 +21,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     private readonly CancellationTokenSource _stop = new();
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
     private readonly AkkaLogger _log = new(Context.GetLogger());
-    private readonly NodeTimes _times = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0);
+    private readonly NodeTimes _times = NodeTimes.FromOptions(options.Downing, options.Store.Postgres.Length > 0);
     private readonly Dictionary<UniqueAddress, long> _unregisteredSince = [];
     private readonly HashSet<string> _logged = [];
     private volatile MembershipAgent? _membership;
@@ -54,15 +54,15 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         }
         catch (Exception cause)
         {
-            _log.Failed(cause);
-            NodeSetup.Of(_system)?.OfDowningProvider.TrySetException(cause);
+            _log.NodeLoopFailed(cause);
+            NodeSetup.Find(_system)?.DowningProviderMembership.TrySetException(cause);
             Stop();
         }
     }
 
     private async Task RunAsync()
     {
-        var store = StorePasswordSetup.Apply(_system, StoreLocation.Of(options.Store));
+        var store = StorePasswordSetup.Apply(_system, StoreLocation.Resolve(options.Store));
         try
         {
             var reasons = new DistinctReasons();
@@ -74,18 +74,18 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                     reason =>
                     {
                         if (reasons.IsNew(reason))
-                            _log.Waits(reason);
+                            _log.StartWaiting(reason);
                     },
                     [identity],
                     _stop.Token
                 )
                 .ConfigureAwait(false);
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
-            var setup = NodeSetup.Of(_system);
-            var table = MembershipTable.At(store, _times);
+            var setup = NodeSetup.Find(_system);
+            var table = MembershipTable.Create(store, _times);
             var self = setup?.Node.NewRow(cluster)
-                ?? Incarnation.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
-            var joiner = new StandaloneJoiner(cluster, table, self, rules.Shared(options.Downing), _times);
+                ?? Incarnation.Create(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
+            var joiner = new StandaloneJoiner(cluster, table, self, rules.ToSharedSettings(options.Downing), _times);
             await using var membership = _membership = new MembershipAgent(
                 _system,
                 table,
@@ -99,7 +99,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 _log
             );
             membership.Start();
-            setup?.OfDowningProvider.SetResult((membership, identity.Value));
+            setup?.DowningProviderMembership.SetResult((membership, identity.Value));
             var first = await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token))
                 .ConfigureAwait(false);
             if (first == membership.Ended)
@@ -107,8 +107,8 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         }
         catch (ClusterStartException rejection)
         {
-            _log.Refused(rejection.Message);
-            NodeSetup.Of(_system)?.OfDowningProvider.TrySetException(rejection);
+            _log.StartRejected(rejection.Message);
+            NodeSetup.Find(_system)?.DowningProviderMembership.TrySetException(rejection);
             Stop();
         }
         catch (OperationCanceledException)
@@ -142,7 +142,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter
             )
             {
-                _log.Ends(
+                _log.IncarnationEnding(
                     $"it can reach neither the database nor {unreachable[0].Address}, so others may continue without it"
                 );
                 Stop();
@@ -159,11 +159,11 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     private void WarnOfSettings(List<Incarnation> members)
     {
         var warnings = SettingsChecks
-            .OfDowning(options.Downing, rules.Resolver, members)
-            .Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count));
+            .CheckDowning(options.Downing, rules.Resolver, members)
+            .Append(SettingsChecks.CheckMonitoring(cluster.Settings.MonitoredByNrOfMembers, members.Count));
         foreach (var warning in warnings)
             if (warning is not null && _logged.Add(warning))
-                _log.Found(LogLevel.Warning, warning);
+                _log.FindingReported(LogLevel.Warning, warning);
     }
 
     /// <summary>

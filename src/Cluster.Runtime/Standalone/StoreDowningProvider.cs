@@ -23,8 +23,8 @@ public sealed class StoreDowningProvider : IDowningProvider
     {
         ArgumentNullException.ThrowIfNull(system);
         var config = system.Settings.Config;
-        var options = StandaloneOptions.Of(config, NodeSetup.Of(system)?.Node.Options.Store);
-        var rules = DowningRules.Of(
+        var options = StandaloneOptions.Read(config, NodeSetup.Find(system)?.Node.Options.Store);
+        var rules = DowningRules.Create(
             options.Downing,
             config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } resolverClass
                 ? CreateResolver(resolverClass)
@@ -57,7 +57,7 @@ public sealed class StoreDowningProvider : IDowningProvider
         var linkLossDetectedAfter =
             detector.GetTimeSpan("heartbeat-interval") + detector.GetTimeSpan("acceptable-heartbeat-pause");
         var databaseLossDetectedAfter = NodeTimes
-            .Of(options.Downing, options.Store.Postgres.Length > 0)
+            .FromOptions(options.Downing, options.Store.Postgres.Length > 0)
             .UnresponsiveAfter;
         return (linkLossDetectedAfter > databaseLossDetectedAfter ? linkLossDetectedAfter : databaseLossDetectedAfter)
             - TimeSpan.FromSeconds(1);

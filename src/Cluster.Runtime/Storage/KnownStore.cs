@@ -7,14 +7,14 @@ namespace ActorCluster.Storage;
 /// Records in the node's data folder which database the node has used, so that a mistake in the settings cannot start
 /// an empty history beside the real one.
 /// </summary>
-/// <param name="data">The path of the data folder. Nodes that use the same database may share it.</param>
+/// <param name="dataFolder">The path of the data folder. Nodes that use the same database may share it.</param>
 /// <param name="store">The database that is configured for this start.</param>
-internal sealed class KnownStore(string data, StoreAddress store)
+internal sealed class KnownStore(string dataFolder, StoreAddress store)
 {
     private const int DiskFull = 28;
     private const int DiskFullOnWindows = unchecked((int)0x80070070);
 
-    private readonly string _path = Path.Combine(data, "store");
+    private readonly string _path = Path.Combine(dataFolder, "store");
 
     /// <summary>
     /// Returns the statements that give a database a permanent id, which outlasts the clusters that run on it.
@@ -53,7 +53,7 @@ internal sealed class KnownStore(string data, StoreAddress store)
     /// node starts anyway.
     /// </summary>
     /// <exception cref="ClusterStartException">The data folder cannot be used.</exception>
-    public void Note(string id)
+    public void Record(string id)
     {
         var line = $"{id} {StoreLocation.Describe(store)}";
         if (Read() == line)
@@ -62,7 +62,7 @@ internal sealed class KnownStore(string data, StoreAddress store)
         var temporaryPath = $"{_path}.{Environment.ProcessId}";
         try
         {
-            Directory.CreateDirectory(data);
+            Directory.CreateDirectory(dataFolder);
             File.WriteAllText(temporaryPath, line);
             File.Move(temporaryPath, _path, overwrite: true);
         }
@@ -94,7 +94,7 @@ internal sealed class KnownStore(string data, StoreAddress store)
 
     private ClusterStartException UnusableFolderError(Exception cause) =>
         new(
-            $"Cluster:Data is '{data}', but {_path} cannot be written or read: {cause.Message.TrimEnd('.')}. "
+            $"Cluster:Data is '{dataFolder}', but {_path} cannot be written or read: {cause.Message.TrimEnd('.')}. "
                 + "Give this process write access to the folder, or name another one.",
             cause
         );

@@ -14,7 +14,7 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     /// <summary>
     /// Heartbeats, renewals and other short statements. The server's timeouts keep a paused node from blocking others.
     /// </summary>
-    public static readonly SessionKind Prompt = new(
+    public static readonly SessionKind ShortStatements = new(
         "actorcluster node",
         3,
         3,
@@ -56,7 +56,7 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         "tcp_keepalives_idle=60 tcp_keepalives_interval=120 tcp_keepalives_count=60 tcp_user_timeout=0"
     )
     {
-        IsProbed = false,
+        UsesKeepAlive = false,
     };
 
     /// <summary>Asks one of several hosts whether it accepts writes.</summary>
@@ -68,12 +68,12 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     public static readonly SessionKind Pooled = new("", 0, 0, "");
 
     /// <summary>Whether the client sends TCP keep-alives.</summary>
-    public bool IsProbed { get; private init; } = true;
+    public bool UsesKeepAlive { get; private init; } = true;
 
     /// <summary>
     /// The first statement of a PostgreSQL session. It skips settings that the server's version does not have.
     /// </summary>
-    public string SetupOf(string schema)
+    public string SetupStatement(string schema)
     {
         var values = $"idle_session_timeout=0 {Settings}"
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)

@@ -18,7 +18,7 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
     /// A fault injection hook that is awaited before each use of the database. The test kit makes it throw or wait, to
     /// simulate an outage for one node of a process.
     /// </summary>
-    public Func<Task> Reach { get; init; } = static () => Task.CompletedTask;
+    public Func<Task> BeforeAccess { get; init; } = static () => Task.CompletedTask;
 
     /// <summary>The PostgreSQL connections of this instance; each node has its own. Unused on SQLite.</summary>
     public PostgresConnections Postgres { get; } = new(ConnectionString, Schema);

@@ -18,7 +18,7 @@ internal static class StoreErrors
     /// <summary>
     /// Whether the exception has one of the types by which drivers, sockets and files report a failure.
     /// </summary>
-    public static bool IsOfTheStore(Exception cause) =>
+    public static bool IsDatabaseFailure(Exception cause) =>
         cause
             is DbException
                 or IOException
@@ -48,16 +48,16 @@ internal static class StoreErrors
         );
 
     /// <summary>Whether the statement failed because the database's encoding cannot hold one of its texts.</summary>
-    public static bool IsUnfitText(Exception? cause) =>
+    public static bool IsEncodingError(Exception? cause) =>
         Find(cause, error => error is PostgresException { SqlState: PostgresErrorCodes.UntranslatableCharacter })
             is not null;
 
     /// <summary>Explains to the user why the same call will never succeed; null if a retry may succeed.</summary>
-    public static string? Permanent(Exception? cause)
+    public static string? DescribePermanent(Exception? cause)
     {
         if (DamageIn(cause) is not null)
             return "The database is damaged here. An operator must restore a backup.";
-        return IsUnfitText(cause)
+        return IsEncodingError(cause)
             ? "The database's encoding cannot hold this name or text. "
                 + "Use other characters, or have the database converted to UTF8."
             : null;
@@ -74,13 +74,13 @@ internal static class StoreErrors
 
     /// <summary>Returns the driver's message, without the details that may quote stored values.</summary>
     public static string Describe(Exception cause) =>
-        (cause is PostgresException server ? server.MessageText : WithCauses(cause)).TrimEnd('.');
+        (cause is PostgresException server ? server.MessageText : DescribeWithCauses(cause)).TrimEnd('.');
 
     /// <summary>
     /// Returns the exception's message, followed by those of its inner exceptions. Npgsql says only "Failed to
     /// connect", and leaves the reason to them.
     /// </summary>
-    public static string WithCauses(Exception cause)
+    public static string DescribeWithCauses(Exception cause)
     {
         var text = cause.Message;
         for (var inner = cause.InnerException; inner is not null; inner = inner.InnerException)

@@ -22,7 +22,7 @@ internal sealed class StoreHealth
     public string? ProbeFailure { get; set; }
 
     /// <summary>Why nothing can be written; null while writes succeed.</summary>
-    public string? WriteFault
+    public string? WriteError
     {
         get
         {
@@ -40,7 +40,7 @@ internal sealed class StoreHealth
 
     public IEnumerable<Finding> Findings()
     {
-        if (WriteFault is { } error)
+        if (WriteError is { } error)
         {
             yield return new Finding(
                 Finding.WritesFail,
@@ -49,7 +49,7 @@ internal sealed class StoreHealth
             );
         }
         if (Damage is { } damage)
-            yield return Finding.OfDamage(damage);
+            yield return Finding.ForDamage(damage);
     }
 
     /// <summary>
@@ -87,16 +87,16 @@ internal sealed class StoreHealth
         if (failure is null)
             return;
         Suspect();
-        Saw(failure);
+        RecordError(failure);
     }
 
     /// <summary>Records an error of any statement.</summary>
-    public void Saw(Exception cause)
+    public void RecordError(Exception cause)
     {
         if (StoreErrors.DamageIn(cause) is { } damage)
             Damage ??= StoreErrors.Describe(damage);
         lock (_lock)
-            _lastError = (StoreErrors.WithCauses(cause), Stopwatch.GetTimestamp());
+            _lastError = (StoreErrors.DescribeWithCauses(cause), Stopwatch.GetTimestamp());
     }
 
     /// <summary>The last error of any statement; null if none has failed since that timestamp.</summary>

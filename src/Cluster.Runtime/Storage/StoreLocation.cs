@@ -15,23 +15,24 @@ internal static partial class StoreLocation
     private const string ExpectedFormats =
         "Host=...;Username=...;Password=...;Database=... or postgres://user:password@host/database";
 
-    public static bool IsOfPostgres(string text) => PostgresText.IsUrl(text) || ServerKeyword().IsMatch(text);
+    public static bool IsPostgresConnectionString(string text) =>
+        PostgresConnectionString.IsUrl(text) || ServerKeyword().IsMatch(text);
 
     /// <summary>
     /// Returns the error in the configured database setting, with its fix; null if the setting is valid.
     /// </summary>
-    public static string? Fault(StoreOptions store)
+    public static string? FindError(StoreOptions store)
     {
         if (store.Postgres.Length == 0)
         {
-            return IsOfPostgres(store.Sqlite)
+            return IsPostgresConnectionString(store.Sqlite)
                 ? "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres."
                 : null;
         }
 
         try
         {
-            var schema = PostgresText.Parse(store.Postgres).SearchPath;
+            var schema = PostgresConnectionString.Parse(store.Postgres).SearchPath;
             return schema is { Length: > 0 } && !SchemaName().IsMatch(schema)
                 ? "Cluster:Store:Postgres: Search Path names no single schema; "
                     + "give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
@@ -44,11 +45,11 @@ internal static partial class StoreLocation
         }
     }
 
-    public static StoreAddress Of(StoreOptions store)
+    public static StoreAddress Resolve(StoreOptions store)
     {
         if (store.Postgres.Length == 0)
-            return OfFile(FileOf(store.Sqlite));
-        var text = PostgresText.Parse(store.Postgres);
+            return ForSqliteFile(FileOf(store.Sqlite));
+        var text = PostgresConnectionString.Parse(store.Postgres);
         var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
         text.SearchPath = schema;
         if (text.Host!.Contains(',', StringComparison.Ordinal))
@@ -58,7 +59,7 @@ internal static partial class StoreLocation
         return address;
     }
 
-    public static StoreAddress OfFile(string path) =>
+    public static StoreAddress ForSqliteFile(string path) =>
         new(false, new SqliteConnectionStringBuilder { DataSource = Path.GetFullPath(path) }.ConnectionString, "");
 
     /// <summary>

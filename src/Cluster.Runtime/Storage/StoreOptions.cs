@@ -16,18 +16,18 @@ public sealed class StoreOptions : IRereadsSecret
     /// </summary>
     public string Postgres { get; set; } = "";
 
-    /// <inheritdoc cref="StoreAddress.Reach" />
-    internal Func<Task> Reach { get; set; } = static () => Task.CompletedTask;
+    /// <inheritdoc cref="StoreAddress.BeforeAccess" />
+    internal Func<Task> BeforeAccess { get; set; } = static () => Task.CompletedTask;
 
     /// <summary>The file that <see cref="Postgres"/> was read from; null for none.</summary>
     internal string? PostgresFile { get; private set; }
 
     internal bool IsEmpty => Sqlite.Length == 0 && Postgres.Length == 0;
 
-    void IRereadsSecret.CameFrom(string path) => PostgresFile = path;
+    void IRereadsSecret.SetSecretFile(string path) => PostgresFile = path;
 
     /// <summary>Warnings about values that are valid, but probably mistakes.</summary>
-    internal IEnumerable<string> Doubts()
+    internal IEnumerable<string> Warnings()
     {
         var withoutSpaces = Sqlite.Replace(" ", "", StringComparison.Ordinal);
         var asksForMemory =
@@ -42,7 +42,7 @@ public sealed class StoreOptions : IRereadsSecret
     }
 
     /// <summary>Returns one line for each invalid setting, with its fix.</summary>
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         if (Sqlite.Length > 0 && Postgres.Length > 0)
         {
@@ -55,7 +55,7 @@ public sealed class StoreOptions : IRereadsSecret
                 + "nodes of one machine share, "
                 + "or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
         }
-        else if (StoreLocation.Fault(this) is { } error)
+        else if (StoreLocation.FindError(this) is { } error)
         {
             yield return error;
         }

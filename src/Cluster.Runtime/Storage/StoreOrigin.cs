@@ -4,9 +4,9 @@ namespace ActorCluster.Storage;
 /// Compares a database's identity with the identity that it had when nodes last used it. The earlier identity is stored
 /// in the database, so it is copied along, and a difference reveals a copy or a move.
 /// </summary>
-/// <param name="Here">The current identity; see <see cref="StoreEngine.IdentityAsync"/>.</param>
-/// <param name="Before">The identity when nodes last used the database; null if none is recorded.</param>
-internal sealed record StoreOrigin(string Here, string? Before)
+/// <param name="CurrentIdentity">The current identity; see <see cref="StoreEngine.IdentityAsync"/>.</param>
+/// <param name="RecordedIdentity">The identity when nodes last used the database; null if none is recorded.</param>
+internal sealed record StoreOrigin(string CurrentIdentity, string? RecordedIdentity)
 {
     public const string Table = "ac_origin";
 
@@ -14,7 +14,7 @@ internal sealed record StoreOrigin(string Here, string? Before)
     /// Whether the database was copied or moved. A disk snapshot or a standby keeps its server's identity, and is not
     /// detected.
     /// </summary>
-    public bool HasMoved => Before is not null && Before != Here;
+    public bool HasMoved => RecordedIdentity is not null && RecordedIdentity != CurrentIdentity;
 
     public string? Warning =>
         HasMoved
@@ -34,7 +34,7 @@ internal sealed record StoreOrigin(string Here, string? Before)
     public static async Task<StoreOrigin> ReadAsync(StoreSession db, StoreAddress store) =>
         new(
             await store.Engine.IdentityAsync(db, store).ConfigureAwait(false),
-            await db.AskAsync($"SELECT place FROM {store.Table(Table)}").ConfigureAwait(false) as string
+            await db.ScalarAsync($"SELECT place FROM {store.Table(Table)}").ConfigureAwait(false) as string
         );
 
     public Task<int> WriteAsync(StoreSession db, StoreAddress store) =>
@@ -43,6 +43,6 @@ internal sealed record StoreOrigin(string Here, string? Before)
             INSERT INTO {store.Table(Table)} VALUES(1, @place)
             ON CONFLICT (one) DO UPDATE SET place = excluded.place
             """,
-            ("place", Here)
+            ("place", CurrentIdentity)
         );
 }

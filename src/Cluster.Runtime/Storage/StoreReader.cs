@@ -15,7 +15,7 @@ internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null
     /// <exception cref="DbException">The database failed or did not reply.</exception>
     public async Task<T> RunAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {
-        await store.Reach().ConfigureAwait(false);
+        await store.BeforeAccess().ConfigureAwait(false);
         await _readers.WaitAsync().ConfigureAwait(false);
         try
         {
@@ -23,7 +23,7 @@ internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null
         }
         catch (DbException cause)
         {
-            store.Health.Saw(cause);
+            store.Health.RecordError(cause);
             throw;
         }
         finally

@@ -47,7 +47,7 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
         });
 
     /// <summary>Runs a query, and returns the first value of its first row; null if there is no row.</summary>
-    public Task<object?> AskAsync(string sql, params (string Name, object? Value)[] values) =>
+    public Task<object?> ScalarAsync(string sql, params (string Name, object? Value)[] values) =>
         ExecuteAndDisposeAsync(Command(sql, values), command => command.ExecuteScalarAsync());
 
     /// <summary>Runs a query, and returns the number in its first row.</summary>
@@ -86,7 +86,7 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
 
     /// <summary>Runs a command of <see cref="Connection"/> within the session's time limit.</summary>
     /// <exception cref="TimeoutException">The command was abandoned, and may still take effect.</exception>
-    public abstract Task<T> AwaitAsync<T>(Func<Task<T>> run);
+    public abstract Task<T> RunWithTimeoutAsync<T>(Func<Task<T>> run);
 
     public DbCommand Command(string sql, params (string Name, object? Value)[] values)
     {
@@ -109,7 +109,7 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
         try
         {
             FaultPoints.Pass(FaultPoints.Sql, (command as DbCommand)?.CommandText ?? "");
-            return await AwaitAsync(() => run(command)).ConfigureAwait(false);
+            return await RunWithTimeoutAsync(() => run(command)).ConfigureAwait(false);
         }
         finally
         {

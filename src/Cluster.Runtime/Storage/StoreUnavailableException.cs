@@ -4,5 +4,5 @@ namespace ActorCluster.Storage;
 internal sealed class StoreUnavailableException(string message, Exception? cause) : Exception(message, cause)
 {
     /// <summary>Whether an exception of a driver, socket or file should be reported as this exception.</summary>
-    public static bool IsCause(Exception cause) => StoreErrors.IsOfTheStore(cause);
+    public static bool IsCause(Exception cause) => StoreErrors.IsDatabaseFailure(cause);
 }

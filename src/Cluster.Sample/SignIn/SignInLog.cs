@@ -24,7 +24,7 @@ internal static partial class SignInLog
         "The accounts cannot be reached, so users cannot sign in: {Reason}",
         EventName = "AccountsAway"
     )]
-    public static partial void AccountsAway(this ILogger log, string reason);
+    public static partial void AccountsUnavailable(this ILogger log, string reason);
 
     [LoggerMessage(4, LogLevel.Debug, "A cookie's session could not be checked: {Reason}")]
     public static partial void SessionUnchecked(this ILogger log, string reason);

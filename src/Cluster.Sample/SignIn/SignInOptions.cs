@@ -53,7 +53,7 @@ internal sealed class SignInOptions
                 errors.Add($"{Section}:{key} is '{shownValue}'; {error}.");
             }
         }
-        errors.AddRange(options.Oidc.Faults().Concat(options.Proxy.Faults()).Select(error => $"{Section}:{error}"));
+        errors.AddRange(options.Oidc.Validate().Concat(options.Proxy.Validate()).Select(error => $"{Section}:{error}"));
         return errors.Count == 0 ? options : throw new ClusterStartException(string.Join('\n', errors));
     }
 
@@ -64,17 +64,17 @@ internal sealed class SignInOptions
         switch (key.ToUpperInvariant().TrimEnd("0123456789:".ToCharArray()))
         {
             case "ACCOUNTS":
-                if (TypedValues.Switch(value) is not { } accounts)
+                if (TypedValues.ParseBoolean(value) is not { } accounts)
                     return MustBeSwitch;
                 Accounts = accounts;
                 return null;
             case "REGISTER":
-                if (TypedValues.Switch(value) is not { } register)
+                if (TypedValues.ParseBoolean(value) is not { } register)
                     return MustBeSwitch;
                 Register = register;
                 return null;
             case "GUESTS":
-                if (TypedValues.Switch(value) is not { } guests)
+                if (TypedValues.ParseBoolean(value) is not { } guests)
                     return MustBeSwitch;
                 Guests = guests;
                 return null;
@@ -107,7 +107,7 @@ internal sealed class SignInOptions
                 Proxy.Header = value;
                 return null;
             case "PROXY:FROM":
-                return Proxy.TakeFrom(value)
+                return Proxy.TryAddNetworks(value)
                     ? null
                     : "give addresses or networks, separated by commas, for example 10.0.0.5, 192.168.1.0/24";
             case "PROXY:ADMIN":

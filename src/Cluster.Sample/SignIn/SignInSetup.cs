@@ -41,12 +41,12 @@ internal static class SignInSetup
         services.TryAddSingleton(TimeProvider.System);
         services
             .AddSingleton<Accounts>()
-            .AddSingleton<AccountDesk>()
+            .AddSingleton<AccountService>()
             .AddSingleton<AccountRoutes>()
             .AddSingleton<IUserDirectory, AccountDirectory>();
         services
             .AddSingleton<AccountGate>()
-            .AddSingleton<AccountBook>()
+            .AddSingleton<ProfileRepository>()
             .AddSingleton<OwnAccountRoutes>()
             .AddSingleton<AdminRoutes>();
         services.AddSingleton<FirstAdminWatch>().AddSingleton<Throttle>().AddSingleton(new ProxySignIn(options.Proxy));
@@ -88,7 +88,7 @@ internal static class SignInSetup
     /// <summary>Adds the migrations for accounts and sessions to the node, and the refresh of display names.</summary>
     public static AkkaConfigurationBuilder WithAccounts(this AkkaConfigurationBuilder akka)
     {
-        var node = ClusterNode.Of(akka);
+        var node = ClusterNode.GetOrAdd(akka);
         node.Migrations.AddRange(SampleStore.Migrations);
         node.Add(new FoldedNames(node.State));
         return akka;
@@ -100,7 +100,7 @@ internal static class SignInSetup
     public static void UseSignIn(this WebApplication app)
     {
         var proxy = app.Services.GetRequiredService<ProxySignIn>();
-        app.Use(proxy.SeeThrough);
+        app.Use(proxy.ApplyForwardedScheme);
         app.UseCookiePolicy(
             new CookiePolicyOptions
             {
@@ -109,12 +109,12 @@ internal static class SignInSetup
             }
         );
         app.UseAuthentication();
-        app.Use(SessionCheck.RefuseUnchecked);
+        app.Use(SessionCheck.RejectUnchecked);
         app.Use(proxy.Identify);
         app.Use(
             (context, next) => context.RequestServices.GetRequiredService<SessionWatch>().WatchAsync(context, next)
         );
-        app.UseWhen(context => context.Request.Path == "/ws", gateway => gateway.Use(proxy.ShowBrowser));
+        app.UseWhen(context => context.Request.Path == "/ws", gateway => gateway.Use(proxy.ApplyForwardedAddress));
         if (app.Services.GetRequiredService<SignInOptions>().Accounts)
             FirstAdmin.AnnounceAfterStart(app);
 

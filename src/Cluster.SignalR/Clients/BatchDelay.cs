@@ -5,7 +5,7 @@ namespace ActorCluster.SignalR;
 /// than one more message in that write.
 /// </summary>
 /// <remarks>Not thread-safe, except for reading <see cref="Current"/>.</remarks>
-internal sealed class BatchDelay(TimeSpan longest)
+internal sealed class BatchDelay(TimeSpan maxDelay)
 {
     // Rates in messages per second and core.
     private const double QuietRate = 500;
@@ -24,8 +24,8 @@ internal sealed class BatchDelay(TimeSpan longest)
     /// Returns the delay for a message rate. It is zero up to the quiet rate, and rises linearly to the maximum at the
     /// busy rate.
     /// </summary>
-    public static TimeSpan For(double messagesPerCoreSecond, TimeSpan longest) =>
-        longest * Math.Clamp((messagesPerCoreSecond - QuietRate) / (BusyRate - QuietRate), 0, 1);
+    public static TimeSpan For(double messagesPerCoreSecond, TimeSpan maxDelay) =>
+        maxDelay * Math.Clamp((messagesPerCoreSecond - QuietRate) / (BusyRate - QuietRate), 0, 1);
 
     public void CountMessage(TimeSpan now)
     {
@@ -37,7 +37,7 @@ internal sealed class BatchDelay(TimeSpan longest)
             return;
         Current = isAfterPause
             ? TimeSpan.Zero
-            : For(_messages / (now - _windowStart).TotalSeconds / Environment.ProcessorCount, longest);
+            : For(_messages / (now - _windowStart).TotalSeconds / Environment.ProcessorCount, maxDelay);
         _windowStart = now;
         _messages = 0;
     }

@@ -73,7 +73,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
     /// Flushes and waits, to apply backpressure to the sender. After a client has exceeded the timeout once, senders do
     /// not wait for it again until it has caught up.
     /// </summary>
-    public async ValueTask KeepPaceAsync()
+    public async ValueTask FlushWithBackpressureAsync()
     {
         if (_isLagging)
         {

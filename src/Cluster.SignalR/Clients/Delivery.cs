@@ -18,7 +18,7 @@ internal sealed class Delivery(ClientQueue? caller)
     /// True if the sender will flush this queue. It always flushes the calling client's queue, and on a quiet node all
     /// queues.
     /// </returns>
-    public bool Takes(ClientQueue queue, bool isQuiet)
+    public bool ClaimFlush(ClientQueue queue, bool isQuiet)
     {
         if (_fastest is null || queue.Backlog < _fastest.Backlog)
             _fastest = queue;
@@ -38,9 +38,9 @@ internal sealed class Delivery(ClientQueue? caller)
         _toFlush?.ForEach(queue => queue.Flush());
         // Without this wait, the result of the hub method would overtake the message.
         if (_isForCaller)
-            await caller!.KeepPaceAsync().ConfigureAwait(false);
+            await caller!.FlushWithBackpressureAsync().ConfigureAwait(false);
         // Without this wait, a loop of sends would outrun all its recipients, and they would be closed as too slow.
         else if (isLocalOnly && _fastest is { Backlog: > BackpressureThresholdBytes })
-            await _fastest.KeepPaceAsync().ConfigureAwait(false);
+            await _fastest.FlushWithBackpressureAsync().ConfigureAwait(false);
     }
 }

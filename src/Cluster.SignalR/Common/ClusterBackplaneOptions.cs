@@ -37,7 +37,7 @@ public sealed class ClusterBackplaneOptions
     /// </summary>
     public TimeSpan MaxBatchDelay { get; set; } = TimeSpan.FromMilliseconds(40);
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         if (MaxMessageBytes is < 1024 or > 128 * Mebibyte)
             yield return $"{nameof(MaxMessageBytes)} is {MaxMessageBytes}; give 1024 to {128 * Mebibyte} bytes.";

@@ -64,9 +64,9 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
         var invoke = new Notice.Invoke(call.InvocationId!, hub, connectionId, serializer.Serialize(call));
         lock (backplane.Node.Gate)
         {
-            var owner = backplane.Mesh.OwnerOf(hub, connectionId)
+            var owner = backplane.Mesh.FindOwner(hub, connectionId)
                 ?? throw new IOException($"Connection '{connectionId}' does not exist.");
-            backplane.Mesh.ExpectRoom(owner, backplane.Node.Now);
+            backplane.Mesh.ThrowIfBacklogFull(owner, backplane.Node.Now);
             return ToCompletionAsync(backplane.Calls.CallAsync(owner, invoke.Call, invoke), owner.Name);
         }
 

@@ -25,7 +25,7 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
         );
 
     public Task<int> CountConnectionsAsync(string? group = null, CancellationToken cancel = default) =>
-        ReadAsync(() => Tables.Sum(table => table.In(group).Count), cancel);
+        ReadAsync(() => Tables.Sum(table => table.GetConnections(group).Count), cancel);
 
     public async Task<IReadOnlyList<string>> UsersAsync(string? group = null, CancellationToken cancel = default) =>
         [
@@ -81,7 +81,8 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
     /// Copies the connections of a group, or of the whole hub for null, so that the rest of a query runs without the
     /// lock.
     /// </summary>
-    private List<Connection> CopyConnections(string? group) => [.. Tables.SelectMany(table => table.In(group))];
+    private List<Connection> CopyConnections(string? group) =>
+        [.. Tables.SelectMany(table => table.GetConnections(group))];
 
     private (List<Connection> Present, Channel<HubChange> Changes) BeginWatch(string? group) =>
         backplane.Readiness.IsReady

@@ -64,7 +64,7 @@ internal sealed class Link(long self, long peer)
     /// Completes when the peer has applied the entry that was just written, or can no longer hold a lease from before
     /// that entry.
     /// </summary>
-    public Task SettledAsync(TimeSpan now) =>
+    public Task WaitUntilAppliedAsync(TimeSpan now) =>
         now - _lastFrameAt >= Lease
             ? Task.CompletedTask
             : _waiters.Add(IsSuspended ? _out.End + 1 : _out.End, _lastFrameAt + Lease);

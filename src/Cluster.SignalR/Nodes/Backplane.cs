@@ -13,7 +13,7 @@ namespace ActorCluster.SignalR;
 /// </remarks>
 internal sealed class Backplane
 {
-    public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(500);
+    public static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(500);
 
     private static readonly TimeSpan s_drainTimeout = TimeSpan.FromSeconds(2);
 
@@ -59,7 +59,7 @@ internal sealed class Backplane
             Mesh.Peers.Add(peer);
             if (peer.IsLatecomer)
                 Mesh.Post(peer, new Notice.Serving());
-            Mesh.Introduce(peer, Local.Table);
+            Mesh.SendSnapshot(peer, Local.Table);
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class Backplane
             Mesh.Peers.Remove(peer);
             peer.Link.Close();
             peer.Table.Clear();
-            Calls.Removed(peer);
+            Calls.OnPeerRemoved(peer);
             Local.Results.Abandon(peer);
         }
         Node.Log.NodeRemoved(peer.Name, connections);
@@ -103,7 +103,7 @@ internal sealed class Backplane
             {
                 Calls.Fail(peer);
                 peer.Link.Resume();
-                Mesh.Introduce(peer, Local.Table);
+                Mesh.SendSnapshot(peer, Local.Table);
             }
             while (peer.Link.TryRead(out var entry))
                 Apply(peer, entry);
@@ -120,7 +120,7 @@ internal sealed class Backplane
             foreach (var peer in Mesh.Peers)
             {
                 peer.Link.Tick(now);
-                if (Calls.IsGivenUp(peer, now))
+                if (Calls.IsUnreachable(peer, now))
                     Calls.Fail(peer);
             }
             if (Mesh.Peers.Count > 0)

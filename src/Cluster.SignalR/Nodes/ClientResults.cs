@@ -44,7 +44,7 @@ internal sealed class ClientResults
         return pending;
     }
 
-    public void Disconnected(Connection connection)
+    public void OnDisconnected(Connection connection)
     {
         if (!_byConnection.TryGetValue(connection, out var ids))
             return;

@@ -25,7 +25,7 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     {
         if (!Table[connection.Hub].Remove(connection))
             return Task.CompletedTask;
-        Results.Disconnected(connection);
+        Results.OnDisconnected(connection);
         return mesh.PublishAsync(new Notice.Disconnected(connection.Hub, connection.Id));
     }
 
@@ -36,7 +36,7 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     public Task SetGroupAsync(Connection connection, string group, bool isMember)
     {
         Table[connection.Hub].SetGroup(connection, group, isMember);
-        return mesh.PublishAsync(new Notice.Grouped(connection.Hub, connection.Id, group, isMember));
+        return mesh.PublishAsync(new Notice.GroupChanged(connection.Hub, connection.Id, group, isMember));
     }
 
     /// <summary>Queues a message for its recipients on this node.</summary>
@@ -52,13 +52,13 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
         var isQuiet = _delay.Current == TimeSpan.Zero;
         foreach (var connection in _selected)
         {
-            if (Payload.In(connection.Queue!.ProtocolName, message.Forms) is not { } payload)
+            if (Payload.Find(connection.Queue!.ProtocolName, message.Payloads) is not { } payload)
             {
                 CloseForProtocol(connection, connection.Queue.ProtocolName);
                 continue;
             }
             var mustFlush = Enqueue(connection, payload);
-            var senderFlushes = sender?.Takes(connection.Queue, isQuiet) == true;
+            var senderFlushes = sender?.ClaimFlush(connection.Queue, isQuiet) == true;
             if (mustFlush && !senderFlushes)
                 Flusher.Add(connection.Queue);
         }

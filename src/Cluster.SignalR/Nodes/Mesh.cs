@@ -24,11 +24,11 @@ internal sealed class Mesh(NodeContext node) : IFlushable
     }
 
     /// <summary>Returns the node that has a connection, or null if no node is known to have it.</summary>
-    public Peer? OwnerOf(long hub, string connection) =>
+    public Peer? FindOwner(long hub, string connection) =>
         Peers.Find(peer => peer.Table[hub].Find(connection) is not null);
 
     /// <summary>Starts the stream to a peer with a snapshot of this node's connections.</summary>
-    public void Introduce(Peer peer, NodeTable local)
+    public void SendSnapshot(Peer peer, NodeTable local)
     {
         foreach (var notice in local.Snapshot())
             peer.Link.Write(_writer.Encode(notice));
@@ -49,7 +49,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         foreach (var peer in Peers)
         {
             Write(peer, entry, now);
-            applied.Add(peer.Link.SettledAsync(now));
+            applied.Add(peer.Link.WaitUntilAppliedAsync(now));
         }
         return Task.WhenAll(applied);
     }
@@ -68,7 +68,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         {
             if (!peer.MayHave(message.Target, now))
                 continue;
-            ExpectRoom(peer, now);
+            ThrowIfBacklogFull(peer, now);
             _recipients.Add(peer);
         }
         if (_recipients.Count == 0)
@@ -80,7 +80,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         {
             Write(peer, entry, now);
             if (peer.Link.Backlog > Link.WindowBytes && peer.Link.IsResponsive(now))
-                (backpressure ??= []).Add(peer.Link.SettledAsync(now));
+                (backpressure ??= []).Add(peer.Link.WaitUntilAppliedAsync(now));
         }
         _recipients.Clear();
         return backpressure is null ? Task.CompletedTask : Task.WhenAll(backpressure);
@@ -88,7 +88,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
 
     /// <summary>Checks that another message can be queued for a peer.</summary>
     /// <exception cref="IOException">The node is responsive and has a full backlog.</exception>
-    public void ExpectRoom(Peer peer, TimeSpan now)
+    public void ThrowIfBacklogFull(Peer peer, TimeSpan now)
     {
         if (!IsFull(peer) || !peer.Link.IsResponsive(now))
             return;

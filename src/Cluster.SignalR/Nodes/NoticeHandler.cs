@@ -18,7 +18,7 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
             case Notice.Disconnected n when from.Table[n.Hub].Find(n.Connection) is { } connection:
                 from.Table[n.Hub].Remove(connection);
                 break;
-            case Notice.Grouped n when from.Table[n.Hub].Find(n.Connection) is { } connection:
+            case Notice.GroupChanged n when from.Table[n.Hub].Find(n.Connection) is { } connection:
                 from.Table[n.Hub].SetGroup(connection, n.Group, n.IsMember);
                 break;
             case Notice.SetGroup n:
@@ -58,7 +58,7 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
         {
             Post(caller, new Notice.Reply(invoke.Call));
         }
-        else if (Payload.In(queue.ProtocolName, invoke.Forms) is not { } payload)
+        else if (Payload.Find(queue.ProtocolName, invoke.Payloads) is not { } payload)
         {
             var failure =
                 $"The client uses the hub protocol '{queue.ProtocolName}', which this node lacks. "

@@ -22,7 +22,7 @@ internal sealed class Readiness(NodeContext node)
     /// <summary>
     /// Sets the reason why the node is not ready. It is a clause for the error message of calls that fail.
     /// </summary>
-    public void Explain(string reason) => _notReadyReason = reason;
+    public void SetNotReadyReason(string reason) => _notReadyReason = reason;
 
     public void Open() => _decided.TrySetResult();
 

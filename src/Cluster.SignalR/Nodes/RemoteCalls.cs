@@ -58,7 +58,7 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
             mesh.Post(call.Peer, new Notice.Cancel(id));
     }
 
-    public void Removed(Peer peer)
+    public void OnPeerRemoved(Peer peer)
     {
         foreach (var (_, reply) in Take(peer))
             reply.SetResult(null);
@@ -78,7 +78,7 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
     /// Returns whether the calls to a peer must fail, because its link is suspended or has been silent for longer than
     /// the timeout.
     /// </summary>
-    public bool IsGivenUp(Peer peer, TimeSpan now) =>
+    public bool IsUnreachable(Peer peer, TimeSpan now) =>
         peer.Link.IsSuspended || (!peer.Link.IsResponsive(now) && peer.Link.SilentFor(now) > node.Options.Timeout);
 
     private static IOException UnreachableError(Peer peer) =>

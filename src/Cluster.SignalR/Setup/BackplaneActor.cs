@@ -38,7 +38,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     protected override void PreStart()
     {
         _cluster.Subscribe(Self, typeof(ClusterEvent.IMemberEvent));
-        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Backplane.TickEvery);
+        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Backplane.TickInterval);
     }
 
     protected override void PostStop() => backplane.Stop();
@@ -137,11 +137,13 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
             .ToList();
         if (!_hasJoined)
         {
-            backplane.Readiness.Explain("the node has not joined a cluster; check its seed nodes or its discovery");
+            backplane.Readiness.SetNotReadyReason(
+                "the node has not joined a cluster; check its seed nodes or its discovery"
+            );
         }
         else if (awaited.Count > 0)
         {
-            backplane.Readiness.Explain(
+            backplane.Readiness.SetNotReadyReason(
                 $"it waits for an answer from {string.Join(", ", awaited.Select(uid => _members[uid]))}"
             );
         }

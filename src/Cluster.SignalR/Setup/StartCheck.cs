@@ -30,7 +30,7 @@ internal sealed class StartCheck(Backplane backplane) : IHostedLifecycleService
 internal sealed class OptionsCheck : IValidateOptions<ClusterBackplaneOptions>
 {
     public ValidateOptionsResult Validate(string? name, ClusterBackplaneOptions options) =>
-        options.Faults().ToList() is { Count: > 0 } errors
+        options.Validate().ToList() is { Count: > 0 } errors
             ? ValidateOptionsResult.Fail(errors.Select(error => $"{nameof(ClusterBackplaneOptions)}.{error}"))
             : ValidateOptionsResult.Success;
 }

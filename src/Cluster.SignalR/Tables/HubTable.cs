@@ -14,7 +14,7 @@ internal sealed class HubTable(Watchers watchers)
     public bool HasUser(string user) => _users.ContainsKey(user);
 
     /// <summary>Returns the connections in a group, or all connections if the group is null.</summary>
-    public IReadOnlyCollection<Connection> In(string? group) =>
+    public IReadOnlyCollection<Connection> GetConnections(string? group) =>
         group is null ? _connections.Values : _groups.GetValueOrDefault(group) ?? None;
 
     private static IReadOnlyCollection<Connection> None => [];
@@ -25,7 +25,7 @@ internal sealed class HubTable(Watchers watchers)
             return;
         if (connection.User is { } user)
             GetOrAddSet(_users, user).Add(connection);
-        watchers.Tell(connection, group: null, hasJoined: true);
+        watchers.Notify(connection, group: null, hasJoined: true);
     }
 
     /// <summary>Removes a connection from the table and its groups. Returns false if it was not in the table.</summary>
@@ -39,7 +39,7 @@ internal sealed class HubTable(Watchers watchers)
         foreach (var group in connection.Groups ?? [])
             Leave(connection, group);
         connection.Groups = null;
-        watchers.Tell(connection, group: null, hasJoined: false);
+        watchers.Notify(connection, group: null, hasJoined: false);
         return true;
     }
 
@@ -55,7 +55,7 @@ internal sealed class HubTable(Watchers watchers)
         if (!group.Add(connection))
             return;
         (connection.Groups ??= []).Add(group);
-        watchers.Tell(connection, name, hasJoined: true);
+        watchers.Notify(connection, name, hasJoined: true);
     }
 
     /// <summary>
@@ -115,6 +115,6 @@ internal sealed class HubTable(Watchers watchers)
     private void Leave(Connection connection, ConnectionSet group)
     {
         RemoveFrom(_groups, group, connection);
-        watchers.Tell(connection, group.Name, hasJoined: false);
+        watchers.Notify(connection, group.Name, hasJoined: false);
     }
 }

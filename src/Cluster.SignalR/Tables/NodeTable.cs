@@ -5,9 +5,9 @@ internal sealed class NodeTable(Watchers watchers)
 {
     private readonly Dictionary<long, HubTable> _hubs = [];
 
-    public int Count => _hubs.Values.Sum(hub => hub.In(group: null).Count);
+    public int Count => _hubs.Values.Sum(hub => hub.GetConnections(group: null).Count);
 
-    public IEnumerable<Connection> All => _hubs.Values.SelectMany(hub => hub.In(group: null));
+    public IEnumerable<Connection> All => _hubs.Values.SelectMany(hub => hub.GetConnections(group: null));
 
     public HubTable this[long hub] =>
         _hubs.TryGetValue(hub, out var table) ? table : _hubs[hub] = new HubTable(watchers);
@@ -19,7 +19,7 @@ internal sealed class NodeTable(Watchers watchers)
         {
             yield return new Notice.Connected(connection.Hub, connection.Id, connection.User);
             foreach (var group in connection.Groups ?? [])
-                yield return new Notice.Grouped(connection.Hub, connection.Id, group.Name, true);
+                yield return new Notice.GroupChanged(connection.Hub, connection.Id, group.Name, true);
         }
     }
 
@@ -27,9 +27,9 @@ internal sealed class NodeTable(Watchers watchers)
     {
         foreach (var (hub, table) in _hubs)
         {
-            foreach (var group in watchers.WatchedIn(hub).ToList())
-            foreach (var connection in table.In(group))
-                watchers.Tell(connection, group, hasJoined: false);
+            foreach (var group in watchers.GetWatchedGroups(hub).ToList())
+            foreach (var connection in table.GetConnections(group))
+                watchers.Notify(connection, group, hasJoined: false);
         }
         _hubs.Clear();
     }

@@ -27,10 +27,10 @@ internal sealed class Watchers
             _watching.Remove((hub, group));
     }
 
-    public IEnumerable<string?> WatchedIn(long hub) =>
+    public IEnumerable<string?> GetWatchedGroups(long hub) =>
         _watching.Keys.Where(key => key.Hub == hub).Select(key => key.Group);
 
-    public void Tell(Connection connection, string? group, bool hasJoined)
+    public void Notify(Connection connection, string? group, bool hasJoined)
     {
         if (_watching.Count == 0 || !_watching.TryGetValue((connection.Hub, group), out var watchers))
             return;

@@ -16,10 +16,10 @@ internal abstract record Notice
     public sealed record Disconnected(long Hub, string Connection) : Notice;
 
     /// <summary>A connection of the sender has joined or left a group.</summary>
-    public sealed record Grouped(long Hub, string Connection, string Group, bool IsMember) : Notice;
+    public sealed record GroupChanged(long Hub, string Connection, string Group, bool IsMember) : Notice;
 
     /// <summary>A message for the receiver's clients, serialized in each hub protocol.</summary>
-    public sealed record Send(Target Target, Payload[] Forms) : Notice;
+    public sealed record Send(Target Target, Payload[] Payloads) : Notice;
 
     /// <summary>
     /// Asks the receiver to change the groups of one of its connections. It replies when the other nodes have applied
@@ -33,7 +33,7 @@ internal abstract record Notice
     public sealed record Close(string Call, Target Target, string? Reason) : Notice;
 
     /// <summary>Asks the receiver's client for a result. The call's id is the invocation id in the message.</summary>
-    public sealed record Invoke(string Call, long Hub, string Connection, Payload[] Forms) : Notice;
+    public sealed record Invoke(string Call, long Hub, string Connection, Payload[] Payloads) : Notice;
 
     /// <summary>The caller of an <see cref="Invoke"/> has stopped waiting.</summary>
     public sealed record Cancel(string Call) : Notice;

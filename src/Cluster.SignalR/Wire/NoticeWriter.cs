@@ -42,10 +42,14 @@ internal sealed class NoticeWriter
         _buffer.ResetWrittenCount();
         _ = notice switch
         {
-            Notice.Send n => Kind(NoticeKind.Send).Target(n.Target).Payloads(n.Forms),
+            Notice.Send n => Kind(NoticeKind.Send).Target(n.Target).Payloads(n.Payloads),
             Notice.Connected n => Kind(NoticeKind.Connected).Long(n.Hub).Text(n.Connection).Text(n.User),
             Notice.Disconnected n => Kind(NoticeKind.Disconnected).Long(n.Hub).Text(n.Connection),
-            Notice.Grouped n => Kind(NoticeKind.Grouped).Long(n.Hub).Text(n.Connection).Text(n.Group).Flag(n.IsMember),
+            Notice.GroupChanged n => Kind(NoticeKind.Grouped)
+                .Long(n.Hub)
+                .Text(n.Connection)
+                .Text(n.Group)
+                .Flag(n.IsMember),
             Notice.SetGroup n => Kind(NoticeKind.SetGroup)
                 .Text(n.Call)
                 .Long(n.Hub)
@@ -53,7 +57,7 @@ internal sealed class NoticeWriter
                 .Text(n.Group)
                 .Flag(n.IsMember),
             Notice.Close n => Kind(NoticeKind.Close).Text(n.Call).Target(n.Target).Text(n.Reason),
-            Notice.Invoke n => Kind(NoticeKind.Invoke).Text(n.Call).Long(n.Hub).Text(n.Connection).Payloads(n.Forms),
+            Notice.Invoke n => Kind(NoticeKind.Invoke).Text(n.Call).Long(n.Hub).Text(n.Connection).Payloads(n.Payloads),
             Notice.Cancel n => Kind(NoticeKind.Cancel).Text(n.Call),
             Notice.Reply n => Kind(NoticeKind.Reply)
                 .Text(n.Call)

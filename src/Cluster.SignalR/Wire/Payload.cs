@@ -14,7 +14,7 @@ internal sealed class Payload(string protocol, ReadOnlyMemory<byte> bytes)
     /// <summary>
     /// Returns the payload in the given protocol, or null if the sending node does not have that protocol.
     /// </summary>
-    public static Payload? In(string protocol, Payload[] payloads)
+    public static Payload? Find(string protocol, Payload[] payloads)
     {
         foreach (var payload in payloads)
             if (payload.Protocol == protocol)

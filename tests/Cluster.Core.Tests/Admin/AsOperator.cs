@@ -18,7 +18,7 @@ internal static class AsOperator
     public static async Task SetAsync(this TestNode[] nodes, params string[] settings)
     {
         await nodes[0].DoAsync("settings", settings);
-        var version = (long)(await nodes[0].Get<IOperator>().ViewAsync("settings", Asked.Nothing))["version"]!;
+        var version = (long)(await nodes[0].Get<IOperator>().ViewAsync("settings", AdminArguments.Empty))["version"]!;
         await TestCluster.UntilAsync(
             $"all have version {version}",
             () => nodes.Select(n => n.Status.Settings.Version),
@@ -48,6 +48,6 @@ internal static class AsOperator
             TimeSpan.FromSeconds(30)
         );
 
-    private static Asked Of(string[] arguments) =>
+    private static AdminArguments Of(string[] arguments) =>
         new(arguments.Select(a => a.Split('=', 2)).ToDictionary(a => a[0], a => a.ElementAtOrDefault(1)));
 }

@@ -57,7 +57,7 @@ public sealed class OperatorTests(ITestOutputHelper output)
         Assert.Equal(["room10", "room11"], await ann.SeeAsync("rooms", "room", "after=room/room1", "limit=2"));
         await net.SayInRoomsAsync(ann);
         await bob.ShowsAsync("audit", "who through what outcome", "olga ann switch node-controller to ann not done");
-        var slip = new Asked(new Dictionary<string, string?> { ["my password"] = null });
+        var slip = new AdminArguments(new Dictionary<string, string?> { ["my password"] = null });
         await Assert.ThrowsAsync<ArgumentException>(() => ann.Get<IOperator>().ActAsync("olga", "settings", slip));
         await bob.ShowsAsync("audit", "what outcome", "reset a key that is not known to be set refused");
     }
@@ -123,7 +123,7 @@ public sealed class OperatorTests(ITestOutputHelper output)
         using var store = new TestStore(ann.Node.Store);
         store.Execute("""UPDATE ac_setting SET version = 7, ordered = '{"Cluster:Jobs:Colour":"red"}'""");
 
-        Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended);
+        Assert.Equal(ExitCodes.Rejected, await net.Start("bob").Ended);
         await net.NotedAsync("cannot obey the cluster's settings, version 7: Cluster:Jobs:Colour is no setting");
 
         Assert.Equal(
@@ -150,7 +150,7 @@ public sealed class OperatorTests(ITestOutputHelper output)
         );
 
         bob.CutStore();
-        Assert.NotNull((await bob.Get<IOperator>().ViewAsync("overview", Asked.Nothing))["storeFault"]);
+        Assert.NotNull((await bob.Get<IOperator>().ViewAsync("overview", AdminArguments.Empty))["storeFault"]);
         Assert.Equal(["ann", "bob"], await bob.SeeAsync("nodes", "name"));
     }
 
@@ -158,7 +158,7 @@ public sealed class OperatorTests(ITestOutputHelper output)
     public void The_configuration_in_a_bundle_has_no_secret()
     {
         const string Secret = "hunter2";
-        var shown = Shown
+        var shown = ViewFormat
             .Configuration(
                 new ClusterOptions
                 {

@@ -110,11 +110,11 @@ public sealed class AssistantTests(ITestOutputHelper output)
             .WatchMessageAsync(room, seq)
             .FirstAsync(entry => entry.Text == "so far")
             .AsTask()
-            .WaitAsync(TestCluster.Patience);
+            .WaitAsync(TestCluster.DefaultTimeout);
 
         await rooms.StopMessageAsync(room, "ann", seq);
 
-        await closed.Task.WaitAsync(TestCluster.Patience);
+        await closed.Task.WaitAsync(TestCluster.DefaultTimeout);
         Assert.True((await rooms.MessagesAsync(room))[^1] is { Stream: StreamState.Stopped, Text: "so far" });
     }
 
@@ -140,12 +140,12 @@ public sealed class AssistantTests(ITestOutputHelper output)
             .WatchMessageAsync(room, seq)
             .FirstAsync(entry => entry.Text == "call 1")
             .AsTask()
-            .WaitAsync(TestCluster.Patience);
+            .WaitAsync(TestCluster.DefaultTimeout);
         var watching = rooms.WatchMessageAsync(room, seq).LastAsync().AsTask();
 
         await (crashes ? first.CrashAsync() : first.StopAsync());
 
-        var answer = await watching.WaitAsync(TestCluster.Patience);
+        var answer = await watching.WaitAsync(TestCluster.DefaultTimeout);
         Assert.Equal(("call 2", StreamState.Complete), (answer.Text, answer.Stream));
         Assert.Equal(2, (await rooms.MessagesAsync(room)).Count);
     }
@@ -157,8 +157,12 @@ public sealed class AssistantTests(ITestOutputHelper output)
             .ListenAsync(room, asked)
             .FirstAsync(entry => entry.Of == asked)
             .AsTask()
-            .WaitAsync(TestCluster.Patience);
-        return await rooms.WatchMessageAsync(room, answer.Seq).LastAsync().AsTask().WaitAsync(TestCluster.Patience);
+            .WaitAsync(TestCluster.DefaultTimeout);
+        return await rooms
+            .WatchMessageAsync(room, answer.Seq)
+            .LastAsync()
+            .AsTask()
+            .WaitAsync(TestCluster.DefaultTimeout);
     }
 
     private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) =>

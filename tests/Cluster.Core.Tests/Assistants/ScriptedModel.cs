@@ -9,7 +9,9 @@ using OpenAI;
 
 namespace ActorCluster.Tests.Assistants;
 
-/// <summary>A server on loopback that speaks OpenAI's chat completions to the real client. No model is behind it.</summary>
+/// <summary>
+/// A server on loopback that speaks OpenAI's chat completions to the real client. No model is behind it.
+/// </summary>
 internal sealed class ScriptedModel : IDisposable
 {
     private readonly string _url = $"http://127.0.0.1:{TestPorts.Next()}/";

@@ -17,7 +17,10 @@ namespace ActorCluster.Tests.Background;
 
 public sealed class TaskFailureTests(ITestOutputHelper output)
 {
-    /// <summary>Each task with a table that it needs. The retention comes first, since it next runs an hour after its first pass.</summary>
+    /// <summary>
+    /// Each task with a table that it needs. The retention comes first, since it next runs an hour after its first
+    /// pass.
+    /// </summary>
     private static readonly (string Task, string Table)[] s_needs =
     [
         ("retention", "ac_feed_cursor"),
@@ -208,7 +211,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
 
         async Task RunAsync(string sql)
         {
-            await using var line = new StoreLine(address);
+            await using var line = new StoreConnection(address);
             await line.WriteAsync(db => db.RunAsync(sql));
         }
     }
@@ -220,7 +223,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         if (task == "file-cleanup")
             await files.DropAsync([new RoomFile("gone", "", "", 1)]);
         if (task == "file-census")
-            files.Contents.Strays.CountAgain();
+            files.Contents.Strays.ClearCache();
     }
 
     private Task<List<string>> FindsAsync(string task, Func<List<string>, bool> isSo) =>

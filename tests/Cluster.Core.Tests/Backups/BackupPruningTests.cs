@@ -4,7 +4,9 @@ namespace ActorCluster.Tests.Backups;
 
 public sealed class BackupPruningTests
 {
-    /// <param name="backups">The newest first. A digit counts only copies; a capital is a sound copy, a small letter not.</param>
+    /// <param name="backups">
+    /// The newest first. A digit counts only copies; a capital is a sound copy, a small letter not.
+    /// </param>
     /// <param name="count">So many stay in any case.</param>
     /// <param name="needs">Of the others.</param>
     [Theory]
@@ -21,9 +23,9 @@ public sealed class BackupPruningTests
     {
         var worth = backups
             .Split(' ')
-            .Select(text => new BackupWorth(text[0] - '0', Ids(text, char.IsUpper), Ids(text, char.IsLower)));
+            .Select(text => new BackupAssessment(text[0] - '0', Ids(text, char.IsUpper), Ids(text, char.IsLower)));
 
-        Assert.Equal(needs, string.Join(' ', BackupPruning.NeedsOf(worth, count)));
+        Assert.Equal(needs, string.Join(' ', BackupPruning.CountNeededFiles(worth, count)));
 
         static HashSet<string> Ids(string text, Func<char, bool> which) =>
             [.. text.Where(which).Select(id => $"{id}".ToUpperInvariant())];

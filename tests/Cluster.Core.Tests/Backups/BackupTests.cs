@@ -73,7 +73,7 @@ public sealed class BackupTests(ITestOutputHelper output)
         Assert.Equal(3, Directory.GetDirectories($"{net.Folder}/it's kept").Length); // Backups of a copy never displace those of the original.
         await ToolTests.JsonAsync("check", "--store", store);
 
-        var last = Backup.At(Directory.GetDirectories($"{net.Folder}/it's kept").Max()!);
+        var last = Backup.Open(Directory.GetDirectories($"{net.Folder}/it's kept").Max()!);
         last.Manifest.Rows["ac_journal"]++;
         last.Manifest.Write(last.Folder);
         server.Execute("DROP SCHEMA actorcluster CASCADE");
@@ -85,8 +85,8 @@ public sealed class BackupTests(ITestOutputHelper output)
             $"postgres:{server.ConnectionString}"
         );
         Assert.Equal(
-            ExitCodes.Refused,
-            await net.Start("bob", server.ConnectionString).Ended.WaitAsync(TestCluster.Patience)
+            ExitCodes.Rejected,
+            await net.Start("bob", server.ConnectionString).Ended.WaitAsync(TestCluster.DefaultTimeout)
         );
     }
 
@@ -142,7 +142,10 @@ public sealed class BackupTests(ITestOutputHelper output)
         var store = ann.Node.Store;
         await ann.StopAsync();
         foreach (var days in (int[])[-3, -2])
-            await new NewBackup(store, new BackupShelf(folder)).MakeAsync(DateTimeOffset.UtcNow.AddDays(days), default);
+            await new NewBackup(store, new BackupDirectory(folder)).MakeAsync(
+                DateTimeOffset.UtcNow.AddDays(days),
+                default
+            );
         var atBegin = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         FaultPoints.Inject(point =>
         {
@@ -154,7 +157,7 @@ public sealed class BackupTests(ITestOutputHelper output)
 
         net.Start("ann");
 
-        Assert.Equal(1, await atBegin.Task.WaitAsync(TestCluster.Patience));
+        Assert.Equal(1, await atBegin.Task.WaitAsync(TestCluster.DefaultTimeout));
     }
 
     [Fact]
@@ -176,13 +179,15 @@ public sealed class BackupTests(ITestOutputHelper output)
     public void A_calendar_that_is_none_is_refused(string schedule, string why) =>
         Assert.Contains(
             why,
-            Assert.Single(new BackupOptions { Folder = "backups", Schedule = schedule }.Faults(DateTimeOffset.UtcNow)),
+            Assert.Single(
+                new BackupOptions { Folder = "backups", Schedule = schedule }.Validate(DateTimeOffset.UtcNow)
+            ),
             StringComparison.Ordinal
         );
 
     private static async Task RefusedAsync(string why, params string[] words)
     {
         var (code, said) = await ToolTests.RunAsync(words);
-        Assert.True(code == ExitCodes.Refused && said.Contains(why, StringComparison.Ordinal), said);
+        Assert.True(code == ExitCodes.Rejected && said.Contains(why, StringComparison.Ordinal), said);
     }
 }

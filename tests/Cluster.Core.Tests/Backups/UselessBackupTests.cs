@@ -55,10 +55,10 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
         Assert.Contains(
             "on former-container",
-            await new BackupFolder(store, net.Folder).VanishedAsync(db),
+            await new BackupFolder(store, net.Folder).VanishedWarningAsync(db),
             StringComparison.Ordinal
         );
-        Assert.Null(await new BackupFolder(store, $"{net.Folder}/other").VanishedAsync(db));
+        Assert.Null(await new BackupFolder(store, $"{net.Folder}/other").VanishedWarningAsync(db));
     }
 
     [Fact]
@@ -152,7 +152,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         server.Execute("CREATE TABLE actorcluster.orders AS SELECT 1");
         server.Execute("CREATE DATABASE second");
         var made = await ToolTests.JsonAsync("backup", net.Folder, "--store", $"postgres:{server.ConnectionString}");
-        var backup = Backup.At((string)made["backup"]!);
+        var backup = Backup.Open((string)made["backup"]!);
         backup.Manifest.Rows["orders"] = 0; // As after a TRUNCATE between the dump and the count, which no snapshot hides.
         backup.Manifest.Write(backup.Folder);
         string[] restore = ["restore", backup.Folder, "--store", $"postgres:{server.ConnectionString};Database=second"];
@@ -178,7 +178,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
         var (code, said) = await ToolTests
             .RunAsync("backup", net.Folder, "--store", $"postgres:{server.ConnectionString}")
-            .WaitAsync(TestCluster.Patience);
+            .WaitAsync(TestCluster.DefaultTimeout);
 
         Assert.True(code != 0 && said.Contains("LOCK TABLE", StringComparison.Ordinal), said);
     }
@@ -193,10 +193,10 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await File.WriteAllTextAsync(program, "#!/bin/sh\necho 'pg_dump (PostgreSQL) 99.2 (Debian 99.2-1)'\n");
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        using var store = await WholeStore.OpenAsync(server.Store("chat"));
+        using var store = await BulkConnection.OpenAsync(server.Store("chat"));
 
         var refused = await Assert.ThrowsAsync<BackupException>(() =>
-            PostgresTools.ExpectVersionOfAsync(store, program, CancellationToken.None)
+            PostgresTools.EnsureServerVersionAsync(store, program, CancellationToken.None)
         );
 
         Assert.Contains("has version 99 and the server", refused.Message, StringComparison.Ordinal);
@@ -213,10 +213,10 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         var program = File.CreateSymbolicLink(Path.Combine(net.Folder, "pg_dump"), wrapper).FullName;
-        using var store = await WholeStore.OpenAsync(server.Store("chat"));
+        using var store = await BulkConnection.OpenAsync(server.Store("chat"));
 
-        var version = await PostgresTools.ExpectVersionOfAsync(store, program, CancellationToken.None);
+        var version = await PostgresTools.EnsureServerVersionAsync(store, program, CancellationToken.None);
 
-        Assert.Equal($"/usr/lib/postgresql/{version}/bin/pg_dump", PostgresTools.For(store, program));
+        Assert.Equal($"/usr/lib/postgresql/{version}/bin/pg_dump", PostgresTools.ResolveProgram(store, program));
     }
 }

@@ -40,7 +40,7 @@ public sealed class PinTests(ITestOutputHelper output)
         var room = Room("lobby");
         for (var seq = 1000; seq <= 1000 + PinnedMessages.Max; seq++)
             room.Apply(new PinnedEvent("ann", seq, IsOff: false), seq + 100);
-        var (_, manifest, bytes) = RoomWire.Stored(room.Save([]));
+        var (_, manifest, bytes) = RoomWire.Serialize(room.Save([]));
 
         IRoomRules restored = new ChatRoom("lobby");
         restored.Restore(RoomWire.ReadSnapshot(manifest, bytes));
@@ -87,7 +87,9 @@ public sealed class PinTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             With = akka =>
-                ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
+                ClusterNode
+                    .GetOrAdd(akka)
+                    .State.Capabilities.RemoveWhere(_ => ClusterNode.GetOrAdd(akka).State.Name == "old"),
         };
         var nodes = await net.StartInOrderAsync("new", "old");
         var rooms = nodes[0].Rooms;

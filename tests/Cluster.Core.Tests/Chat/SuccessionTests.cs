@@ -5,7 +5,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Chat;
 
-/// <summary>Each command is decided by a room that was restored from its snapshot, so the snapshot must hold what the rules need.</summary>
+/// <summary>
+/// Each command is decided by a room that was restored from its snapshot, so the snapshot must hold what the rules
+/// need.
+/// </summary>
 public sealed class SuccessionTests
 {
     private const string Private = "\u0003x8Fq";
@@ -57,13 +60,13 @@ public sealed class SuccessionTests
         var (memory, turn, id) = (new RoomMemory(new ChatRoom(room)), default(RoomTurn), 0);
         foreach (var each in before.Split("; ").Append(command))
         {
-            var (head, saved) = (memory.Head, RoomWire.Stored(memory.Save(0)));
+            var (head, saved) = (memory.Head, RoomWire.Serialize(memory.Save(0)));
             memory = new RoomMemory(new ChatRoom(room));
             memory.Restore(RoomWire.ReadSnapshot(saved.Manifest, saved.Bytes), head);
-            turn = memory.Take(Parse(each), new CommandId(new ClientId(7), ++id), IRoomHost.Unordered, 0);
+            turn = memory.Handle(Parse(each), new CommandId(new ClientId(7), ++id), IRoomHost.Unordered, 0);
         }
 
-        var events = turn.Several ?? (turn.Stored is { } one ? [one] : []);
+        var events = turn.AllEvents ?? (turn.Stored is { } one ? [one] : []);
         Assert.Equal(
             outcome,
             turn.Reply!.Refusal == RoomRefusal.None

@@ -61,7 +61,7 @@ public sealed class MirrorVerbTests : IDisposable
     {
         var (code, said) = await MirrorAsync(servers, witness, address);
 
-        Assert.Equal(ExitCodes.Refused, code);
+        Assert.Equal(ExitCodes.Rejected, code);
         Assert.Contains(cause, said, StringComparison.Ordinal);
         Assert.Empty(_folder.GetFileSystemInfos());
     }

@@ -22,7 +22,7 @@ public sealed class ProxyAnswerTests
         await File.WriteAllTextAsync(secret, "the secret of this cluster");
 
         var call = ToolTests.RunAsync("tasks", "--url", $"{proxy.LocalEndpoint}", "--secret-file", secret);
-        using var connection = await proxy.AcceptTcpClientAsync().WaitAsync(TestCluster.Patience);
+        using var connection = await proxy.AcceptTcpClientAsync().WaitAsync(TestCluster.DefaultTimeout);
         using var request = new StreamReader(connection.GetStream());
         while (await request.ReadLineAsync() is [_, ..])
             continue;
@@ -32,7 +32,7 @@ public sealed class ProxyAnswerTests
         var (code, said) = await call;
         File.Delete(secret);
 
-        Assert.Equal(ExitCodes.Refused, code);
+        Assert.Equal(ExitCodes.Rejected, code);
         Assert.Contains(text, said, StringComparison.Ordinal);
     }
 }

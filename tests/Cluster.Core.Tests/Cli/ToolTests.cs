@@ -30,7 +30,7 @@ public sealed class ToolTests(ITestOutputHelper output)
     public async Task What_cannot_be_is_refused_in_one_line(string words, string why)
     {
         var (code, said) = await RunAsync(words.Split(' '));
-        Assert.Equal(ExitCodes.Refused, code);
+        Assert.Equal(ExitCodes.Rejected, code);
         Assert.Contains(why, Assert.Single(said.TrimEnd().Split('\n')), StringComparison.Ordinal);
     }
 
@@ -74,14 +74,14 @@ public sealed class ToolTests(ITestOutputHelper output)
         using var error = new StringWriter();
 
         Assert.Equal(1, await Tool.RunAsync(["version"], new FullDisk(), error));
-        Assert.Equal(ExitCodes.Refused, await Tool.RunAsync(["--typo"], new FullDisk(), new FullDisk()));
+        Assert.Equal(ExitCodes.Rejected, await Tool.RunAsync(["--typo"], new FullDisk(), new FullDisk()));
 
         Assert.Contains("No space left", error.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_former_verb_behind_a_flag_is_not_taken_for_done() =>
-        Assert.True(FormerTool.IsMeant(["--json", "recover"]));
+        Assert.True(ClassicTool.Handles(["--json", "recover"]));
 
     internal static async Task<(int Code, string Said)> RunAsync(params string[] words)
     {

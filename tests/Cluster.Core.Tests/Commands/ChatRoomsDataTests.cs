@@ -41,7 +41,9 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             With = akka =>
-                ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
+                ClusterNode
+                    .GetOrAdd(akka)
+                    .State.Capabilities.RemoveWhere(_ => ClusterNode.GetOrAdd(akka).State.Name == "old"),
         };
         var rooms = (await net.StartInOrderAsync("new", "old"))[0].Rooms;
         await rooms.JoinAsync("lobby", "eve");

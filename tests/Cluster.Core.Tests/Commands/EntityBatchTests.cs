@@ -85,7 +85,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         {
             var said = new RoomReply(RoomRefusal.None, 5, 1);
             LastSender.Tell(
-                next is RoomCall call ? new EntityAnswers([new(call.Number, said)]) : new EntityLocated("raku"),
+                next is RoomCall call ? new CallReplies([new(call.Number, said)]) : new EntityLocated("raku"),
                 LastSender
             );
             if (next is RoomCall)
@@ -102,7 +102,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         await FromOtherAsync(new EntityLocated("raku"));
         var call = (RoomCall)(await ToOtherAsync()).Items[0];
         (await HostAsync()).Tell(
-            new EntityBatch(1, [new EntityAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]),
+            new EntityBatch(1, [new CallReplies([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]),
             CreateTestProbe(_far)
         );
         await first.WaitAsync(Soon);
@@ -128,7 +128,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
                     mail => mail.Items.Count > 0,
                     TimeSpan.FromSeconds(1)
                 );
-                Assert.Equal(HostFailure.Unavailable, ((EntityAnswers)mail.Items[0]).Items[0].Failure?.Kind);
+                Assert.Equal(HostFailure.Unavailable, ((CallReplies)mail.Items[0]).Items[0].Failure?.Kind);
             },
             Soon
         );
@@ -161,7 +161,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     {
         _host.Start(Sys, TestActor, null);
         var listener = new Listener();
-        _host.Follow("raku", listener);
+        _host.Subscribe("raku", listener);
         await FromOtherAsync(new EntityBatch(1, [new EntitySubscribed("raku", 4, 1)]));
         await FromOtherAsync(
             new EntityBatch(2, [new EntityEvents("raku", [new RoomItem(5, new SaidEvent("ann", "hi"), 0)])])
@@ -200,7 +200,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         var mails = FrameBudget.Split(items, FrameBudget.SizeOf).ToList();
         Assert.Equal(items, mails.SelectMany(some => some));
         Assert.All(mails, some =>
-            Assert.InRange(RoomWire.Stored(new EntityBatch(1, some)).Bytes.Length, 1, FrameBudget.Bytes)
+            Assert.InRange(RoomWire.Serialize(new EntityBatch(1, some)).Bytes.Length, 1, FrameBudget.Bytes)
         );
     }
 
@@ -216,16 +216,16 @@ public sealed class EntityBatchTests : TestKit, INodeView
             new EntitySubscribe("raku", Stop: true),
             new LocateEntity("raku"),
             new RoomTyping("raku", "ann"),
-            new EntityAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]),
+            new CallReplies([new(1, new RoomReply(RoomRefusal.None, 5, 6))]),
             new EntitySubscribed("raku", 7, 8),
             new EntityEvents("raku", [new RoomItem(9, new SaidEvent("ann", "hi"), 10)]),
         ];
-        var (_, manifest, bytes) = RoomWire.Stored(new EntityBatch(11, [.. items, new SubscriptionEnded("raku")]));
+        var (_, manifest, bytes) = RoomWire.Serialize(new EntityBatch(11, [.. items, new SubscriptionEnded("raku")]));
         var read = (EntityBatch)RoomWire.Types.Single(type => type.Manifests.Contains(manifest)).Read(manifest, bytes);
         Assert.Equal((11, new SubscriptionEnded("raku")), (read.Number, read.Items[^1]));
         Assert.Equal(
-            items.Select(item => RoomWire.Stored(item).Bytes),
-            read.Items.SkipLast(1).Select(item => RoomWire.Stored(item).Bytes)
+            items.Select(item => RoomWire.Serialize(item).Bytes),
+            read.Items.SkipLast(1).Select(item => RoomWire.Serialize(item).Bytes)
         );
     }
 
@@ -252,7 +252,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         );
 
     private Task<IActorRef> HostAsync() =>
-        _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{PresenceRegion.Holder}")
+        _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{PresenceRegion.InboxName}")
             .ResolveOne(Soon);
 
     private async Task FromOtherAsync(object message) => (await HostAsync()).Tell(message, _other);
@@ -264,10 +264,10 @@ public sealed class EntityBatchTests : TestKit, INodeView
     {
         public ConcurrentQueue<string> Heard { get; } = [];
 
-        public void Subscribed(long head, int count) => Heard.Enqueue($"following {head}");
+        public void OnSubscribed(long head, int count) => Heard.Enqueue($"following {head}");
 
-        public void Committed(IReadOnlyList<EntityItem> items) => Heard.Enqueue($"news {items[0].Seq}");
+        public void OnCommitted(IReadOnlyList<EntityItem> items) => Heard.Enqueue($"news {items[0].Seq}");
 
-        public void OwnerGone() => Heard.Enqueue("gone");
+        public void OnSubscriptionLost() => Heard.Enqueue("gone");
     }
 }

@@ -43,8 +43,8 @@ public sealed class EntityCallsTests : TestKit
         var reply = SayAsync();
         var lost = await ExpectMsgAsync<RoomCall>();
         Assert.Equal(lost, await ExpectMsgAsync<RoomCall>());
-        Answer(new EntityAnswer(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
-        Answer(new EntityAnswer(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new CallReply(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new CallReply(lost.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
     }
 
@@ -55,7 +55,7 @@ public sealed class EntityCallsTests : TestKit
         var reply = SayAsync();
         var first = await ExpectMsgAsync<RoomCall>();
         Answer(Failed(await ExpectMsgAsync<RoomCall>(), HostFailure.Busy));
-        Answer(new EntityAnswer(first.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new CallReply(first.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
     }
 
@@ -67,7 +67,7 @@ public sealed class EntityCallsTests : TestKit
         var call = await ExpectMsgAsync<RoomCall>();
         Answer(Failed(call, HostFailure.Unavailable));
         Assert.Equal(call, await ExpectMsgAsync<RoomCall>(TimeSpan.FromMilliseconds(200)));
-        Answer(new EntityAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new CallReply(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         await reply;
     }
 
@@ -99,10 +99,10 @@ public sealed class EntityCallsTests : TestKit
         var (early, late) = (await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>());
         Answer(Failed(late, HostFailure.OutOfOrder));
         Answer(Failed(late, HostFailure.OutOfOrder));
-        Answer(new EntityAnswer(early.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new CallReply(early.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         await first;
         Assert.Equal(late, await FishForMessageAsync(m => m is RoomCall c && c.Number == late.Number));
-        Answer(new EntityAnswer(late.Number, new RoomReply(RoomRefusal.None, 6, 1)));
+        Answer(new CallReply(late.Number, new RoomReply(RoomRefusal.None, 6, 1)));
         Assert.Equal(6, (await second).Seq);
     }
 
@@ -121,7 +121,7 @@ public sealed class EntityCallsTests : TestKit
         var reply = SayAsync();
         _host.Start(Sys, Region(), null);
         var call = await ExpectMsgAsync<RoomCall>();
-        Answer(new EntityAnswer(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
+        Answer(new CallReply(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
     }
 
@@ -162,7 +162,7 @@ public sealed class EntityCallsTests : TestKit
         var reply = SayAsync();
         await ExpectMsgAsync<RoomCall>();
 
-        _journal.Health.Saw(new SqliteException("database is locked", 5));
+        _journal.Health.RecordError(new SqliteException("database is locked", 5));
 
         Assert.Contains(
             "write lock",
@@ -194,14 +194,14 @@ public sealed class EntityCallsTests : TestKit
         _store.Dispose();
     }
 
-    private static EntityAnswer Failed(RoomCall call, HostFailure kind) =>
+    private static CallReply Failed(RoomCall call, HostFailure kind) =>
         new(call.Number, null, new EntityFailure(kind, "so"));
 
     private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) =>
         _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
 
-    private void Answer(EntityAnswer answer) =>
-        Sys.ActorSelection("/user/" + PresenceRegion.Holder).Tell(new EntityAnswers([answer]), TestActor);
+    private void Answer(CallReply answer) =>
+        Sys.ActorSelection("/user/" + PresenceRegion.InboxName).Tell(new CallReplies([answer]), TestActor);
 
     private IActorRef Region() => Sys.ActorOf(Props.Create<OneByOne>(TestActor));
 

@@ -30,7 +30,7 @@ public sealed class ReadMarkWriterTests
         var first = _writer.WriteAsync(OfPage("ann", 1));
         var running = await NextAsync();
         var waiting = ((long[])[7, 9, 8])
-            .SelectMany(seq => (ReadMark[])[OfPage("ann", seq), OfPage("bob", seq + 10)])
+            .SelectMany(seq => (ReadPositionUpdate[])[OfPage("ann", seq), OfPage("bob", seq + 10)])
             .Select(_writer.WriteAsync)
             .ToList();
 
@@ -52,7 +52,7 @@ public sealed class ReadMarkWriterTests
         var answers = Enumerable.Range(0, 200).Select(user => _writer.WriteAsync(OfPage($"user{user}", 5))).ToList();
         while (!_commits.Reader.TryPeek(out _))
         {
-            _clock.Advance(ReadMarkWriter.GatherFor);
+            _clock.Advance(ReadMarkWriter.BatchDelay);
             await Task.Yield();
         }
 
@@ -71,7 +71,7 @@ public sealed class ReadMarkWriterTests
 
         var hurried = cause switch
         {
-            "another caller" => _writer.WriteAsync(new ReadMark("bob", "raku", 6)),
+            "another caller" => _writer.WriteAsync(new ReadPositionUpdate("bob", "raku", 6)),
             "a pile" => PileAsync(),
             _ => _writer.FlushAsync(),
         };
@@ -84,7 +84,7 @@ public sealed class ReadMarkWriterTests
     public async Task A_client_that_reads_in_a_loop_soon_has_to_wait_like_the_others()
     {
         await UseUpTheCreditAsync();
-        for (var pile = 0; pile < ReadMarkWriter.PilesAtOnce; pile++)
+        for (var pile = 0; pile < ReadMarkWriter.BacklogFlushBurst; pile++)
         {
             var hurried = PileAsync();
             await CommitAsync();
@@ -117,14 +117,14 @@ public sealed class ReadMarkWriterTests
         Assert.Equal([5], announced);
     }
 
-    private ReadMark OfPage(string user, long seq) => new(user, "raku", seq) { Origin = this };
+    private ReadPositionUpdate OfPage(string user, long seq) => new(user, "raku", seq) { Origin = this };
 
     private Task<bool[]> PileAsync() =>
-        Task.WhenAll(Enumerable.Repeat(OfPage("bob", 6), ReadMarkWriter.RepeatsMax).Select(_writer.WriteAsync));
+        Task.WhenAll(Enumerable.Repeat(OfPage("bob", 6), ReadMarkWriter.BacklogSize).Select(_writer.WriteAsync));
 
     private async Task UseUpTheCreditAsync()
     {
-        for (var commit = 0; commit < ReadMarkWriter.CommitsAtOnce; commit++)
+        for (var commit = 0; commit < ReadMarkWriter.CommitBurst; commit++)
         {
             var answer = _writer.WriteAsync(OfPage("eve", commit));
             await CommitAsync();
@@ -134,12 +134,12 @@ public sealed class ReadMarkWriterTests
 
     private Task<Commit> NextAsync() => _commits.Reader.ReadAsync().AsTask().WaitAsync(s_limit);
 
-    private async Task<IReadOnlyList<ReadMark>> CommitAsync()
+    private async Task<IReadOnlyList<ReadPositionUpdate>> CommitAsync()
     {
         var commit = await NextAsync();
         commit.Result.SetResult(true);
         return commit.Marks;
     }
 
-    private sealed record Commit(IReadOnlyList<ReadMark> Marks, TaskCompletionSource<bool> Result);
+    private sealed record Commit(IReadOnlyList<ReadPositionUpdate> Marks, TaskCompletionSource<bool> Result);
 }

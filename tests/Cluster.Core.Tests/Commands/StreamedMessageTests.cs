@@ -55,7 +55,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
             (1, 1),
             (await reader.RoomsOfAsync("ann")).Select(own => ((int)own.Unread, own.Mentions)).Single()
         );
-        var hook = await receiver.GetContextAsync().WaitAsync(TestCluster.Patience);
+        var hook = await receiver.GetContextAsync().WaitAsync(TestCluster.DefaultTimeout);
         var data = (await JsonDocument.ParseAsync(hook.Request.InputStream)).RootElement.GetProperty("data");
         Assert.Equal((seq, whole), (data.GetProperty("seq").GetInt64(), data.GetProperty("text").GetString()));
         hook.Response.Close();
@@ -114,7 +114,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
             await cause(room, seq);
             Assert.Equal(
                 new StreamResult(seq, state, text) { Refusal = why },
-                await writing.WaitAsync(TestCluster.Patience)
+                await writing.WaitAsync(TestCluster.DefaultTimeout)
             );
             var last = await rooms.WatchMessageAsync(room, seq).LastAsync();
             Assert.Equal((state, text), (last.Stream, last.Text));
@@ -214,7 +214,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
             .WatchMessageAsync(room, seq)
             .FirstAsync(entry => entry.Text == text)
             .AsTask()
-            .WaitAsync(TestCluster.Patience);
+            .WaitAsync(TestCluster.DefaultTimeout);
 
     private Task SendAsync(string piece) => _pieces.Writer.WriteAsync(piece).AsTask();
 
@@ -238,7 +238,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
             .ListenAsync(room, seq - 1, cancel)
             .FirstAsync(cancel)
             .AsTask()
-            .WaitAsync(TestCluster.Patience, cancel);
+            .WaitAsync(TestCluster.DefaultTimeout, cancel);
         return (writing, seq);
     }
 

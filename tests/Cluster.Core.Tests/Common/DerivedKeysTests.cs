@@ -19,7 +19,7 @@ public sealed class DerivedKeysTests
         int length
     )
     {
-        DerivedKeys.Of("secret", "purpose", 2, 16);
+        DerivedKeys.Get("secret", "purpose", 2, 16);
         var expected = Rfc2898DeriveBytes.Pbkdf2(
             Encoding.UTF8.GetBytes(secret),
             Encoding.UTF8.GetBytes(purpose),
@@ -27,14 +27,17 @@ public sealed class DerivedKeysTests
             HashAlgorithmName.SHA256,
             length
         );
-        Assert.Equal(expected, DerivedKeys.Of(secret, purpose, rounds, length).ToArray());
+        Assert.Equal(expected, DerivedKeys.Get(secret, purpose, rounds, length).ToArray());
     }
 
     [Fact]
     public void A_key_is_derived_once_although_another_secret_is_used_in_between()
     {
-        var first = DerivedKeys.Of("one secret", "purpose", 2, 16);
-        DerivedKeys.Of("another secret", "purpose", 2, 16);
-        Assert.True(first == DerivedKeys.Of("one secret", "purpose", 2, 16), "The second call returned another array.");
+        var first = DerivedKeys.Get("one secret", "purpose", 2, 16);
+        DerivedKeys.Get("another secret", "purpose", 2, 16);
+        Assert.True(
+            first == DerivedKeys.Get("one secret", "purpose", 2, 16),
+            "The second call returned another array."
+        );
     }
 }

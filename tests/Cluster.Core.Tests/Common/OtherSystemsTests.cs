@@ -51,7 +51,7 @@ public sealed class OtherSystemsTests
 
         Assert.NotSame(thread, await Task.WhenAny(thread, Task.Delay(100)));
         holder.Leave();
-        await thread.WaitAsync(TestCluster.Patience);
+        await thread.WaitAsync(TestCluster.DefaultTimeout);
     }
 
     [Fact]
@@ -61,14 +61,14 @@ public sealed class OtherSystemsTests
         using var poller = new WriteTurnstile(Path.Combine($"{store.File}.gone", "turnstile"), polls: true);
 
         await Assert.ThrowsAsync<DirectoryNotFoundException>(() =>
-            Task.Run(poller.Enter).WaitAsync(TestCluster.Patience)
+            Task.Run(poller.Enter).WaitAsync(TestCluster.DefaultTimeout)
         );
     }
 
     [Fact]
     public void Windows_without_a_user_profile_keeps_the_link_key_in_the_machines_store()
     {
-        var certificate = ClusterSecret.Of(["only for tests"]).Certificate;
+        var certificate = ClusterSecret.GetOrCreate(["only for tests"]).Certificate;
 
         Assert.Same(
             certificate,
@@ -111,7 +111,7 @@ public sealed class OtherSystemsTests
 
     [Fact]
     public void A_real_zone_that_the_machine_lacks_asks_for_its_data() =>
-        Assert.Contains("tzdata", ZoneNames.Fault("Asia/Tokyo"), StringComparison.Ordinal);
+        Assert.Contains("tzdata", ZoneNames.DescribeNotFound("Asia/Tokyo"), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("windows", "turnserver.EXE", "turnserver")]
@@ -127,7 +127,7 @@ public sealed class OtherSystemsTests
     [InlineData("windows", "Cluster__Secret", false)]
     [InlineData("linux", "USERPROFILE", false)]
     public void A_hook_inherits_what_its_system_needs(string system, string variable, bool inherits) =>
-        Assert.Equal(inherits, Script.Inherits(variable, OSPlatform.Create(system)));
+        Assert.Equal(inherits, ScriptRunner.Inherits(variable, OSPlatform.Create(system)));
 
     [Theory]
     [InlineData("linux", 'a', 107, true)]
@@ -135,7 +135,10 @@ public sealed class OtherSystemsTests
     [InlineData("osx", 'a', 103, true)]
     [InlineData("osx", 'a', 104, false)]
     public void The_name_of_a_socket_is_measured_in_bytes(string system, char letter, int count, bool fits) =>
-        Assert.Equal(fits, JanusPlace.SocketFault(new string(letter, count), OSPlatform.Create(system)) is null);
+        Assert.Equal(
+            fits,
+            JanusLocation.FindSocketPathError(new string(letter, count), OSPlatform.Create(system)) is null
+        );
 
     [Theory]
     [InlineData("linux", "setsid sh")]
@@ -150,5 +153,5 @@ public sealed class OtherSystemsTests
     [InlineData("linux", "/mnt/backup", "/ /mnt/back /mnt/Backup", "/")]
     [InlineData("linux", "/mnt/backup", "/ /mnt/backup", "/mnt/backup")]
     public void A_path_belongs_to_its_volume(string system, string path, string mounts, string? volume) =>
-        Assert.Equal(volume, Volumes.Of(path, mounts.Split(' '), OSPlatform.Create(system)));
+        Assert.Equal(volume, Volumes.FindMountPoint(path, mounts.Split(' '), OSPlatform.Create(system)));
 }

@@ -44,7 +44,7 @@ public sealed class RestingTimerTests : IAsyncLifetime
     [InlineData(1_001, 249)]
     [InlineData(1_249, 1)]
     public void Periodic_tasks_wake_at_the_next_multiple_of_their_period(long nowMs, int pauseMs) =>
-        Assert.Equal(pauseMs, Beat.Until(s_resting, nowMs).TotalMilliseconds);
+        Assert.Equal(pauseMs, TimerAlignment.UntilNextTick(s_resting, nowMs).TotalMilliseconds);
 
     public Task InitializeAsync() => Task.CompletedTask;
 

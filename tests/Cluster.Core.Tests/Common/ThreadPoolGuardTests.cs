@@ -17,9 +17,12 @@ public sealed class ThreadPoolGuardTests
         int runnable,
         long waiting,
         int? needed
-    ) => Assert.Equal(needed, ThreadPoolGuard.Needed(busy, runnable, waiting));
+    ) => Assert.Equal(needed, ThreadPoolGuard.ThreadsNeeded(busy, runnable, waiting));
 
-    /// <summary>Tests of a node's parts run without the node that would start the guard, and the test runner blocks threads of the pool.</summary>
+    /// <summary>
+    /// Tests of a node's parts run without the node that would start the guard, and the test runner blocks threads of
+    /// the pool.
+    /// </summary>
     [ModuleInitializer]
     internal static void StartGuard() => ThreadPoolGuard.Start();
 }

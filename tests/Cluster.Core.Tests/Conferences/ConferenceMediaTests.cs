@@ -9,7 +9,10 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Conferences;
 
-/// <summary>What people ask of media servers, and what becomes of it when somebody is muted or removed, a server crashes, or a node stops.</summary>
+/// <summary>
+/// What people ask of media servers, and what becomes of it when somebody is muted or removed, a server crashes, or a
+/// node stops.
+/// </summary>
 public sealed class ConferenceMediaTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -89,7 +92,9 @@ public sealed class ConferenceMediaTests(ITestOutputHelper output)
     private static Task DoneAsync(TestNode node, string person, MediaRequest request) =>
         TestNet.UntilAsync($"{person} has his {request.GetType().Name}", () => IsDone(node, person, request), Patience);
 
-    /// <summary>Waits as clients do. An earlier request would open the lost room once more, and the new placement would end it.</summary>
+    /// <summary>
+    /// Waits as clients do. An earlier request would open the lost room once more, and the new placement would end it.
+    /// </summary>
     private static async Task PlacedAgainAsync(IConferences conferences, long after)
     {
         using var limit = new CancellationTokenSource(Patience);

@@ -10,7 +10,9 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Conferences;
 
-/// <summary>What a conference tells placement of itself, and what its people hear of the answer. Each node is a zone.</summary>
+/// <summary>
+/// What a conference tells placement of itself, and what its people hear of the answer. Each node is a zone.
+/// </summary>
 public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -21,7 +23,7 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         Services = (_, services) => services.AddSingleton<IMediaServer>(new FakeMediaServer()),
         With = akka =>
         {
-            var options = ClusterNode.Of(akka.WithConferences()).Get<OptionsFeature>().Options;
+            var options = ClusterNode.GetOrAdd(akka.WithConferences()).Get<OptionsFeature>().Options;
             (options.Node.Zone, options.Placement.Links) = (options.Node.Name, "berlin/paris=1");
         },
     };

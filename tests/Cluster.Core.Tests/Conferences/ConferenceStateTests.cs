@@ -35,17 +35,17 @@ public sealed class ConferenceStateTests
 
         var whole = await RoomStates.ReadAsync(part =>
         {
-            var answer = new EntityAnswers([new EntityAnswer(1, memory.Standing("", withState: true, part))]);
+            var answer = new CallReplies([new CallReply(1, memory.StatusOf("", withState: true, part))]);
             var type = WireSamples.Types.Single(type => type.Type == answer.GetType());
             var bytes = type.Write(answer);
             Assert.InRange(bytes.Length, 1, FrameBudget.Bytes);
             return Task.FromResult(
-                (MembershipStatus)((EntityAnswers)type.Read(type.ManifestOf(answer), bytes)).Items[0].Result!
+                (MembershipStatus)((CallReplies)type.Read(type.ManifestOf(answer), bytes)).Items[0].Result!
             );
         });
 
-        Assert.Equal(memory.Standing("", withState: true).Conference!.People, whole.Conference!.People);
-        Assert.Equal(["ann", .. names], whole.Conference!.People.Select(person => person.Name));
+        Assert.Equal(memory.StatusOf("", withState: true).Conference!.Participants, whole.Conference!.Participants);
+        Assert.Equal(["ann", .. names], whole.Conference!.Participants.Select(person => person.Name));
     }
 
     [Theory]
@@ -61,10 +61,10 @@ public sealed class ConferenceStateTests
             Run(memory, new JoinCommand(user));
         Run(memory, new ConferenceCommand.Do("eve", ConferenceAct.Hand));
 
-        var state = memory.Standing(asker, withState: true, new StatePart(isOwn, "")).Conference!;
+        var state = memory.StatusOf(asker, withState: true, new StatePart(isOwn, "")).Conference!;
 
-        Assert.Equal(names, string.Join(' ', state.People.Select(person => person.Name)));
+        Assert.Equal(names, string.Join(' ', state.Participants.Select(person => person.Name)));
     }
 
-    private static void Run(RoomMemory memory, RoomCommand command) => Assert.NotNull(memory.Act(command, 0));
+    private static void Run(RoomMemory memory, RoomCommand command) => Assert.NotNull(memory.HandleOwn(command, 0));
 }

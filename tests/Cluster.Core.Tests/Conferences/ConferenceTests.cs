@@ -108,7 +108,9 @@ public class ConferenceTests
         );
     }
 
-    /// <summary>Whatever people do: a snapshot holds all of it, its counts are right, and somebody may always let others in.</summary>
+    /// <summary>
+    /// Whatever people do: a snapshot holds all of it, its counts are right, and somebody may always let others in.
+    /// </summary>
     [Fact]
     public void Any_course_of_events_leaves_a_sound_conference()
     {
@@ -137,10 +139,10 @@ public class ConferenceTests
                 Apply(conference, Parse($"{who} {act} {whom}").Command, seq);
             }
             var state = conference.StateFor("")!;
-            Assert.Equal(state.People.Count(p => p.Standing == PersonStanding.Here), conference.Members);
-            Assert.Contains(state.People, p => p.IsHost);
-            Assert.DoesNotContain(state.People, p =>
-                p.Standing != PersonStanding.Here && (p.HasHandUp || p.IsMuted || p.Sends != MediaKinds.None)
+            Assert.Equal(state.Participants.Count(p => p.Status == ParticipantStatus.Here), conference.Members);
+            Assert.Contains(state.Participants, p => p.IsHost);
+            Assert.DoesNotContain(state.Participants, p =>
+                p.Status != ParticipantStatus.Here && (p.HasHandUp || p.IsMuted || p.Sends != MediaKinds.None)
             );
             var restored = new Conference();
             restored.Restore(conference.Save([]));
@@ -159,7 +161,7 @@ public class ConferenceTests
             Apply(conference, new JoinCommand($"u{i}"), 2 * i);
             Apply(conference, new LeaveCommand($"u{i}"), (2 * i) + 1);
         }
-        var people = conference.StateFor("")!.People;
+        var people = conference.StateFor("")!.Participants;
         Assert.Equal(Conference.KnownMax, people.Count);
         Assert.Equal("ann", people[0].Name);
         Assert.Equal("u12", people[1].Name);

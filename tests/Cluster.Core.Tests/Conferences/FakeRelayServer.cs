@@ -3,7 +3,9 @@ using ActorCluster.Media;
 
 namespace ActorCluster.Tests.Conferences;
 
-/// <summary>Keeps the relays that it is told to have, for one room. Everybody who has published sends a microphone.</summary>
+/// <summary>
+/// Keeps the relays that it is told to have, for one room. Everybody who has published sends a microphone.
+/// </summary>
 internal sealed class FakeRelayServer : FakeMediaServer, IRelayServer
 {
     private readonly ConcurrentDictionary<long, IReadOnlyList<RelayTarget>> _sent = new();
@@ -37,7 +39,7 @@ internal sealed class FakeRelayServer : FakeMediaServer, IRelayServer
     public Task ForwardAsync(string room, long receiver, IReadOnlyList<RelayTarget> targets) =>
         Task.FromResult(_sent[receiver] = targets);
 
-    public Task RefreshAsync(string room, IReadOnlyCollection<string> sources) => Task.CompletedTask;
+    public Task RequestKeyFramesAsync(string room, IReadOnlyCollection<string> sources) => Task.CompletedTask;
 
     public async Task<IReadOnlyList<RelayTarget>> ReceiveAsync(
         string room,

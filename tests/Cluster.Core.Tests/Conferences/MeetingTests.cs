@@ -5,7 +5,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Conferences;
 
-/// <summary>Each command is decided by a conference that was restored from its snapshot. The user root is an administrator.</summary>
+/// <summary>
+/// Each command is decided by a conference that was restored from its snapshot. The user root is an administrator.
+/// </summary>
 public sealed class MeetingTests
 {
     [Theory]
@@ -59,7 +61,7 @@ public sealed class MeetingTests
     {
         var (_, turn) = After($"{before}; {command}");
 
-        var events = turn.Several ?? (turn.Stored is { } one ? [one] : []);
+        var events = turn.AllEvents ?? (turn.Stored is { } one ? [one] : []);
         var refusal = $"{turn.Reply!.Refusal} {turn.Reply.Remark}".Replace(" None", "");
         Assert.Equal(
             outcome,
@@ -125,7 +127,7 @@ public sealed class MeetingTests
     [InlineData("join ann; join bob; host ann bob; end ann; lobby ann; join bob; leave bob; join bob", 6)]
     public void A_user_reads_their_own_meeting_also_after_its_end(string commands, long from)
     {
-        var standing = After($"{commands}; leave nobody").Memory.Standing("bob");
+        var standing = After($"{commands}; leave nobody").Memory.StatusOf("bob");
 
         Assert.Equal(from, standing.JoinedSeq > 0 || standing.ReadsAfterEnd ? standing.ReadsFrom : 0);
     }
@@ -135,11 +137,11 @@ public sealed class MeetingTests
         var (memory, turn, id) = (new RoomMemory(new Conference()), default(RoomTurn), 0);
         foreach (var each in commands.Split("; "))
         {
-            var (head, saved) = (memory.Head, RoomWire.Stored(memory.Save(0)));
+            var (head, saved) = (memory.Head, RoomWire.Serialize(memory.Save(0)));
             memory = new RoomMemory(new Conference());
             memory.Restore(RoomWire.ReadSnapshot(saved.Manifest, saved.Bytes), head);
             var command = Parse(each);
-            turn = memory.Take(
+            turn = memory.Handle(
                 command with
                 {
                     IsAdmin = command.User == "root",

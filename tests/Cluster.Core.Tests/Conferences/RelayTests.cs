@@ -12,7 +12,9 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Conferences;
 
-/// <summary>Two nodes, each a zone with a media server. Ann and bob are at the head office, eve and kim at the branch.</summary>
+/// <summary>
+/// Two nodes, each a zone with a media server. Ann and bob are at the head office, eve and kim at the branch.
+/// </summary>
 public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(20);
@@ -37,7 +39,7 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
             Services = (name, services) => services.AddSingleton<IMediaServer>(_servers.GetOrAdd(name, _ => new())),
             With = akka =>
             {
-                var options = ClusterNode.Of(akka.WithConferences()).Get<OptionsFeature>().Options;
+                var options = ClusterNode.GetOrAdd(akka.WithConferences()).Get<OptionsFeature>().Options;
                 options.Node.Zone = options.Node.Name;
             },
         };

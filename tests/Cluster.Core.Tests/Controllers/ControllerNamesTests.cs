@@ -13,8 +13,8 @@ public sealed class ControllerNamesTests
     [Fact]
     public void A_name_comes_from_the_type()
     {
-        Assert.Equal("nightly-report", ControllerNames.Of(typeof(NightlyReport)));
-        Assert.Equal("http-probe", ControllerNames.Of(typeof(HTTPProbe)));
+        Assert.Equal("nightly-report", ControllerNames.FromType(typeof(NightlyReport)));
+        Assert.Equal("http-probe", ControllerNames.FromType(typeof(HTTPProbe)));
     }
 
     [Fact]
@@ -64,12 +64,15 @@ public sealed class ControllerNamesTests
             Assert.Throws<ClusterStartException>(() => akka.WithController<NightlyReport>(name: "a b")).Message,
             StringComparison.Ordinal
         );
-        Assert.Equal(2, ClusterNode.Of(akka.WithController<NightlyReport>(name: "second")).Controllers.Setups.Length);
+        Assert.Equal(
+            2,
+            ClusterNode.GetOrAdd(akka.WithController<NightlyReport>(name: "second")).Controllers.Setups.Length
+        );
     }
 
     private static ClusterNode Node(params (string Key, string Value)[] settings)
     {
-        var node = ClusterNode.Of(Builder(settings).WithController<NightlyReport>(o => o.Hosts = "ann, bob"));
+        var node = ClusterNode.GetOrAdd(Builder(settings).WithController<NightlyReport>(o => o.Hosts = "ann, bob"));
         node.Controllers.RejectUnknownSettings();
         return node;
     }

@@ -41,7 +41,7 @@ public sealed class ControllerPlanTests
         var snapshot = MembershipSnapshot.Empty with
         {
             Incarnations = [.. incarnations],
-            Live = LiveSettings.First.Changed([new($"Failover:{failover.Split('=')[0]}", failover.Split('=')[1])]),
+            Live = LiveSettings.First.WithChanges([new($"Failover:{failover.Split('=')[0]}", failover.Split('=')[1])]),
         };
         var plan = new ControllerPlan("c", CommaList.Split(hosts), SingletonMode.Sticky);
         Assert.Equal(

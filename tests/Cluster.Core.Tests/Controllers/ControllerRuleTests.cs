@@ -5,12 +5,15 @@ using ActorCluster.Tests.Membership;
 
 namespace ActorCluster.Tests.Controllers;
 
-/// <summary>What a host does about a controller, as a table. Members are ann, bob and carl, the oldest first; term 7 is the last that began.</summary>
+/// <summary>
+/// What a host does about a controller, as a table. Members are ann, bob and carl, the oldest first; term 7 is the last
+/// that began.
+/// </summary>
 public sealed class ControllerRuleTests
 {
     private static readonly ControllerTimes s_times = ControllerTimes.Default with
     {
-        RenewEvery = TimeSpan.FromSeconds(0.5),
+        RenewInterval = TimeSpan.FromSeconds(0.5),
     };
 
     [Theory] // Who asks | whose the row is, and who is wanted | free for so many seconds, -1 for not at all | step
@@ -68,7 +71,7 @@ public sealed class ControllerRuleTests
         Assert.Equal(
             better,
             ControllerRule
-                .Preferred(
+                .FindPreferredHost(
                     Sight(holder, holder, "runs", null, 0, heldFor, upFor, true),
                     Enum.Parse<SingletonMode>(mode),
                     s_times
@@ -105,7 +108,7 @@ public sealed class ControllerRuleTests
                 TimeSpan.FromSeconds(stillFor),
                 snapshot,
                 times,
-                mayBeOld: false
+                mayBeStale: false
             )
         );
     }
@@ -145,7 +148,7 @@ public sealed class ControllerRuleTests
     {
         var sight = Sight("bob", "bob", "runs", null, 0, 600, 600, mayHost: true) with
         {
-            GivesBack = new FailoverOptions { Hours = hours }.GivesBackAt(TimeOnly.Parse(now, null)),
+            IsFailbackAllowed = new FailoverOptions { Hours = hours }.AllowsFailbackAt(TimeOnly.Parse(now, null)),
         };
         Assert.Equal(step, $"{ControllerRule.Next(sight, SingletonMode.PreferFirst, s_times)}");
     }
@@ -162,7 +165,7 @@ public sealed class ControllerRuleTests
             .Next(Sight(self, row, own, freeFor, renewedFor, 600, 600, mayHost), SingletonMode.Sticky, s_times)
             .ToString();
 
-    private static ControllerSight Sight(
+    private static ControllerObservation Sight(
         string self,
         string row,
         string? work,
@@ -175,7 +178,7 @@ public sealed class ControllerRuleTests
     {
         ImmutableArray<string> names = ["nobody", "ann", "bob", "carl", "dora"];
         var (holder, wanted) = row.Split('>') is [var h, var w] ? (h, w) : (row, "");
-        return new ControllerSight
+        return new ControllerObservation
         {
             Row = new ControllerRow("c", holder == "nobody" ? "" : holder, names.IndexOf(holder), 7, 1, wanted),
             Self = names.IndexOf(self),
@@ -191,7 +194,10 @@ public sealed class ControllerRuleTests
                     TimeSpan.FromSeconds(renewedFor),
                     TimeSpan.FromSeconds(heldFor)
                 ),
-            Succession = [.. names[1..4].Select(n => new HostSight(n, names.IndexOf(n), TimeSpan.FromSeconds(upFor)))],
+            Succession =
+            [
+                .. names[1..4].Select(n => new CandidateHost(n, names.IndexOf(n), TimeSpan.FromSeconds(upFor))),
+            ],
         };
     }
 }

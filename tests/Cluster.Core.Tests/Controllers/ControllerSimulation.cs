@@ -29,7 +29,7 @@ internal sealed class ControllerSimulation
     {
         _random = new Random(seed);
         _isCareful = isCareful;
-        _times = ControllerTimes.Default with { TakenAfter = takenAfter ?? ControllerTimes.Default.TakenAfter };
+        _times = ControllerTimes.Default with { FreeAfter = takenAfter ?? ControllerTimes.Default.FreeAfter };
         // A tenth between two clocks is a hundred times more than real ones drift.
         _hosts =
         [
@@ -65,7 +65,7 @@ internal sealed class ControllerSimulation
 
     private void Begin(SimulatedHost host)
     {
-        host.Begin(new ControllerMemory(_plan, _times));
+        host.Begin(new ControllerTracker(_plan, _times));
         foreach (var task in (IEnumerable<double>[])[Look(host), Act(host), Suffer(host)])
             _tasks.Enqueue((host, host.Starts, task.GetEnumerator()), _now + (_random.NextDouble() / 10));
     }
@@ -79,7 +79,7 @@ internal sealed class ControllerSimulation
             var (row, snapshot) = (_row with { Hosts = [.. _snapshot.Members.Select(entry => entry.Id)] }, _snapshot);
             yield return Way();
             var now = host.Time(_now);
-            host.Memory.Saw(row, snapshot, "", now);
+            host.Memory.Observe(row, snapshot, "", now);
             if (host.HasEnded(now) && (row.IncarnationId, row.Token) != (host.IncarnationId, host.Token))
                 host.Forget();
             var own =
@@ -94,7 +94,7 @@ internal sealed class ControllerSimulation
                     )
                     : null;
             var step = ControllerRule.Next(
-                host.Memory.Sight(
+                host.Memory.GetObservation(
                     host.IncarnationId,
                     snapshot.Find(host.IncarnationId)?.State == IncarnationState.Up,
                     own,
@@ -116,9 +116,9 @@ internal sealed class ControllerSimulation
                     host.Forget();
                 // Every tenth answer is lost: the next look has to tell.
                 else if (isDone && step != ControllerStep.Stay && _random.Next(10) > 0)
-                    host.Holds(step == ControllerStep.Take, row, now, _times.LastsFor);
+                    host.Holds(step == ControllerStep.Take, row, now, _times.TermDuration);
             }
-            yield return _times.LookEvery.TotalSeconds;
+            yield return _times.PollInterval.TotalSeconds;
         }
     }
 
@@ -133,11 +133,11 @@ internal sealed class ControllerSimulation
                 Node = host.Name,
                 IncarnationId = host.IncarnationId,
                 Token = _row.Token + 1,
-                Wanted = "",
+                RequestedNode = "",
             },
             ControllerStep.Renew when isMember && isHolder => _row,
             ControllerStep.Release when isHolder => _row with { Node = "", IncarnationId = 0 },
-            ControllerStep.Stay when isHolder => _row with { Wanted = "" },
+            ControllerStep.Stay when isHolder => _row with { RequestedNode = "" },
             _ => null,
         };
         if (next is null)
@@ -155,7 +155,7 @@ internal sealed class ControllerSimulation
             if (host.Token > 0 && !host.HasEnded(now))
             {
                 if (now >= host.OverAt)
-                    host.EndsAt ??= host.OverAt + _times.StopWithin; // Then its process is ended.
+                    host.EndsAt ??= host.OverAt + _times.StopTimeout; // Then its process is ended.
                 if (now < host.OverAt || !_isCareful)
                 {
                     if (host.Token < _highest)
@@ -192,7 +192,7 @@ internal sealed class ControllerSimulation
                     _tasks.Enqueue((host, host.Starts, Return(host, 0).GetEnumerator()), _now);
                     yield break;
                 default:
-                    _row = _row with { Wanted = _hosts[_random.Next(3)].Name };
+                    _row = _row with { RequestedNode = _hosts[_random.Next(3)].Name };
                     break;
             }
         }

@@ -1,6 +1,9 @@
 namespace ActorCluster.Tests.Controllers;
 
-/// <summary>The rule on hosts whose clocks drift, whose calls take any time or get no answer, and that freeze, die and come back.</summary>
+/// <summary>
+/// The rule on hosts whose clocks drift, whose calls take any time or get no answer, and that freeze, die and come
+/// back.
+/// </summary>
 public sealed class ControllerSimulationTests
 {
     private const int Runs = 300;

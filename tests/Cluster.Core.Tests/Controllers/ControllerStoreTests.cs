@@ -7,7 +7,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorCluster.Tests.Controllers;
 
-/// <summary>What hosts may rely on when they take a controller's row; each database has a class that names it.</summary>
+/// <summary>
+/// What hosts may rely on when they take a controller's row; each database has a class that names it.
+/// </summary>
 public abstract class ControllerStoreTests : IAsyncLifetime
 {
     private const string Name = "c";
@@ -36,7 +38,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     [Fact]
     public async Task Of_two_that_take_the_same_row_one_gets_it_and_each_term_has_a_higher_number()
     {
-        await Task.WhenAll(Ann.Rows.EnterAsync(Name, 1), Bob.Rows.EnterAsync(Name, 2));
+        await Task.WhenAll(Ann.Rows.RegisterHostAsync(Name, 1), Bob.Rows.RegisterHostAsync(Name, 2));
         for (var token = 1; token <= 5; token++)
         {
             var seen = await SeenAsync();
@@ -50,7 +52,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     [Fact]
     public async Task Who_renews_keeps_the_row_from_whom_saw_it_before()
     {
-        await Ann.Rows.EnterAsync(Name, 1);
+        await Ann.Rows.RegisterHostAsync(Name, 1);
         await Ann.Rows.TakeAsync(await SeenAsync(), "ann", 1);
         var seen = await SeenAsync();
         Assert.True(await Ann.Rows.RenewAsync(Name, 1, 1));
@@ -66,7 +68,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     [Fact]
     public async Task Who_was_declared_out_renews_and_takes_nothing_but_gives_back()
     {
-        await Ann.Rows.EnterAsync(Name, 1);
+        await Ann.Rows.RegisterHostAsync(Name, 1);
         await Ann.Rows.TakeAsync(await SeenAsync(), "ann", 1);
         Assert.True(await Bob.Table.DownAsync((await Bob.Table.HeartbeatAsync()).Find(1)!, DownReason.Partitioned));
 
@@ -79,28 +81,28 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     [Fact]
     public async Task A_wish_holds_for_the_term_that_was_seen_and_goes_with_it()
     {
-        await Ann.Rows.EnterAsync(Name, 1);
+        await Ann.Rows.RegisterHostAsync(Name, 1);
         var before = await SeenAsync();
         await Ann.Rows.TakeAsync(before, "ann", 1);
-        Assert.False(await Bob.Rows.WantAsync(before, "bob"));
+        Assert.False(await Bob.Rows.RequestMoveAsync(before, "bob"));
         var seen = await SeenAsync();
-        Assert.True(await Bob.Rows.WantAsync(seen, "bob"));
-        Assert.False(await Ann.Rows.WantAsync(seen, "ann")); // Somebody was first.
+        Assert.True(await Bob.Rows.RequestMoveAsync(seen, "bob"));
+        Assert.False(await Ann.Rows.RequestMoveAsync(seen, "ann")); // Somebody was first.
 
         await Bob.Rows.TakeAsync(await SeenAsync(), "bob", 2);
-        Assert.Equal("", (await SeenAsync()).Wanted);
+        Assert.Equal("", (await SeenAsync()).RequestedNode);
     }
 
     [Fact]
     public async Task Whoever_has_a_controller_says_so_until_it_leaves_or_is_out()
     {
-        await Ann.Rows.EnterAsync(Name, 1);
-        await Bob.Rows.EnterAsync(Name, 2);
+        await Ann.Rows.RegisterHostAsync(Name, 1);
+        await Bob.Rows.RegisterHostAsync(Name, 2);
         Assert.Equal([1, 2], (await SeenAsync()).Hosts.Order());
-        await Ann.Rows.LeaveAsync(Name, 1);
+        await Ann.Rows.UnregisterHostAsync(Name, 1);
         Assert.Equal([2], (await SeenAsync()).Hosts.Order());
         await Bob.Table.LeaveAsync("it left");
-        await Ann.Rows.EnterAsync(Name, 1);
+        await Ann.Rows.RegisterHostAsync(Name, 1);
         Assert.Equal([1], (await SeenAsync()).Hosts.Order());
     }
 
@@ -109,7 +111,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     {
         await DropAsync($"DROP TABLE {Store.Table("ac_controller")}; DROP TABLE {Store.Table("ac_migration")}");
         await PrepareAsync();
-        await Ann.Rows.EnterAsync(Name, 1);
+        await Ann.Rows.RegisterHostAsync(Name, 1);
         Assert.Equal(0, (await SeenAsync()).Token);
     }
 
@@ -120,7 +122,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     private Task PrepareAsync() =>
         ClusterSchema.PrepareAsync(
             Store,
-            FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System),
+            ClassicRoom.CreateTakeOver(Store, _ => { }, NullLogger.Instance, TimeProvider.System),
             _ => { }
         );
 
@@ -142,7 +144,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
         _open.AddRange([table, rows]);
         await table.RegisterAsync(incarnation);
         await table.BootstrapAsync("c1", "", "mark"); // The first does.
-        Assert.True(await table.EnterAsync("c1", "mark"));
+        Assert.True(await table.MarkUpAsync("c1", "mark"));
         return (rows, table, incarnation);
     }
 }

@@ -31,7 +31,7 @@ public sealed class ControllerWorkTests
         _clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(await work.Ended.WaitAsync(Patience));
         Assert.True(work.Term.IsOver);
-        work.Renewed(Now); // Too late.
+        work.Extend(Now); // Too late.
         Assert.True(work.Term.IsOver);
         Assert.False(_processEnded.Task.IsCompleted);
     }
@@ -104,8 +104,8 @@ public sealed class ControllerWorkTests
             new ControllerTimes
             {
                 Clock = _clock,
-                LastsFor = TimeSpan.FromSeconds(lastsFor),
-                StopWithin = TimeSpan.FromSeconds(stopWithin),
+                TermDuration = TimeSpan.FromSeconds(lastsFor),
+                StopTimeout = TimeSpan.FromSeconds(stopWithin),
             },
             run,
             reason => _processEnded.TrySetResult(reason)

@@ -12,7 +12,7 @@ internal sealed class SimulatedHost(string name, long incarnationId, double pace
     /// <summary>How many processes there were.</summary>
     public int Starts { get; private set; }
 
-    public ControllerMemory Memory { get; private set; } = null!;
+    public ControllerTracker Memory { get; private set; } = null!;
 
     /// <summary>Of the term that runs here, or did last; 0 for none.</summary>
     public long Token { get; private set; }
@@ -34,7 +34,7 @@ internal sealed class SimulatedHost(string name, long incarnationId, double pace
 
     public bool HasEnded(TimeSpan now) => Token > 0 && now >= EndsAt;
 
-    public void Begin(ControllerMemory memory) => Memory = memory;
+    public void Begin(ControllerTracker memory) => Memory = memory;
 
     public void Forget() => (Token, EndsAt) = (0, null);
 

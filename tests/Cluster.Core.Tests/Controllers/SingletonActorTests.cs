@@ -27,9 +27,9 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         )
         {
             for (var done = handOver(); !done.IsCompleted; await Task.WhenAny(done, Task.Delay(2)))
-                answers.Add(proxy.Ask<long>("token", TestCluster.Patience));
+                answers.Add(proxy.Ask<long>("token", TestCluster.DefaultTimeout));
         }
-        answers.Add(proxy.Ask<long>("token", TestCluster.Patience));
+        answers.Add(proxy.Ask<long>("token", TestCluster.DefaultTimeout));
 
         Assert.Equal(first + 2, (await Task.WhenAll(answers)).Max());
         Assert.Equal(
@@ -75,7 +75,7 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
 
         for (var i = 1; i <= 5; i++)
             ann.Region<Tally>().Tell(i);
-        await dropped.FishForMessageAsync<DeadLetter>(letter => letter.Message is 2, TestCluster.Patience);
+        await dropped.FishForMessageAsync<DeadLetter>(letter => letter.Message is 2, TestCluster.DefaultTimeout);
         await net.Start("bob").ServesWithAsync(ann);
 
         await TestCluster.UntilAsync("all is delivered", () => _log.Count, found => found == 4);
@@ -125,7 +125,7 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
     }
 
     private static Task<long> TokenAsync(TestNode through) =>
-        through.Region<Tally>().Ask<long>("token", TestCluster.Patience);
+        through.Region<Tally>().Ask<long>("token", TestCluster.DefaultTimeout);
 
     private TestNet Net(SingletonActorOptions options) =>
         new(output)

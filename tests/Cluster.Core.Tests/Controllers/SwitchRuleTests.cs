@@ -44,7 +44,7 @@ public sealed class SwitchRuleTests
     {
         var (holder, wanted) = text.Split('>') is [var h, var w] ? (h, w) : (text, "");
         return holder == "nobody"
-            ? new ControllerRow("c", Token: token, Wanted: wanted) { Hosts = s_hosts }
+            ? new ControllerRow("c", Token: token, RequestedNode: wanted) { Hosts = s_hosts }
             : new ControllerRow("c", holder, holder[0], token, 1, wanted) { Hosts = s_hosts };
     }
 

@@ -21,7 +21,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         await net.JoinRoomsAsync(ann);
 
         ann.System.Stop(
-            await ann.System.ActorSelection("/system/sharding/roomCoordinator").ResolveOne(TestCluster.Patience)
+            await ann.System.ActorSelection("/system/sharding/roomCoordinator").ResolveOne(TestCluster.DefaultTimeout)
         );
 
         await net.NotedAsync("ann Error: The region room on ann finds no coordinator");
@@ -35,7 +35,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         await using var net = Net();
         var nodes = await net.StartInOrderAsync("ann", "bob");
         foreach (var node in nodes)
-            await (await RegionAsync(node, shard: node.Name)).Ask("order-17", TestCluster.Patience);
+            await (await RegionAsync(node, shard: node.Name)).Ask("order-17", TestCluster.DefaultTimeout);
 
         await NotReadyAsync(nodes[0], "Entities of order are alive twice");
         await TestCluster.UntilAsync(
@@ -58,8 +58,8 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         foreach (var node in nodes)
         {
             var region = await RegionAsync(node, "one");
-            await region.Ask(Activator.CreateInstance(hostShard, "one")!, TestCluster.Patience); // As from a coordinator that has lost its state.
-            await region.Ask("order-17", TestCluster.Patience);
+            await region.Ask(Activator.CreateInstance(hostShard, "one")!, TestCluster.DefaultTimeout); // As from a coordinator that has lost its state.
+            await region.Ask("order-17", TestCluster.DefaultTimeout);
         }
 
         await TestCluster.UntilAsync(

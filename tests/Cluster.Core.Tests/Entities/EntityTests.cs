@@ -132,7 +132,7 @@ public sealed class EntityTests(ITestOutputHelper output)
         await node.Rooms.JoinAsync("good", "eve");
         await node.Rooms.SayAsync("good", "eve", "a needle");
         Assert.Single(await node.Rooms.RoomsOfAsync("eve"));
-        await node.Get<IUserData>().EraseAsync("eve").WaitAsync(TestCluster.Patience);
+        await node.Get<IUserData>().EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
         Assert.Equal(new EntityView<Wallet>(new Wallet(5), 1), await wallets.GetAsync("good"));
     }
 
@@ -223,7 +223,7 @@ public sealed class EntityTests(ITestOutputHelper output)
         long after = 0
     )
     {
-        using var limit = new CancellationTokenSource(TestCluster.Patience);
+        using var limit = new CancellationTokenSource(TestCluster.DefaultTimeout);
         var entries = new List<EntityEntry<WalletEvent>>();
         await foreach (var entry in wallets.ListenAsync(id, after, limit.Token))
         {

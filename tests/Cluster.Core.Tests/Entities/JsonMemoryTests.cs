@@ -53,9 +53,9 @@ public sealed class JsonMemoryTests
 
         foreach (var memory in new[] { _memory, Replayed(), restored })
         {
-            var retry = memory.Take(call with { Number = ++_number }, Now);
+            var retry = memory.Handle(call with { Number = ++_number }, Now);
             Assert.Equal((new JsonResult(2), true), (retry.Result, retry.IsRetry));
-            var ofAnotherUser = memory.Take(call with { Number = ++_number, User = "eve" }, Now);
+            var ofAnotherUser = memory.Handle(call with { Number = ++_number, User = "eve" }, Now);
             Assert.Contains("used for another command", ofAnotherUser.Result.Error, StringComparison.Ordinal);
             Assert.Equal(new Wallet(6, Note: "two events"), StateOf(memory));
         }
@@ -69,8 +69,8 @@ public sealed class JsonMemoryTests
         for (var i = 0; i < 90_000; i++)
         {
             if (i == 70_000)
-                _memory.Take(keyed, Now + i);
-            _memory.Take(
+                _memory.Handle(keyed, Now + i);
+            _memory.Handle(
                 pay with
                 {
                     Number = ++_number,
@@ -80,7 +80,7 @@ public sealed class JsonMemoryTests
             );
         }
 
-        Assert.Equal(new JsonResult(70_001), _memory.Take(keyed with { Number = ++_number }, Now + 90_000).Result);
+        Assert.Equal(new JsonResult(70_001), _memory.Handle(keyed with { Number = ++_number }, Now + 90_000).Result);
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed class JsonMemoryTests
 
     private JsonTurn Take(JsonCall call)
     {
-        var turn = _memory.Take((JsonCall)Stored(call), Now);
+        var turn = _memory.Handle((JsonCall)Stored(call), Now);
         _journal.AddRange(turn.Events);
         return turn;
     }

@@ -48,7 +48,9 @@ public sealed record Lossy : WalletEvent
     public int Kept { get; internal init; }
 }
 
-/// <summary>Money that expires. The expiry leaves its time in the state, so only the library keeps the timer from firing again.</summary>
+/// <summary>
+/// Money that expires. The expiry leaves its time in the state, so only the library keeps the timer from firing again.
+/// </summary>
 public sealed class Wallets : IEntityRules<Wallet, WalletCommand, WalletEvent>
 {
     public Wallet Initial => new(0);

@@ -122,7 +122,11 @@ public sealed class FeedBacklogTests
     {
         var turn = backlog.Take(now)!;
         var row = new FeedRow(turn.Slot.Position, 0, turn.Lane.Room, null);
-        backlog.Finish(turn, StuckEvent.After(turn.Stuck, row, new TimeoutException(), DateTimeOffset.UnixEpoch), now);
+        backlog.Finish(
+            turn,
+            StuckEvent.AfterFailure(turn.Stuck, row, new TimeoutException(), DateTimeOffset.UnixEpoch),
+            now
+        );
         return turn;
     }
 

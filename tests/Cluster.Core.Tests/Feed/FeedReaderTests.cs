@@ -11,7 +11,7 @@ public sealed class FeedReaderTests
     public async Task No_cursor_rests_on_a_position_that_SQLite_reuses()
     {
         using var store = new TestStore();
-        await using var line = new StoreLine(store.Address);
+        await using var line = new StoreConnection(store.Address);
         store.Execute(Insert(store, "room/first"));
         store.Execute(Insert(store, $"{RoomJournal.ProbePrefix}node1"));
 
@@ -37,7 +37,7 @@ public sealed class FeedReaderTests
 
         async Task<(long, long)> DeletableAsync() =>
             (
-                await journal.RetiredAsync(
+                await journal.FindDeletableAsync(
                     "old",
                     5,
                     new EventRetention(TimeSpan.FromDays(2), 0),

@@ -59,7 +59,7 @@ public sealed class FeedTests(ITestOutputHelper output)
         await using var net = Net(akka =>
             akka.WithConferences()
                 .WithFeedHandler<Recorder>("stuck", feed =>
-                    feed.Timeout = isBroken ? TimeSpan.FromMilliseconds(300) : TestCluster.Patience
+                    feed.Timeout = isBroken ? TimeSpan.FromMilliseconds(300) : TestCluster.DefaultTimeout
                 )
         );
         _before = e =>

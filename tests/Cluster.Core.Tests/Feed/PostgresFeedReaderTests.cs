@@ -75,7 +75,7 @@ public sealed class PostgresFeedReaderTests(PostgresServer server) : IClassFixtu
     public async Task A_cursor_does_not_move_to_a_row_that_the_database_has_lost()
     {
         using var store = NewPostgres();
-        await using var line = new StoreLine(store.Address);
+        await using var line = new StoreConnection(store.Address);
         var cursor = new FeedCursor(line, "audit");
         await cursor.LoadAsync();
         store.Execute(Insert(store, "room/first"));

@@ -58,7 +58,7 @@ public sealed class RoomWebhookTests(ITestOutputHelper output)
             $"{invitation.Body.GetProperty("data")}"
         );
 
-        Task<HttpListenerContext> NextAsync() => receiver.GetContextAsync().WaitAsync(TestCluster.Patience);
+        Task<HttpListenerContext> NextAsync() => receiver.GetContextAsync().WaitAsync(TestCluster.DefaultTimeout);
 
         async Task<(string Id, JsonElement Body)> AcceptAsync()
         {
@@ -91,7 +91,7 @@ public sealed class RoomWebhookTests(ITestOutputHelper output)
                 Url = url,
                 Secret = secret,
                 Events = events,
-            }.Faults("crm", ["the cluster's own secret"])
+            }.Validate("crm", ["the cluster's own secret"])
         );
 
         Assert.StartsWith(key, fault, StringComparison.Ordinal);

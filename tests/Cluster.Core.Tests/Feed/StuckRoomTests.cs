@@ -80,7 +80,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         await HandledAsync("second");
         await HandledAsync("third");
         Assert.Contains(_handled, e => e is { Room: "plans", Entry.Kind: RoomEntryKind.Created });
-        Assert.All(_handled, e => Assert.DoesNotMatch("secret|poison", WebhookBody.Of(e)));
+        Assert.All(_handled, e => Assert.DoesNotMatch("secret|poison", WebhookBody.Build(e)));
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         await BegunAsync("@lea @max");
 
         await rooms.DeleteAsync("busy", "kim", sent.Seq);
-        await Task.Delay(FreshRows.FreshFor);
+        await Task.Delay(FeedRowCache.MaxAge);
         Gate("push").SetResult();
 
         await HandledAsync("@lea");
@@ -211,9 +211,9 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         var node = (await net.StartInOrderAsync("ann"))[0];
         await SayAsync(node.Rooms, "lobby", "other");
         await HandledAsync("other");
-        var table = new StuckTable(node.Node.Store);
+        var table = new StuckEventTable(node.Node.Store);
         var unknownToIt = new StuckEvent(1_000, Guid.NewGuid(), "room/busy", 2, DateTimeOffset.UtcNow, 1, "");
-        await node.Node.AdminLine.TransactAsync(db => table.SaveAsync(db, "bot", [], [unknownToIt]));
+        await node.Node.AdminConnection.TransactAsync(db => table.SaveAsync(db, "bot", [], [unknownToIt]));
 
         var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={unknownToIt.Id}");
 
@@ -221,7 +221,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         Assert.StartsWith("The request is withdrawn", outcome.Reason, StringComparison.Ordinal);
         Assert.Equal(
             StuckRequest.None,
-            await node.Node.AdminLine.ReadAsync(db => table.RequestOfAsync(db, "bot", unknownToIt.Id))
+            await node.Node.AdminConnection.ReadAsync(db => table.RequestOfAsync(db, "bot", unknownToIt.Id))
         );
     }
 

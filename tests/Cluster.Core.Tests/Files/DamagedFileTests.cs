@@ -181,7 +181,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await TestCluster.UntilAsync("its hash is gone", () => site.CountAsync("ac_file_hash"), count => count == 2);
         await site.AskAsync($"DELETE FROM ac_file WHERE id = '{ofOlderNode.Id}'");
-        await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.Patience);
+        await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout);
 
         Assert.Equal(0, await site.CountAsync("ac_file_hash"));
     }
@@ -283,12 +283,12 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var sound = await site.SendAsync(6);
         await site.ExpectToolAsync(["backup", site.Backups], 1, "files give-up");
 
-        await site.ExpectToolAsync(["files", "give-up", lost.Id], ExitCodes.Refused, "1 files", "--yes");
-        await site.ExpectToolAsync(["files", "give-up", lost.Id, sound.Id, "--yes"], ExitCodes.Refused, sound.Id);
+        await site.ExpectToolAsync(["files", "give-up", lost.Id], ExitCodes.Rejected, "1 files", "--yes");
+        await site.ExpectToolAsync(["files", "give-up", lost.Id, sound.Id, "--yes"], ExitCodes.Rejected, sound.Id);
         await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 0 files");
         await using (File.Open(OnlyObject, FileMode.Open, FileAccess.Read, FileShare.None))
-            await site.ExpectToolAsync(["files", "give-up", sound.Id, "--yes"], ExitCodes.Refused, "cannot be read");
-        await site.ExpectToolAsync(["files", "give-up", "typo", "--yes"], ExitCodes.Refused, "typo");
+            await site.ExpectToolAsync(["files", "give-up", sound.Id, "--yes"], ExitCodes.Rejected, "cannot be read");
+        await site.ExpectToolAsync(["files", "give-up", "typo", "--yes"], ExitCodes.Rejected, "typo");
         await site.ExpectToolAsync(
             ["files", "give-up", $" {lost.Id.ToUpperInvariant()}", "--yes"],
             0,
@@ -444,7 +444,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var site = await NewSite().StartAsync();
         await SendWithoutHashAsync(site);
         var sound = await DisagreeAsync(site);
-        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
 
         await site.RunAsync("backup", site.Backups, "--keep", "2");
 

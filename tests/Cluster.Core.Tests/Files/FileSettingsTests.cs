@@ -39,7 +39,7 @@ public sealed class FileSettingsTests
         Assert.Empty(
             ClusterOptionsBinder.Bind(options, [new($"Cluster:Files:{setting.Split('=')[0]}", setting.Split('=')[1])])
         );
-        Assert.Contains(options.Files.Faults(), fault => fault.Contains(advice, StringComparison.Ordinal));
+        Assert.Contains(options.Files.Validate(), fault => fault.Contains(advice, StringComparison.Ordinal));
     }
 
     [Theory]
@@ -47,7 +47,7 @@ public sealed class FileSettingsTests
     [InlineData("s3", "chat", "AddS3FileStore")]
     public void A_store_that_is_not_there_stops_the_start(string store, string bucket, string advice)
     {
-        using var contents = new FileContents(StoreLocation.OfFile("unused.db"));
+        using var contents = new FileContents(StoreLocation.ForSqliteFile("unused.db"));
         var options = new FileStoreOptions { Store = store, S3 = { Bucket = bucket } };
         var refusal = Assert.Throws<ClusterStartException>(() => contents.Stores.Configure(options, s3: null, []));
         Assert.Contains(advice, refusal.Message, StringComparison.Ordinal);

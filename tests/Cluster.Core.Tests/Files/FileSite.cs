@@ -46,7 +46,7 @@ internal sealed class FileSite : IAsyncDisposable
             },
         };
         Database = database ?? _cluster.Store;
-        Address = StoreLocation.Of(database is null ? new() { Sqlite = Database } : new() { Postgres = database });
+        Address = StoreLocation.Resolve(database is null ? new() { Sqlite = Database } : new() { Postgres = database });
     }
 
     public string Secret { get; set; } = "the secret of the original";
@@ -137,7 +137,7 @@ internal sealed class FileSite : IAsyncDisposable
         );
     }
 
-    public Task TidyAsync() => ((RoomFiles)Node.Get<IRoomFiles>()).TidyAsync();
+    public Task TidyAsync() => ((RoomFiles)Node.Get<IRoomFiles>()).CleanUpAsync();
 
     /// <summary>Tidies as two days later.</summary>
     public async Task TidyLaterAsync()
@@ -155,7 +155,7 @@ internal sealed class FileSite : IAsyncDisposable
     public async Task<object?> AskAsync(string sql)
     {
         await using var db = await Address.OpenAsync(SessionKind.Bulk);
-        return await db.AskAsync(sql);
+        return await db.ScalarAsync(sql);
     }
 
     public Task<(int Code, string Said)> ToolAsync(params string[] words) =>
@@ -164,7 +164,7 @@ internal sealed class FileSite : IAsyncDisposable
             "--store",
             StoreOption,
             .. OptionValues
-                .Of(_options, "Cluster:Files")
+                .Flatten(_options, "Cluster:Files")
                 .SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
         ]);
 

@@ -84,7 +84,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await new ZipArchive(export).GetEntry($"files/{id}/会議 plan+é.pdf")!.Open().CopyToAsync(exported);
         Assert.Equal(FileSite.Content(Small), exported.ToArray());
 
-        await data.EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        await data.EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
         Assert.Empty(await ObjectsAsync());
     }
 
@@ -214,16 +214,16 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await site.Node.StopAsync();
         var restored = NewSite();
 
-        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Refused, "already has files", "--adopt");
+        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Rejected, "already has files", "--adopt");
         await restored.ExpectToolAsync(["restore", backup, "--adopt"], 0, "1 missing files were put back");
 
         await restored.StartAsync();
         await restored.ExpectAsync(kept.Id, 5);
         await restored.ExpectAsync(deleted.Id, 6);
         await restored.WarnsAsync("objects that this database does not know");
-        var erasure = await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        var erasure = await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
         Assert.Contains("files prune", erasure.Remains, StringComparison.Ordinal);
-        await restored.ExpectToolAsync(["files", "prune"], ExitCodes.Refused, "1 objects would be deleted");
+        await restored.ExpectToolAsync(["files", "prune"], ExitCodes.Rejected, "1 objects would be deleted");
         Assert.Single(await ObjectsAsync());
         var ofBob = await restored.SendAsync(8, "bob");
         await restored.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1");

@@ -44,7 +44,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
                 other
             );
             Assert.True(
-                code == ExitCodes.Refused && said.Contains("Give the same --files", StringComparison.Ordinal),
+                code == ExitCodes.Rejected && said.Contains("Give the same --files", StringComparison.Ordinal),
                 said
             );
         }
@@ -66,7 +66,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.Node.StopAsync();
         var elsewhere = $"sqlite:{Path.Combine(Path.GetDirectoryName(Share)!, "cluster.db")}";
         foreach (var backup in (string[])[restored, newer]) // As if the original had had that path on another machine.
-            (Backup.At(backup).Manifest with { Origin = StoreLocation.RealPathOf(elsewhere[7..]) }).Write(backup);
+            (Backup.Open(backup).Manifest with { Origin = StoreLocation.RealPathOf(elsewhere[7..]) }).Write(backup);
         await ToolTests.JsonAsync("restore", restored, "--store", elsewhere);
 
         await ToolTests.JsonAsync("backup", site.Backups, "--keep", "1", "--store", elsewhere);
@@ -98,12 +98,12 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
             FaultPoints.Inject(point =>
             {
                 if (point is { Action: "create" } && point.Subject.EndsWith("manifest.json", StringComparison.Ordinal))
-                    _ = isCopied.TrySetResult() && mayGoOn.Task.Wait(TestCluster.Patience);
+                    _ = isCopied.TrySetResult() && mayGoOn.Task.Wait(TestCluster.DefaultTimeout);
                 return null;
             });
             return site.RunAsync("backup", site.Backups);
         });
-        await isCopied.Task.WaitAsync(TestCluster.Patience);
+        await isCopied.Task.WaitAsync(TestCluster.DefaultTimeout);
         var isRemnantLeft = Directory.Exists(remnant);
 
         await site.BackUpAsync();
@@ -139,7 +139,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.SendAsync(5, "bob");
         var restored = NewSite();
 
-        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Refused, "already has files");
+        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Rejected, "already has files");
         await restored.RunAsync("restore", backup, "--adopt");
 
         await restored.StartAsync();
@@ -182,7 +182,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.ExpectToolAsync(["backup", site.Backups], 0, "neither used nor pruned", damaged);
         await site.AskAsync($"UPDATE ac_file_object SET id = '{new string('0', 32)}'"); // As after a restore from before a move.
 
-        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "--despite-lost-files");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "--despite-lost-files");
         Assert.True(File.Exists(OnlyObject));
         await site.ExpectToolAsync(["files", "prune", "--yes", "--despite-lost-files"], 0, "pruned: 1");
     }
@@ -203,7 +203,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         Assert.Equal(
             "",
-            (await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience)).Remains
+            (await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout)).Remains
         );
     }
 
@@ -226,7 +226,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     public async Task A_backup_of_a_clock_that_was_far_ahead_is_named_and_displaces_none()
     {
         var site = await NewSite().StartAsync();
-        var ahead = await new NewBackup(site.Address, new BackupShelf(site.Backups)).MakeAsync(
+        var ahead = await new NewBackup(site.Address, new BackupDirectory(site.Backups)).MakeAsync(
             DateTimeOffset.UtcNow.AddYears(9),
             default
         );
@@ -289,7 +289,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         var outer = await site.BackUpAsync();
 
         foreach (var folder in (string[])[outer, Path.Combine(outer, "new", "below")])
-            await site.ExpectToolAsync(["backup", folder], ExitCodes.Refused, $"{outer} is itself a backup");
+            await site.ExpectToolAsync(["backup", folder], ExitCodes.Rejected, $"{outer} is itself a backup");
     }
 
     [Fact]
@@ -354,7 +354,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     public async Task An_unfinished_backup_of_another_user_is_named_at_once()
     {
         var site = await NewSite().StartAsync();
-        var remnant = new BackupShelf(site.Backups).PathOf(DateTimeOffset.UtcNow) + UnfinishedBackup.Ending;
+        var remnant = new BackupDirectory(site.Backups).PathOf(DateTimeOffset.UtcNow) + UnfinishedBackup.Suffix;
         Directory.CreateDirectory(Path.Combine(remnant, Manifest.Name)); // To open that is denied to root too.
 
         await site.ExpectToolAsync(["backup", site.Backups], 0, $"{remnant} is another user's");
@@ -364,7 +364,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     public async Task A_backup_that_has_run_for_days_is_no_remnant()
     {
         var site = await NewSite().StartAsync();
-        using var running = new BackupShelf(site.Backups).Begin(DateTimeOffset.UtcNow.AddDays(-3));
+        using var running = new BackupDirectory(site.Backups).Begin(DateTimeOffset.UtcNow.AddDays(-3));
 
         await site.RunAsync("backup", site.Backups);
 
@@ -409,7 +409,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
             return site.RunAsync("backup", site.Backups, "--keep", "1");
         });
 
-        var backups = new BackupShelf(site.Backups).All.ToList();
+        var backups = new BackupDirectory(site.Backups).All.ToList();
         Assert.Equal(2, backups.Count);
         Assert.Equal(later, backups[0].Folder);
         Assert.InRange(backups[1].Manifest.MadeAt, copiedAt, backups[0].Manifest.MadeAt);
@@ -451,8 +451,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         var empty = NewSite();
         await File.WriteAllBytesAsync(empty.Database, []);
-        await empty.ExpectToolAsync(["files"], ExitCodes.Refused, "o node of this");
-        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Refused, "o node of this");
+        await empty.ExpectToolAsync(["files"], ExitCodes.Rejected, "o node of this");
+        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Rejected, "o node of this");
 
         var damaged = NewSite();
         await site.AskAsync($"VACUUM INTO '{damaged.Database}'");
@@ -482,7 +482,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         var backup = await site.BackUpAsync();
 
         Assert.Empty(Directory.GetFiles(Path.Combine(backup, "files")));
-        Assert.Equal(0, Backup.At(backup).Manifest.Files!.Count);
+        Assert.Equal(0, Backup.Open(backup).Manifest.Files!.Count);
     }
 
     [Fact]
@@ -526,7 +526,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
             return restored.ExpectToolAsync(["restore", backup, "--adopt"], 1);
         });
 
-        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Refused, "Add --adopt again");
+        await restored.ExpectToolAsync(["restore", backup], ExitCodes.Rejected, "Add --adopt again");
 
         await restored.RunAsync("restore", backup, "--adopt");
     }
@@ -543,7 +543,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         await TestCluster.UntilAsync(
             "a backup has the file",
-            () => new BackupShelf(site.Backups).All.Select(backup => backup.Manifest.Files?.Count).ToList(),
+            () => new BackupDirectory(site.Backups).All.Select(backup => backup.Manifest.Files?.Count).ToList(),
             counts => counts.Contains(1),
             TimeSpan.FromSeconds(20)
         );

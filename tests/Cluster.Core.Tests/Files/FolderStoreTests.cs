@@ -74,7 +74,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
             $"Folder={other}"
         );
 
-        Assert.True(code == ExitCodes.Refused && said.Contains("not the one", StringComparison.Ordinal), said);
+        Assert.True(code == ExitCodes.Rejected && said.Contains("not the one", StringComparison.Ordinal), said);
         Assert.Empty(other.GetFileSystemInfos());
     }
 
@@ -99,7 +99,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Assert.False(erasure.IsCompleted);
 
         await site.RunAsync("files", "forget", "Folder", "--yes");
-        Assert.True((await erasure.WaitAsync(TestCluster.Patience)).IsDone);
+        Assert.True((await erasure.WaitAsync(TestCluster.DefaultTimeout)).IsDone);
     }
 
     [Fact]
@@ -117,11 +117,11 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await copy.Rooms.DeleteAsync("lobby", "ann", first.Seq);
         await copy.TidyLaterAsync();
         Assert.Equal(2, (await ObjectsAsync()).Count);
-        await copy.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "files adopt");
+        await copy.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "files adopt");
         Assert.Contains("files adopt", await copy.RunAsync("check"), StringComparison.Ordinal);
 
         await copy.RunAsync("files", "move", "--to", "database");
-        await copy.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "files adopt");
+        await copy.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "files adopt");
         await copy.RunAsync("files", "adopt", "--yes");
         await copy.Rooms.DeleteAsync("lobby", "ann", second.Seq);
         await copy.TidyAsync();
@@ -155,7 +155,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var site = await NewSite().StartAsync();
         await site.AskAsync($"UPDATE ac_life SET roles = replace(roles, '{FileStores.Capability}', 'older')");
         await TestCluster.UntilAsync("the node knows", () =>
-            !((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.MayLeaveDatabase()
+            !((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.CanUseExternalStores()
         );
 
         await site.SendAsync(5);
@@ -237,12 +237,12 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.WarnsAsync(
             $"erasure fails on node: 1 deleted files are left. The file store 'folder' cannot delete the object {path[^32..]}"
         );
-        Assert.Equal("", (await data.EraseAsync("eve").WaitAsync(TestCluster.Patience)).Remains);
+        Assert.Equal("", (await data.EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout)).Remains);
         Assert.False(ofAnn.IsCompleted);
         Assert.Empty(await ObjectsAsync());
         Directory.Delete(path);
-        Assert.Equal("", (await ofAnn.WaitAsync(TestCluster.Patience)).Remains);
-        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.Others.Single();
+        Assert.Equal("", (await ofAnn.WaitAsync(TestCluster.DefaultTimeout)).Remains);
+        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.External.Single();
         await TestCluster.UntilAsync("the warning ends", () => store.Warning, warning => warning is null);
     }
 
@@ -259,7 +259,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.Rooms.DeleteAsync("lobby", "ann", bad.Seq);
 
         await site.WarnsAsync("the background task file-cleanup fails");
-        var erasure = await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.Patience);
+        var erasure = await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout);
         Assert.Contains(Path.GetFileName(path), erasure.Remains, StringComparison.Ordinal);
     }
 
@@ -311,7 +311,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
 
         var ofAnn = data.EraseAsync("ann");
         await site.WarnsAsync("the background task erasure fails");
-        var ofBob = await data.EraseAsync("bob").WaitAsync(TestCluster.Patience);
+        var ofBob = await data.EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout);
 
         Assert.Contains("deleted earlier", ofBob.Remains, StringComparison.Ordinal);
         Assert.False(ofAnn.IsCompleted);
@@ -323,7 +323,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(900_000);
         var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
-        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
 
         await contents.ReplaceAsync(
             file.Id,
@@ -436,13 +436,13 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var path = (await ObjectsAsync()).Single();
         await site.SendAsync(6, "fay");
         var data = site.Node.Get<IUserData>();
-        Assert.Equal("", (await data.EraseAsync("bob").WaitAsync(TestCluster.Patience)).Remains);
+        Assert.Equal("", (await data.EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout)).Remains);
 
         await File.WriteAllBytesAsync(path, FileSite.Content(5)); // As from the store's own backup.
 
         Assert.Contains(
             "files prune",
-            (await data.EraseAsync("fay").WaitAsync(TestCluster.Patience)).Remains,
+            (await data.EraseAsync("fay").WaitAsync(TestCluster.DefaultTimeout)).Remains,
             StringComparison.Ordinal
         );
     }
@@ -453,9 +453,9 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var site = await NewSite().StartAsync();
         await site.SendAsync(5);
         var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
-        var store = contents.Stores.Others.Single();
+        var store = contents.Stores.External.Single();
         Assert.Null(await contents.Strays.WarningAsync(store, default));
-        await site.ExpectToolAsync(["files", "forget", "folder"], ExitCodes.Refused, "is not gone");
+        await site.ExpectToolAsync(["files", "forget", "folder"], ExitCodes.Rejected, "is not gone");
 
         await site.RunAsync("files", "forget", "folder", "--yes");
 

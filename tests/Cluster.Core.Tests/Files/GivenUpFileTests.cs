@@ -6,7 +6,9 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
 
-/// <summary>A file whose loss the operator has accepted. It is no fault any more, and none of its copies is deleted for that.</summary>
+/// <summary>
+/// A file whose loss the operator has accepted. It is no fault any more, and none of its copies is deleted for that.
+/// </summary>
 public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(output)
 {
     [Theory]
@@ -138,7 +140,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         var unknown = Path.Combine(Directory.CreateDirectory(Path.Combine(Share, "00")).FullName, new string('0', 32));
         await File.WriteAllBytesAsync(unknown, FileSite.Content(5));
 
-        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, id, "put-back");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, id, "put-back");
 
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
@@ -170,7 +172,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.RunAsync("files", "give-up", file.Id, "--yes");
 
-        await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.Patience);
+        await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout);
 
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 0 files");
         Assert.Equal((0, 0), (Objects.Length, await site.CountAsync("ac_file_given_up")));
@@ -183,7 +185,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         await site.Node.StopAsync();
         await site.AskAsync("DROP TABLE ac_file_given_up");
 
-        await site.ExpectToolAsync(["files", "give-up", id, "--yes"], ExitCodes.Refused, "0.4.0");
+        await site.ExpectToolAsync(["files", "give-up", id, "--yes"], ExitCodes.Rejected, "0.4.0");
         await site.ExpectToolAsync(["files", "put-back"], 1, id);
     }
 

@@ -41,7 +41,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await site.RunAsync("files", "forget", "folder", "--yes");
 
         await site.ExpectToolAsync(["files", "put-back"], 1, "put back: 0 files", file.Id);
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], ExitCodes.Refused, "has no backup");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], ExitCodes.Rejected, "has no backup");
         await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 files");
         await site.RunAsync("backup", site.Backups);
     }
@@ -77,7 +77,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await using (var rest = await site.Rooms.OpenFileAsync("lobby", file.Id, 299_999))
             Assert.Equal(FileSite.Content(300_000)[^1], rest!.ReadByte());
         options.Folder = Share;
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "put-back");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "put-back");
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
         await site.RunAsync("check", "--contents");
     }
@@ -221,7 +221,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await files.WithdrawAllOfAsync("ann");
         File.Delete(OnlyObject);
 
-        Assert.Null(await files.Contents.CompareAsync(listed!, default));
+        Assert.Null(await files.Contents.VerifyAsync(listed!, default));
         Assert.Null(files.Contents.Lost.Warning);
     }
 
@@ -236,7 +236,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var upload = site.Rooms.UploadFromAsync("lobby", "ann", "late.pdf", pipe.Reader.AsStream(), 2_000);
         await pipe.Writer.WriteAsync(new byte[1_000]);
         await TestCluster.UntilAsync("the upload has begun", () => site.CountAsync("ac_file"), count => count == 2);
-        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
 
         await pipe.Writer.WriteAsync(new byte[1_000]);
         await pipe.Writer.CompleteAsync();

@@ -32,7 +32,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
                     ["prune", "--yes", "--despite-lost-files"],
                 ]
         )
-            await site.ExpectToolAsync(["files", .. words], ExitCodes.Refused, "old copy", "--same-store");
+            await site.ExpectToolAsync(["files", .. words], ExitCodes.Rejected, "old copy", "--same-store");
         foreach (
             var words in (string[][])
                 [
@@ -80,7 +80,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         await heir.TidyLaterAsync();
         await heir.ExpectAsync(kept.Id, 5);
         Assert.Single(Objects);
-        await former.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+        await former.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "has adopted");
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
 
         await other.RunAsync(way == "forget" ? ["files", "forget", "folder", "--yes"] : ["restore", backup]);
 
-        await other.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, Share, "--same-store");
+        await other.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, Share, "--same-store");
     }
 
     [Fact]
@@ -124,7 +124,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         Directory.Move(Share, $"{Share} away");
         Directory.CreateDirectory(Share);
 
-        await site.ExpectToolAsync(["files", "prune"], ExitCodes.Refused, "not mounted");
+        await site.ExpectToolAsync(["files", "prune"], ExitCodes.Rejected, "not mounted");
     }
 
     [Fact]

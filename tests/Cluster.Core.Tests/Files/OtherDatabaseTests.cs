@@ -6,7 +6,9 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
 
-/// <summary>A store in front of a database that is new, or that the tool and the nodes reach by different paths.</summary>
+/// <summary>
+/// A store in front of a database that is new, or that the tool and the nodes reach by different paths.
+/// </summary>
 public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(output)
 {
     [Fact]
@@ -18,7 +20,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         var site = await NewSite().StartAsync();
         var own = await site.SendAsync(6);
 
-        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "--adopt", "--despite-earlier-use");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "--adopt", "--despite-earlier-use");
         await site.ExpectToolAsync(["check"], 0, "had objects before this database");
 
         await site.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
@@ -47,7 +49,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
             await heir.RunAsync("files", "adopt", "--yes");
         var later = await heir.SendAsync(6);
 
-        await retired.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+        await retired.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "has adopted");
         await retired.ExpectToolAsync(["backup", retired.Backups, "--keep", "1"], 1, "has adopted");
         Assert.True(Directory.Exists(backup));
         await retired.StartAsync();
@@ -62,7 +64,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await retired.TidyAsync();
         await heir.ExpectToolAsync(
             ["files", "prune", "--yes", "--despite-lost-files"],
-            ExitCodes.Refused,
+            ExitCodes.Rejected,
             "has adopted"
         );
     }
@@ -81,7 +83,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         if (kind == "retired")
             await second.RunAsync("files", "adopt", "--yes");
         var (live, other) = kind == "retired" ? (second, first) : (first, second);
-        await live.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        await live.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
         await TestCluster.UntilAsync("the file is erased", () => Objects, objects => objects is []);
 
         await other.ExpectToolAsync(["files", "put-back", backup], kind == "retired" ? 1 : 0, "files adopt");
@@ -102,7 +104,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await heir.RunAsync("files", "adopt", "--yes");
 
         var late = await retired.SendAsync(6);
-        await retired.ExpectToolAsync(["files", "move", "--to", "folder"], ExitCodes.Refused, "has adopted");
+        await retired.ExpectToolAsync(["files", "move", "--to", "folder"], ExitCodes.Rejected, "has adopted");
         await retired.RunAsync("files", "forget", "folder", "--yes");
         await retired.SendAsync(7);
 
@@ -144,7 +146,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await unrelated.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
         await unrelated.RunAsync("files", "prune", "--yes");
         await NewSite().RunAsync("restore", backup, "--adopt");
-        await unrelated.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
+        await unrelated.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "has adopted");
     }
 
     [Fact]
@@ -157,7 +159,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await site.SendAsync(7);
         await site.RunAsync("files", "put-back");
 
-        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "--despite-earlier-use");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "--despite-earlier-use");
     }
 
     [Fact]
@@ -242,7 +244,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     {
         var site = NewSite();
 
-        await site.ExpectToolAsync(["backup", site.Backups], ExitCodes.Refused, site.Database);
+        await site.ExpectToolAsync(["backup", site.Backups], ExitCodes.Rejected, site.Database);
     }
 
     [Fact]

@@ -63,7 +63,7 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
         restored.OwnStore = site.OwnStore;
         await restored.StartAsync();
 
-        var erasure = await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
+        var erasure = await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
 
         Assert.Contains("'mine' keeps 1 deleted files", erasure.Remains, StringComparison.Ordinal);
         await restored.ExpectToolAsync(["files", "adopt", "--yes"], 0, "cannot reach");

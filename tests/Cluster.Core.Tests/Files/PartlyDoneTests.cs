@@ -90,7 +90,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     {
         var site = await NewSite().StartAsync();
         var (sound, stale) = (await site.BackUpAsync(), await site.BackUpAsync());
-        (Manifest.In(stale) with { IsStale = true }).Write(stale);
+        (Manifest.Read(stale) with { IsStale = true }).Write(stale);
 
         var (code, said) = await ToolTests.RunAsync("verify", stale);
         Assert.True(code == 1 && said.Contains("standby", StringComparison.Ordinal), said);
@@ -104,10 +104,10 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     {
         var site = await NewSite().StartAsync();
         var (_, stale, newest) = (await site.BackUpAsync(), await site.BackUpAsync(), await site.BackUpAsync());
-        (Manifest.In(stale) with { IsStale = true }).Write(stale);
-        var made = new Backup(newest, Manifest.In(newest) with { LostEvents = 1 });
+        (Manifest.Read(stale) with { IsStale = true }).Write(stale);
+        var made = new Backup(newest, Manifest.Read(newest) with { LostEvents = 1 });
 
-        var spared = await BackupPruning.KeepAsync(new BackupShelf(site.Backups), 2, made, site.Address);
+        var spared = await BackupPruning.PruneAsync(new BackupDirectory(site.Backups), 2, made, site.Address);
 
         Assert.Equal([stale], spared.Select(old => old.Folder));
     }
@@ -121,7 +121,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
 
         await site.ExpectToolAsync(["files", "put-back", "--replace-changed", file.Id], 1, file.Id, "all backups");
         await site.ExpectToolAsync(["files", "put-back", "--replace-changed", "typo"], 1, "typo");
-        await site.ExpectToolAsync(["files", "give-up", "all", file.Id, "--yes"], ExitCodes.Refused, "not both");
+        await site.ExpectToolAsync(["files", "give-up", "all", file.Id, "--yes"], ExitCodes.Rejected, "not both");
     }
 
     [Fact]

@@ -4,7 +4,9 @@ using ActorCluster.Files;
 
 namespace ActorCluster.Tests.Files;
 
-/// <summary>Something before the server, such as a firewall, answers with a page of its own and the status 200.</summary>
+/// <summary>
+/// Something before the server, such as a firewall, answers with a page of its own and the status 200.
+/// </summary>
 public sealed class S3ImpostorTests : IDisposable
 {
     private readonly HttpListener _server = new();

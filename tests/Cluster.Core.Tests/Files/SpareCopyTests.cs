@@ -145,7 +145,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await File.WriteAllBytesAsync(newer, new byte[5]);
         await site.AskAsync("DELETE FROM ac_file_part");
 
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "put-back");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "put-back");
 
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
     }
@@ -159,7 +159,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.SendAsync(6); // The node marks the store again.
 
-        await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], ExitCodes.Refused, file.Id, "put-back");
+        await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], ExitCodes.Rejected, file.Id, "put-back");
         using (File.OpenHandle(unknown, share: FileShare.None))
         {
             await site.ExpectToolAsync(["files", "put-back"], 1, Path.GetFileName(unknown));
@@ -191,8 +191,8 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
             1,
             $"--take {file.Id}={key}"
         );
-        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id);
-        await site.ExpectToolAsync(["files", "put-back", "--take", "typo"], ExitCodes.Refused, "ID=KEY");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, file.Id);
+        await site.ExpectToolAsync(["files", "put-back", "--take", "typo"], ExitCodes.Rejected, "ID=KEY");
         await site.ExpectToolAsync(
             ["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"],
             0,
@@ -249,9 +249,9 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         File.Copy(current, unknown);
         await File.WriteAllBytesAsync(current, new byte[5]);
 
-        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id, "put-back");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, file.Id, "put-back");
         using (File.OpenHandle(unknown, share: FileShare.None))
-            await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id);
+            await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, file.Id);
 
         await site.RunAsync("files", "put-back");
         await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
@@ -274,7 +274,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         Assert.True(snapshots.Count >= 2, $"{snapshots.Count} commits");
         foreach (var snapshot in snapshots)
-            await snapshot.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Refused, "sound");
+            await snapshot.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "sound");
 
         Exception? TakeSnapshot(FaultPoint point)
         {

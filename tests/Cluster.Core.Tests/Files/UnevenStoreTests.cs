@@ -15,9 +15,9 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
     {
         var site = await NewSite().StartAsync();
         await site.MarkedAsync();
-        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.Others.Single();
-        Assert.Equal(TimeSpan.FromSeconds(3), store.ReportedAtLeast);
-        store.ReportedAtLeast = TimeSpan.FromHours(1);
+        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.External.Single();
+        Assert.Equal(TimeSpan.FromSeconds(3), store.MinWarningDuration);
+        store.MinWarningDuration = TimeSpan.FromHours(1);
         var blocked = BlockSubfolders();
         await Assert.ThrowsAsync<ChatRoomException>(() => site.SendAsync(5));
         blocked.ForEach(File.Delete);
@@ -26,7 +26,7 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
 
         Assert.NotNull(store.Warning);
         await site.WarnsAsync("'folder' cannot be used");
-        store.ReportedAtLeast = TimeSpan.Zero;
+        store.MinWarningDuration = TimeSpan.Zero;
         Assert.Null(store.Warning);
     }
 

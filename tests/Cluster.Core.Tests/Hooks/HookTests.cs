@@ -69,7 +69,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         Assert.EndsWith("bob leads2, ann stops, ann starts", Noted, StringComparison.Ordinal);
         await bob.ShowsAsync("events", "text", "The checker Leave on ann passes again");
 
-        Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended);
+        Assert.Equal(ExitCodes.Rejected, await net.Start("bob").Ended);
         Assert.DoesNotContain("bob stops", Noted, StringComparison.Ordinal);
     }
 
@@ -140,7 +140,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
                     Timeout = TimeSpan.FromSeconds(2),
                 },
         };
-        Assert.Equal(ExitCodes.Refused, await net.Start("ann").Ended);
+        Assert.Equal(ExitCodes.Rejected, await net.Start("ann").Ended);
         await net.NotedAsync("Cluster:Hooks:NodeStart has failed: sh did not end within");
         Assert.Equal("ann stops", Noted);
     }
@@ -149,7 +149,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     [Trait(Needs.Name, Needs.Linux)]
     public async Task A_script_gets_its_arguments_as_they_are_and_none_of_the_nodes_variables()
     {
-        var script = new Script("ann", TimeSpan.FromSeconds(10));
+        var script = new ScriptRunner("ann", TimeSpan.FromSeconds(10));
         Environment.SetEnvironmentVariable("HOOK_TESTS_SECRET", "x");
         Assert.Null(await script.RunAsync(Note("$(id); \"a b\" *")));
         Assert.Equal("ann $(id); \"a b\" *", Noted);
@@ -170,7 +170,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         );
         Assert.Contains("unable to open", await LookAsync(new() { Store = true }), StringComparison.Ordinal);
 
-        Task<string?> LookAsync(CheckerOptions options) => NewChecker(options).LookAsync(default);
+        Task<string?> LookAsync(CheckerOptions options) => NewChecker(options).CheckAsync(default);
     }
 
     [Theory]
@@ -179,14 +179,17 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     public void Three_looks_on_end_change_what_a_checker_says(string looks, string changes)
     {
         var checker = NewChecker(new());
-        Assert.Equal(changes, string.Concat(looks.Select(look => checker.Saw(look == 'x' ? "bad" : null) ? '!' : ' ')));
+        Assert.Equal(
+            changes,
+            string.Concat(looks.Select(look => checker.Record(look == 'x' ? "bad" : null) ? '!' : ' '))
+        );
     }
 
     private Checker NewChecker(CheckerOptions options) =>
         new(
             "c",
             options,
-            new Script("ann", TimeSpan.FromSeconds(10)),
+            new ScriptRunner("ann", TimeSpan.FromSeconds(10)),
             new(false, $"Data Source={_folder}/gone/store.db", "")
         );
 

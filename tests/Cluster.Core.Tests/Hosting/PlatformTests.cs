@@ -72,6 +72,6 @@ public sealed class PlatformTests(ITestOutputHelper output)
             .AddCommandLine([.. settings, "Cluster:Secret=only for tests"])
             .Build();
         var akka = new AkkaConfigurationBuilder(new ServiceCollection(), "chat").WithClusterReplica(configuration);
-        return ClusterNode.Of(akka).Get<OptionsFeature>().Options;
+        return ClusterNode.GetOrAdd(akka).Get<OptionsFeature>().Options;
     }
 }

@@ -148,7 +148,9 @@ public sealed class ImportTests
             var bytes = clean.ToList();
             bytes.RemoveRange(random.Next(clean.Length - 20), random.Next(20));
             bytes[random.Next(bytes.Count)] = i % 2 == 0 ? (byte)random.Next(256) : clean[random.Next(clean.Length)];
-            var thrown = Record.Exception(() => Imported.Of([new ForeignFile(file, ForeignFile.Decode([.. bytes]))]));
+            var thrown = Record.Exception(() =>
+                ImportResult.FromFiles([new ForeignFile(file, ForeignFile.Decode([.. bytes]))])
+            );
             Assert.True(thrown is null or ClusterStartException, $"{i}: {thrown}");
         }
     }
@@ -240,16 +242,16 @@ public sealed class ImportTests
             .Build()
             .GetSection("Cluster");
         return ClusterNode
-            .Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section))
+            .GetOrAdd(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section))
             .Get<OptionsFeature>()
             .Options;
     }
 
-    private static Imported Changed(string file, string clean, string typed)
+    private static ImportResult Changed(string file, string clean, string typed)
     {
         var text = File.ReadAllText(PathOf(file));
         Assert.Contains(clean, text, StringComparison.Ordinal);
-        return Imported.Of([new ForeignFile(file, text.Replace(clean, typed, StringComparison.Ordinal))]);
+        return ImportResult.FromFiles([new ForeignFile(file, text.Replace(clean, typed, StringComparison.Ordinal))]);
     }
 
     private static string PathOf(string file) => Path.Combine(AppContext.BaseDirectory, "Import", file);

@@ -35,6 +35,6 @@ public sealed class JobShareTests
             onController
         );
         var kind = new JobKind("k", 500, [.. takers.Select(life => (long)(life - '0'))]);
-        Assert.Equal((controller, worker), (share.Of(1, kind), share.Of(2, kind)));
+        Assert.Equal((controller, worker), (share.LimitFor(1, kind), share.LimitFor(2, kind)));
     }
 }

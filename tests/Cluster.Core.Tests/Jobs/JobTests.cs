@@ -174,9 +174,9 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
                     $"UPDATE {incarnations} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0"
                 );
                 Assert.Single(await ledger.TakeAsync(incarnation, [Kind], 1));
-                await ledger.EndAsync(incarnation.Id, [(id, attempt - 1, JobEnd.Returned("late"))]);
+                await ledger.EndAsync(incarnation.Id, [(id, attempt - 1, JobOutcome.Returned("late"))]);
                 await db.RunAsync($"UPDATE {incarnations} SET state = 'Out'");
-                Assert.Equal(1, await ledger.FreeLostAsync());
+                Assert.Equal(1, await ledger.RequeueLostAsync());
             }
             Assert.Equal(JobState.Failed, (await ledger.FindAsync(id))!.State);
         });
@@ -185,7 +185,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
     [Fact]
     public async Task Two_schedulers_queue_each_missed_time_once_as_the_queue_has_room_and_old_jobs_go()
     {
-        await using StoreLine one = await LineAsync(),
+        await using StoreConnection one = await LineAsync(),
             other = await LineAsync();
         using var store = new TestStore(one.Store);
         var (jobs, options) = (one.Store.Table("ac_job"), new JobOptions { QueueMax = 50, Keep = 100 });
@@ -247,10 +247,12 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         )!;
     }
 
-    private async Task<StoreLine> LineAsync()
+    private async Task<StoreConnection> LineAsync()
     {
-        var store = StoreLocation.Of(postgres is null ? new() { Sqlite = _net.Store } : new() { Postgres = postgres });
+        var store = StoreLocation.Resolve(
+            postgres is null ? new() { Sqlite = _net.Store } : new() { Postgres = postgres }
+        );
         await StorePreparation.RunAsync(store, ClusterSchema.All, Assert.Fail);
-        return new StoreLine(store);
+        return new StoreConnection(store);
     }
 }

@@ -10,7 +10,8 @@ public sealed class ScheduleZoneTests
     [InlineData(" australia/PERTH ")]
     [InlineData("w. europe standard time")]
     [InlineData("utc")]
-    public void A_schedule_takes_the_names_of_every_system(string zone) => Assert.Empty(Schedule(zone).Faults("lunch"));
+    public void A_schedule_takes_the_names_of_every_system(string zone) =>
+        Assert.Empty(Schedule(zone).Validate("lunch"));
 
     [Theory]
     [InlineData("Asia/Tokio")]
@@ -19,7 +20,7 @@ public sealed class ScheduleZoneTests
     public void An_unknown_zone_is_named(string zone) =>
         Assert.Equal(
             $"Cluster:Schedules:lunch:Zone is '{zone}', which this machine does not know; give one like Asia/Tokyo, or UTC.",
-            Assert.Single(Schedule(zone).Faults("lunch"))
+            Assert.Single(Schedule(zone).Validate("lunch"))
         );
 
     private static ScheduleOptions Schedule(string zone) =>

@@ -25,7 +25,7 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
 
         await TestCluster.UntilAsync("bob gets it", () => bob.Acquire(), got => got);
         Assert.False(ann.CheckLease());
-        await lost.Task.WaitAsync(TestCluster.Patience);
+        await lost.Task.WaitAsync(TestCluster.DefaultTimeout);
     }
 
     [Fact]
@@ -59,9 +59,11 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
     [Fact]
     public async Task A_lock_that_was_gone_while_its_holder_renewed_proves_no_death()
     {
-        await using var ann = LeaseTable.At(StoreLocation.Of(new StoreOptions { Postgres = server.ConnectionString }));
-        var (held, lease) = (await ann.EnterAsync(), LeaseAt(server.ConnectionString).Settings);
-        Assert.Single(await ann.TakeAsync([lease]));
+        await using var ann = LeaseTable.Create(
+            StoreLocation.Resolve(new StoreOptions { Postgres = server.ConnectionString })
+        );
+        var (held, lease) = (await ann.PrepareAsync(), LeaseAt(server.ConnectionString).Settings);
+        Assert.Single(await ann.AcquireAsync([lease]));
 
         held.Dispose();
         Execute($"SELECT 1 FROM ac_lease, pg_advisory_xact_lock(life) WHERE name = '{LeaseName}'"); // Waits until the server has freed it.

@@ -59,7 +59,7 @@ internal sealed class FormerCopy : IDisposable
     public Task StartAsync(Action<string>? waits = null) =>
         ClusterSchema.PrepareAsync(
             Address,
-            FormerRoom.All(Address, static _ => { }, Log, TimeProvider.System),
+            ClassicRoom.CreateTakeOver(Address, static _ => { }, Log, TimeProvider.System),
             waits ?? (why => Assert.Fail($"The start waits: {why}"))
         );
 

@@ -72,11 +72,11 @@ public abstract class TakeOverTests(PostgresServer? postgres)
         await store.StartAsync();
         await using (var db = await store.Address.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite))
         {
-            var advice = await FormerTables.AdviceAsync(db, store.Address);
+            var advice = await ClassicTables.AdviceAsync(db, store.Address);
             foreach (var statement in advice.Split("run: ")[1].Split(';', StringSplitOptions.RemoveEmptyEntries))
                 await db.RunAsync(statement);
 
-            Assert.Equal("", await FormerTables.AdviceAsync(db, store.Address));
+            Assert.Equal("", await ClassicTables.AdviceAsync(db, store.Address));
             Assert.All(await Migrations.TablesAsync(db, store.Address), table =>
                 Assert.Matches("^(ac|sqlite)_", table)
             );
@@ -148,7 +148,7 @@ public abstract class TakeOverTests(PostgresServer? postgres)
     /// <summary>Of two names that look alike, the second is told by a number.</summary>
     private static string Shown(FormerCopy store, ReleasedRoom room)
     {
-        var form = ChatNames.Former(room.Name, 1);
+        var form = ChatNames.FromClassicName(room.Name, 1);
         return form != room.Name && store.Held.Rooms.Any(r => r.Name == form) ? $"{form} (2)" : form;
     }
 
@@ -164,7 +164,7 @@ public abstract class TakeOverTests(PostgresServer? postgres)
         var memory = store.Recover(Shown(store, room));
         Assert.Equal((room.Seq, room.Members.Length), (memory.Head, memory.Members));
         foreach (var (user, joined) in room.Members)
-            Assert.Equal(new MembershipStatus(joined, room.Seq, room.Members.Length), memory.Standing(user));
+            Assert.Equal(new MembershipStatus(joined, room.Seq, room.Members.Length), memory.StatusOf(user));
 
         var members = 0;
         var after = room.Items.ToDictionary(
@@ -185,7 +185,7 @@ public abstract class TakeOverTests(PostgresServer? postgres)
                     new ClientId(UInt128.Parse(item.Client, NumberStyles.HexNumber, CultureInfo.InvariantCulture)),
                     item.Command
                 );
-                var turn = memory.Take(new SayCommand("nobody", ""), id, IRoomHost.Unordered, item.At);
+                var turn = memory.Handle(new SayCommand("nobody", ""), id, IRoomHost.Unordered, item.At);
                 if (place >= CommandWindow.PerClientMax)
                     Assert.Equal(HostFailure.TooOld, turn.Failure?.Kind);
                 else

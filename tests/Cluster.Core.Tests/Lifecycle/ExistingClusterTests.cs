@@ -35,7 +35,8 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     [Fact]
     public async Task All_features_work_and_the_applications_settings_regions_and_journal_stay_its_own()
     {
-        // First, on a file of its own: Akka.Persistence.Sql holds SQLite's write lock while the JIT compiles its first queries.
+        // First, on a file of its own: Akka.Persistence.Sql holds SQLite's write lock while the JIT compiles its first
+        // queries.
         await using var plain = new StockCluster(output);
         var alone = await plain.StartAsync(akka => WithHotel(akka), hasServices: false);
         Assert.Equal("stored lobby", await StoreAsync(alone));
@@ -64,13 +65,13 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         var jobs = bob.GetRequiredService<IJobs>();
         Assert.Equal(
             JobState.Done,
-            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State
+            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.DefaultTimeout))!.State
         );
         Assert.Equal(
             1,
             await bob.GetRequiredService<ActorRegistry>()
                 .Get<SingletonActorTests.Tally>()
-                .Ask<long>("token", TestCluster.Patience)
+                .Ask<long>("token", TestCluster.DefaultTimeout)
         );
         Assert.Empty((await ann.GetRequiredService<IClientSessions>().DisconnectUserAsync("eve")).Unreached);
         Assert.Equal(
@@ -79,7 +80,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         );
 
         Assert.Equal("stored lobby", await StoreAsync(ann));
-        var database = new TestStore(StoreLocation.OfFile(cluster.File));
+        var database = new TestStore(StoreLocation.ForSqliteFile(cluster.File));
         Assert.Equal(
             "hotel",
             database.Execute(
@@ -109,7 +110,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         Assert.Empty(ann.GetRequiredService<IGatewayNode>().Status().Findings);
 
         static Task<string> StoreAsync(IServiceProvider node) =>
-            node.GetRequiredService<ActorRegistry>().Get<HotelRoom>().Ask<string>("lobby", TestCluster.Patience);
+            node.GetRequiredService<ActorRegistry>().Get<HotelRoom>().Ask<string>("lobby", TestCluster.DefaultTimeout);
 
         static AkkaConfigurationBuilder WithHotel(AkkaConfigurationBuilder akka) =>
             akka.WithShardRegion<HotelRoom>("room", _ => Props.Create<HotelRoom>(), s_extractor, new ShardOptions());
@@ -138,7 +139,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         Assert.Equal(1L, await Scribe.DoAsync(scribe, order => order.Write("paid")));
         Assert.IsType<SaveSnapshotSuccess>(await Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")));
 
-        var database = new TestStore(StoreLocation.OfFile(cluster.File));
+        var database = new TestStore(StoreLocation.ForSqliteFile(cluster.File));
         Assert.Equal(
             "order",
             database.Execute("SELECT persistence_id FROM ac_journal JOIN ac_snapshot USING (persistence_id)")
@@ -190,7 +191,10 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         var replies = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => rooms.SayAsync("lobby", "eve", text)));
         await Task.WhenAll(replies.Select(reply => rooms.EditAsync("lobby", "eve", reply.Seq, text[1..])));
 
-        Assert.Equal(Enumerable.Range(2, 100).Select(seq => (long)seq), await heard.WaitAsync(TestCluster.Patience));
+        Assert.Equal(
+            Enumerable.Range(2, 100).Select(seq => (long)seq),
+            await heard.WaitAsync(TestCluster.DefaultTimeout)
+        );
         Assert.Equal(RoomRefusal.TextTooLong, (await rooms.SayAsync("lobby", "eve", new string('x', 200_000))).Refusal);
         Assert.DoesNotContain(cluster.Log, line => line.Contains("oversized", StringComparison.OrdinalIgnoreCase));
 
@@ -216,7 +220,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         var ann = await cluster.StartAsync(akka => akka.WithChatRooms().WithJob<Idle>());
         var bob = await cluster.StartAsync(akka => akka.WithChatRooms().WithJob<Idle>());
         await StockCluster.ReadyAsync(ann, bob);
-        var database = new TestStore(StoreLocation.OfFile(cluster.File));
+        var database = new TestStore(StoreLocation.ForSqliteFile(cluster.File));
 
         database.Execute($"{statement}; DELETE FROM {JobSchema.Hosts}; DELETE FROM ac_controller_host");
 
@@ -233,7 +237,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         var jobs = bob.GetRequiredService<IJobs>();
         Assert.Equal(
             JobState.Done,
-            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State
+            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.DefaultTimeout))!.State
         );
         Assert.Equal(
             [MemberStatus.Up, MemberStatus.Up],
@@ -302,7 +306,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         await TestCluster.UntilAsync("it is a member", () => node.GetRequiredService<JobsFeature>().Intake.IsCompleted);
         Assert.Equal(
             JobState.Done,
-            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State
+            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.DefaultTimeout))!.State
         );
         Assert.False(node.GetRequiredService<IGatewayNode>().Readiness.IsReady);
     }
@@ -318,7 +322,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         await rooms.JoinAsync("lobby", "eve");
         var region = ClusterSharding.Get(bob.GetRequiredService<ActorSystem>()).ShardRegion("actorcluster-room");
 
-        await region.GracefulStop(TestCluster.Patience, GracefulShutdown.Instance);
+        await region.GracefulStop(TestCluster.DefaultTimeout, GracefulShutdown.Instance);
 
         Assert.Equal(2, (await rooms.SayAsync("lobby", "eve", "hello")).Seq);
     }
@@ -345,7 +349,10 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         await StockCluster.ReadyAsync(node);
 
         Assert.Equal(1, (await node.GetRequiredService<IChatRooms>().JoinAsync("lobby", "eve")).Seq);
-        Assert.Equal(1L, new TestStore(StoreLocation.OfFile(cluster.File)).Execute("SELECT count(*) FROM ac_life"));
+        Assert.Equal(
+            1L,
+            new TestStore(StoreLocation.ForSqliteFile(cluster.File)).Execute("SELECT count(*) FROM ac_life")
+        );
     }
 
     [Fact]

@@ -105,7 +105,7 @@ public sealed class JournalDatabaseTests
         );
         Assert.StartsWith(
             "Cluster:Node:Link is ignored",
-            Assert.Single(ClusterNode.Of(akka).Doubts),
+            Assert.Single(ClusterNode.GetOrAdd(akka).SettingWarnings),
             StringComparison.Ordinal
         );
     }
@@ -114,5 +114,5 @@ public sealed class JournalDatabaseTests
         new AkkaConfigurationBuilder(new ServiceCollection(), "shop").WithClustering();
 
     private static string DatabaseOf(AkkaConfigurationBuilder akka) =>
-        StoreLocation.Describe(ClusterNode.Of(akka).State.Store);
+        StoreLocation.Describe(ClusterNode.GetOrAdd(akka).State.Store);
 }

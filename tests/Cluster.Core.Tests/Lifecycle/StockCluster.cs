@@ -12,7 +12,9 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Lifecycle;
 
-/// <summary>Nodes of an application with Akka.NET's own remoting, seed node and SQL journal. The first that starts is the seed.</summary>
+/// <summary>
+/// Nodes of an application with Akka.NET's own remoting, seed node and SQL journal. The first that starts is the seed.
+/// </summary>
 internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-test-");
@@ -38,7 +40,7 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
         if (_seed == 0)
             _seed = port;
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Logging.AddProvider(new NodeNotes($"{port}", Log.Enqueue));
+        builder.Logging.AddProvider(new NodeLogCollector($"{port}", Log.Enqueue));
         if (with is not null && hasServices)
             builder.Services.AddClusterServices();
         builder.Services.AddAkka("shop", akka =>
@@ -59,7 +61,7 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
         });
         var host = builder.Build();
         _hosts.Add(host);
-        await host.StartAsync().WaitAsync(TestCluster.Patience);
+        await host.StartAsync().WaitAsync(TestCluster.DefaultTimeout);
         return host.Services;
     }
 

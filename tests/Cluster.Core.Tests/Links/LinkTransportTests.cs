@@ -40,12 +40,12 @@ public sealed class LinkTransportTests : IAsyncLifetime
     public async Task A_node_in_the_middle_passes_on_to_members_alone_and_only_while_it_lives()
     {
         var (ann, bob, carl) = (Start(), Start(), Start());
-        Assert.False(await ann.Transport.Dialler.ReachesAsync(bob.Address, carl.Address));
+        Assert.False(await ann.Transport.Dialler.CanReachAsync(bob.Address, carl.Address));
 
         _members.Add(bob.Incarnation);
-        ann.Ways.Lead(bob.Address, carl.Address);
+        ann.Ways.RouteThrough(bob.Address, carl.Address);
         await ann.EchoesAsync(bob);
-        Assert.True(Assert.Single(ann.Transport.Links).IsDetour);
+        Assert.True(Assert.Single(ann.Transport.Links).IsRelayed);
 
         await carl.System.Terminate();
         await TestCluster.UntilAsync(
@@ -61,10 +61,10 @@ public sealed class LinkTransportTests : IAsyncLifetime
         using var mute = new TcpListener(IPAddress.Loopback, 0);
         mute.Start();
         var (ann, bob) = (Start(), Start());
-        ann.Ways.Lead(bob.Address, bob.Address.WithPort(((IPEndPoint)mute.LocalEndpoint).Port));
+        ann.Ways.RouteThrough(bob.Address, bob.Address.WithPort(((IPEndPoint)mute.LocalEndpoint).Port));
         var dialled = ann.Transport.Associate(bob.Address);
-        ann.Ways.Straighten(bob.Address);
-        Assert.False(((Link)await dialled.WaitAsync(Patience)).IsDetour);
+        ann.Ways.RouteDirectly(bob.Address);
+        Assert.False(((Link)await dialled.WaitAsync(Patience)).IsRelayed);
     }
 
     [Fact]
@@ -74,14 +74,14 @@ public sealed class LinkTransportTests : IAsyncLifetime
         _members.Add(bob.Incarnation);
         await WatchAsync("first");
 
-        ann.Ways.Lead(bob.Address, Start(secret: new(["another"])).Address);
+        ann.Ways.RouteThrough(bob.Address, Start(secret: new(["another"])).Address);
         Assert.Single(ann.Transport.Links).HangUp();
         await TestCluster.UntilAsync("ann has dialled in vain", () =>
         {
             ann.System.ActorSelection($"{bob.Address}/user/echo").Tell("hello");
             return _suspects.Count > 1;
         });
-        ann.Ways.Straighten(bob.Address);
+        ann.Ways.RouteDirectly(bob.Address);
         await WatchAsync("second");
 
         async Task WatchAsync(string name)
@@ -100,19 +100,19 @@ public sealed class LinkTransportTests : IAsyncLifetime
     {
         var (ann, bob) = (Start(), Start());
         _members.Add(bob.Incarnation);
-        ann.Ways.Lead(bob.Address, Start(secret: new(["another"])).Address);
+        ann.Ways.RouteThrough(bob.Address, Start(secret: new(["another"])).Address);
         ann.System.ActorSelection($"{bob.Address}/user/echo").Tell("hello");
         await TestCluster.UntilAsync("ann dials", () => !_suspects.IsEmpty);
 
         ((IRemoteActorRefProvider)ann.System.Provider).Quarantine(bob.Address, uid: null);
         await bob.EchoesAsync(ann);
-        ann.Ways.Straighten(bob.Address);
+        ann.Ways.RouteDirectly(bob.Address);
 
         await Assert.ThrowsAsync<TimeoutException>(() =>
             TestCluster.UntilAsync(
                 "a second link",
                 () => ann.Transport.Links,
-                found => found.Any(l => l.IsDialled),
+                found => found.Any(l => l.IsOutbound),
                 TimeSpan.FromSeconds(1)
             )
         );
@@ -147,7 +147,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
         var refusal = await Record.ExceptionAsync(async () =>
         {
             await tls.AuthenticateAsClientAsync("any", certificate is null ? null : [certificate], false);
-            connection.Write([0, .. System.Text.Encoding.UTF8.GetBytes(LinkWays.KeyOf(ann.Address))]);
+            connection.Write([0, .. System.Text.Encoding.UTF8.GetBytes(LinkRoutes.KeyOf(ann.Address))]);
             await connection.FlushAsync();
             await connection.ReadOneAsync(default);
         });
@@ -180,7 +180,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
 
     private End Start(bool isOurs = true, string host = "127.0.0.1", ClusterSecret? secret = null)
     {
-        var ways = new LinkWays(secret ?? Ours, () => _members, _suspects.Add);
+        var ways = new LinkRoutes(secret ?? Ours, () => _members, _suspects.Add);
         var config = $$"""
             akka { loglevel = OFF, stdout-loglevel = OFF, actor.provider = remote, remote.retry-gate-closed-for = 100ms }
             akka.remote.dot-netty.tcp { hostname = "{{host}}", port = 0, enable-ssl = true, maximum-frame-size = 4MiB, connection-timeout = 60s }
@@ -203,7 +203,7 @@ public sealed class LinkTransportTests : IAsyncLifetime
         return new End(system, ways);
     }
 
-    private sealed record End(ExtendedActorSystem System, LinkWays Ways)
+    private sealed record End(ExtendedActorSystem System, LinkRoutes Ways)
     {
         public Address Address => System.Provider.DefaultAddress;
 

@@ -20,7 +20,7 @@ public sealed class CandidatesTests
     )]
     [InlineData("candidate:1 1 udp 5 ::ffff:192.0.2.1 50000 typ host", "candidate:1 1 udp 5 192.0.2.1 50000 typ host")]
     public void What_can_be_reached_is_said_in_words_of_our_own(string candidate, string rewritten) =>
-        Assert.Equal(rewritten, new Candidates(takesLoopback: false).Take(candidate));
+        Assert.Equal(rewritten, new CandidateFilter(allowsLoopback: false).Accept(candidate));
 
     [Theory]
     [InlineData("candidate:1 1 udp 5 127.0.0.1 50000 typ host")]
@@ -49,26 +49,26 @@ public sealed class CandidatesTests
     [InlineData("candidate:1")]
     [InlineData("")]
     public void What_the_server_has_no_business_with_is_left_out(string candidate) =>
-        Assert.Null(new Candidates(takesLoopback: false).Take(candidate));
+        Assert.Null(new CandidateFilter(allowsLoopback: false).Accept(candidate));
 
     [Fact]
     public void Loopback_is_taken_where_the_server_is_there_too() =>
         Assert.Equal(
             "candidate:1 1 udp 5 127.9.9.1 50000 typ host",
-            new Candidates(takesLoopback: true).Take("candidate:1 1 udp 5 127.9.9.1 50000 typ host")
+            new CandidateFilter(allowsLoopback: true).Accept("candidate:1 1 udp 5 127.9.9.1 50000 typ host")
         );
 
     [Fact]
     public void A_person_may_name_twenty_and_each_as_often_as_he_likes()
     {
-        var candidates = new Candidates(takesLoopback: false);
+        var candidates = new CandidateFilter(allowsLoopback: false);
         var taken = Enumerable
             .Range(0, 40)
-            .Select(i => candidates.Take($"candidate:1 1 udp 5 192.0.2.1 {50000 + i} typ host"))
+            .Select(i => candidates.Accept($"candidate:1 1 udp 5 192.0.2.1 {50000 + i} typ host"))
             .ToList();
 
         Assert.Equal(20, taken.Count(t => t is not null));
-        Assert.NotNull(candidates.Take("candidate:1 1 udp 5 192.0.2.1 50019 typ host"));
-        Assert.Null(candidates.Take("candidate:1 1 udp 5 192.0.2.1 50020 typ host"));
+        Assert.NotNull(candidates.Accept("candidate:1 1 udp 5 192.0.2.1 50019 typ host"));
+        Assert.Null(candidates.Accept("candidate:1 1 udp 5 192.0.2.1 50020 typ host"));
     }
 }

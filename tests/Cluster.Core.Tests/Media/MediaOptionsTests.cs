@@ -5,7 +5,7 @@ namespace ActorCluster.Tests.Media;
 public sealed class MediaOptionsTests
 {
     [Fact]
-    public void Nothing_need_be_set() => Assert.Empty(MediaOptionsValidator.Faults(new()));
+    public void Nothing_need_be_set() => Assert.Empty(MediaOptionsValidator.FindErrors(new()));
 
     [Theory]
     [InlineData("vpn0", "40001-44000", "Cluster:Media:RelayAddress is 'vpn0'")]
@@ -15,7 +15,7 @@ public sealed class MediaOptionsTests
     public void A_wrong_setting_of_relays_is_named(string address, string ports, string fault) =>
         Assert.Contains(
             fault,
-            Assert.Single(MediaOptionsValidator.Faults(new() { RelayAddress = address, RelayPorts = ports }))
+            Assert.Single(MediaOptionsValidator.FindErrors(new() { RelayAddress = address, RelayPorts = ports }))
         );
 
     [Theory]
@@ -27,7 +27,7 @@ public sealed class MediaOptionsTests
     [InlineData("20000-70000", false)]
     [InlineData("20000-30000\"", false)]
     public void Ports_are_two_high_ones(string ports, bool isGood) =>
-        Assert.Equal(isGood, !MediaOptionsValidator.Faults(new() { UdpPorts = ports }).Any());
+        Assert.Equal(isGood, !MediaOptionsValidator.FindErrors(new() { UdpPorts = ports }).Any());
 
     [Theory]
     [InlineData("203.0.113.7", true)]
@@ -38,13 +38,13 @@ public sealed class MediaOptionsTests
     [InlineData("7", false)]
     [InlineData("media.example.com", false)]
     public void An_address_is_one_that_media_can_reach(string address, bool isGood) =>
-        Assert.Equal(isGood, !MediaOptionsValidator.Faults(new() { PublicAddress = address }).Any());
+        Assert.Equal(isGood, !MediaOptionsValidator.FindErrors(new() { PublicAddress = address }).Any());
 
     [Fact]
     public void Each_fault_names_key_value_and_mend()
     {
         var faults = MediaOptionsValidator
-            .Faults(
+            .FindErrors(
                 new()
                 {
                     Janus = "janus",

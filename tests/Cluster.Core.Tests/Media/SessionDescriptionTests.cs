@@ -52,18 +52,18 @@ public sealed class SessionDescriptionTests
         var sdp = Read(Sdp.Offer(sections: 3));
         Assert.Equal(
             [("0", MediaKind.Audio), ("1", MediaKind.Screen), ("2", MediaKind.Camera)],
-            sdp.Name([MediaKind.Audio, MediaKind.Screen, MediaKind.Camera]).ToArray()
+            sdp.AssignKinds([MediaKind.Audio, MediaKind.Screen, MediaKind.Camera]).ToArray()
         );
 
-        Refused("has 3 media sections, and 2 kinds were given", () => sdp.Name(Sdp.Kinds));
+        Refused("has 3 media sections, and 2 kinds were given", () => sdp.AssignKinds(Sdp.Kinds));
         Refused("has audio in section 1, which cannot be Camera", () =>
-            sdp.Name([MediaKind.Camera, MediaKind.Camera, MediaKind.Screen])
+            sdp.AssignKinds([MediaKind.Camera, MediaKind.Camera, MediaKind.Screen])
         );
-        Refused("which cannot be 9", () => sdp.Name([MediaKind.Audio, (MediaKind)9, MediaKind.Screen]));
+        Refused("which cannot be 9", () => sdp.AssignKinds([MediaKind.Audio, (MediaKind)9, MediaKind.Screen]));
     }
 
     private static SessionDescription Read(string sdp) =>
-        SessionDescription.Read(sdp, new Candidates(takesLoopback: false));
+        SessionDescription.Read(sdp, new CandidateFilter(allowsLoopback: false));
 
     private static void Refused(string reason, Func<object> call)
     {

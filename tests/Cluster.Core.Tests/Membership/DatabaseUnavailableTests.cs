@@ -66,7 +66,7 @@ public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
         server.Stop();
         await TestNet.UntilAsync(
             "both miss the store",
-            () => nodes.Select(n => n.Node.Membership!.StoreFault),
+            () => nodes.Select(n => n.Node.Membership!.StoreError),
             found => !found.Contains(null),
             Patience
         );

@@ -75,7 +75,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var (ann, bob, _) = await ThreeAsync();
 
         Assert.Equal(["ann", "bob", "carl"], (await bob.Table.HeartbeatAsync()).Members.Select(row => row.Name));
-        Assert.True(await bob.Table.EnterAsync("c1", Mark)); // Asked again, since the first answer may have been lost.
+        Assert.True(await bob.Table.MarkUpAsync("c1", Mark)); // Asked again, since the first answer may have been lost.
         Assert.False(await ann.Table.BootstrapAsync("c2", "", Mark));
     }
 
@@ -86,7 +86,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
         await ann.Table.BootstrapAsync("c1", "", Mark);
 
-        Assert.False(await bob.Table.EnterAsync("c0", Mark));
+        Assert.False(await bob.Table.MarkUpAsync("c0", Mark));
         Assert.Equal(IncarnationState.Starting, (await bob.Table.HeartbeatAsync()).Find(bob.Incarnation.Id)!.State);
     }
 
@@ -134,7 +134,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
         Assert.False(await bob.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Silent));
         await KillAsync(carl.Table);
         Assert.False(await bob.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Crashed));
-        Assert.False(await bob.Table.EnterAsync("c1", Mark));
+        Assert.False(await bob.Table.MarkUpAsync("c1", Mark));
         await ann.Table.LeaveAsync("it left");
         Assert.False(await bob.Table.BootstrapAsync("c2", "", Mark));
     }
@@ -189,7 +189,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var (ann, bob) = (await RegisterAsync("ann"), await RegisterAsync("bob"));
         await ann.Table.BootstrapAsync("c1", "", Mark);
         var founding = await SeenAsync(bob, ann);
-        await ann.Table.EnterAsync("c1", Mark);
+        await ann.Table.MarkUpAsync("c1", Mark);
 
         Assert.False(await bob.Table.DownAsync(founding, DownReason.Silent)); // It was founding for too long, and then it was in.
     }
@@ -216,7 +216,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
     private protected Task PrepareAsync() =>
         ClusterSchema.PrepareAsync(
             Store,
-            FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System),
+            ClassicRoom.CreateTakeOver(Store, _ => { }, NullLogger.Instance, TimeProvider.System),
             _ => { }
         );
 
@@ -255,7 +255,7 @@ public abstract class MembershipTableTests : IAsyncLifetime
         var all = (Ann: await RegisterAsync("ann"), Bob: await RegisterAsync("bob"), Carl: await RegisterAsync("carl"));
         Assert.True(await all.Ann.Table.BootstrapAsync("c1", "", Mark));
         foreach (var table in new[] { all.Ann.Table, all.Bob.Table, all.Carl.Table })
-            Assert.True(await table.EnterAsync("c1", Mark));
+            Assert.True(await table.MarkUpAsync("c1", Mark));
         return all;
     }
 

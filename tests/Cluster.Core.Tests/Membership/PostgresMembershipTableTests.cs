@@ -45,7 +45,7 @@ public sealed class PostgresMembershipTableTests(PostgresServer server)
     public async Task A_node_that_pauses_while_it_downs_another_blocks_the_others_for_two_seconds()
     {
         var (ann, bob, carl) = await ThreeAsync();
-        await using var frozen = await Store.OpenAsync(SessionKind.Prompt);
+        await using var frozen = await Store.OpenAsync(SessionKind.ShortStatements);
         await using var transaction = await frozen.BeginAsync();
         await frozen.RunAsync(
             $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Incarnation.Id}"

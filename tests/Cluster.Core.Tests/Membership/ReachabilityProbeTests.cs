@@ -15,9 +15,9 @@ public sealed class ReachabilityProbeTests() : TestKit(Plain)
     public async Task A_member_that_reads_nothing_on_a_connection_that_stands_is_dialled_anew()
     {
         using var starter = ActorSystem.Create(Sys.Name, Plain);
-        var member = Incarnation.Of(Cluster.Get(Sys), "ann");
+        var member = Incarnation.Create(Cluster.Get(Sys), "ann");
         var daemon = starter.ActorSelection($"{member.Address}/system/cluster");
-        await daemon.ResolveOne(TestCluster.Patience);
+        await daemon.ResolveOne(TestCluster.DefaultTimeout);
         // What Akka tells a reader when a second connection comes from the same system.
         var stopReading = typeof(RemoteSettings).Assembly.GetType(
             "Akka.Remote.EndpointWriter+StopReading",
@@ -25,7 +25,7 @@ public sealed class ReachabilityProbeTests() : TestKit(Plain)
         )!;
         Sys.ActorSelection("/system/endpointManager/*/endpointWriter/*")
             .Tell(Activator.CreateInstance(stopReading, TestActor, TestActor));
-        await ExpectMsgAsync<object>(TestCluster.Patience);
+        await ExpectMsgAsync<object>(TestCluster.DefaultTimeout);
         await Assert.ThrowsAsync<ActorNotFoundException>(() => daemon.ResolveOne(TimeSpan.FromSeconds(1)));
 
         var greetings = new ReachabilityProbe(starter);

@@ -100,7 +100,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
                     new EventsWork(
                         $"room-{room}",
                         [new JournalEntry(written[room] + 1, 1, "m", new byte[200])],
-                        followsOn: true,
+                        requiresPredecessor: true,
                         default
                     )
                 );

@@ -24,7 +24,7 @@ public sealed class OutboundTests
     [Fact]
     public void A_busy_connection_is_replaced_within_a_minute()
     {
-        using var handler = Outbound.Handler(TimeSpan.FromSeconds(5));
+        using var handler = Outbound.CreateHandler(TimeSpan.FromSeconds(5));
 
         Assert.InRange(handler.PooledConnectionLifetime, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1));
     }
@@ -50,7 +50,7 @@ public sealed class OutboundTests
 
         var winner = await AddressRace
             .RunAsync(s_addresses, (_, _) => attempts.Dequeue(), default)
-            .WaitAsync(TestCluster.Patience);
+            .WaitAsync(TestCluster.DefaultTimeout);
         silent.SetResult(late);
 
         Assert.Same(third, winner);

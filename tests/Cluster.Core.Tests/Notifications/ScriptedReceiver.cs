@@ -20,7 +20,7 @@ internal sealed class ScriptedReceiver : IDisposable
     /// <param name="answer">The status, and header lines after it.</param>
     public async Task<Dictionary<string, string>> AnswerAsync(params string[] answer)
     {
-        using var limit = new CancellationTokenSource(TestCluster.Patience);
+        using var limit = new CancellationTokenSource(TestCluster.DefaultTimeout);
         using var caller = await _listener.AcceptTcpClientAsync(limit.Token);
         using var reader = new StreamReader(caller.GetStream(), Encoding.Latin1);
         var request = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);

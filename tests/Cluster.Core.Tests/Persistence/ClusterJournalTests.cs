@@ -44,7 +44,7 @@ public sealed class ClusterJournalTests : TestKit
         await stopped.CancelAsync();
         commit.SetResult();
 
-        await ExpectMsgAsync<OperationCanceledException>(TestCluster.Patience);
+        await ExpectMsgAsync<OperationCanceledException>(TestCluster.DefaultTimeout);
         Assert.Empty(await Scribe.RecoveredAsync(Sys.ActorOf(Scribe.Of("order"))));
     }
 
@@ -58,13 +58,13 @@ public sealed class ClusterJournalTests : TestKit
         Sys.EventStream.Subscribe(errors, typeof(Error));
 
         persistence.SnapshotStoreFor("").Tell(new SaveSnapshot(new("order", 1, DateTime.UtcNow), "state"), TestActor);
-        Assert.Same(error, (await ExpectMsgAsync<SaveSnapshotFailure>(TestCluster.Patience)).Cause);
+        Assert.Same(error, (await ExpectMsgAsync<SaveSnapshotFailure>(TestCluster.DefaultTimeout)).Cause);
         persistence
             .SnapshotStoreFor("")
             .Tell(new LoadSnapshot("order", SnapshotSelectionCriteria.Latest, 9), TestActor);
-        Assert.Same(error, (await ExpectMsgAsync<LoadSnapshotFailed>(TestCluster.Patience)).Cause);
+        Assert.Same(error, (await ExpectMsgAsync<LoadSnapshotFailed>(TestCluster.DefaultTimeout)).Cause);
         persistence.JournalFor("").Tell(new ReplayMessages(1, 9, 9, "order", TestActor));
-        Assert.Same(error, (await ExpectMsgAsync<ReplayMessagesFailure>(TestCluster.Patience)).Cause);
+        Assert.Same(error, (await ExpectMsgAsync<ReplayMessagesFailure>(TestCluster.DefaultTimeout)).Cause);
 
         Assert.False(errors.HasMessages);
     }
@@ -91,13 +91,15 @@ public sealed class ClusterJournalTests : TestKit
 
     private static ActorSystemSetup SetupOf(Database database)
     {
-        var address = database.Store.Address with { Reach = database.ReachAsync };
+        var address = database.Store.Address with { BeforeAccess = database.ReachAsync };
         return JournalSetup
             .Setup(address)
             .And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(address).WithFallback(DefaultConfig)));
     }
 
-    /// <summary>The actor "order" writes an event, whose commit waits for the result. Its answer goes to the test actor.</summary>
+    /// <summary>
+    /// The actor "order" writes an event, whose commit waits for the result. Its answer goes to the test actor.
+    /// </summary>
     private async Task<TaskCompletionSource> HoldWriteAsync(object stored)
     {
         var scribe = Sys.ActorOf(Scribe.Of("order"));
@@ -106,7 +108,7 @@ public sealed class ClusterJournalTests : TestKit
         var commit = new TaskCompletionSource();
         _database.Reach = () => held.TrySetResult() ? commit.Task : Task.CompletedTask;
         scribe.Tell((Action<Scribe>)(order => order.Write(stored)), TestActor);
-        await held.Task.WaitAsync(TestCluster.Patience);
+        await held.Task.WaitAsync(TestCluster.DefaultTimeout);
         return commit;
     }
 

@@ -67,7 +67,9 @@ public sealed class PostgresJournalContractTests(PostgresPluginNode node)
     }
 }
 
-/// <summary>Our plugins and the stock ones behave alike, on both databases, and each reads what the other has written.</summary>
+/// <summary>
+/// Our plugins and the stock ones behave alike, on both databases, and each reads what the other has written.
+/// </summary>
 public abstract class JournalContractTests(PluginNode node)
 {
     private static readonly DateTime s_noon = new(2026, 3, 1, 12, 0, 0, DateTimeKind.Utc);

@@ -104,7 +104,7 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
         await net.NotedAsync("does not have a replica identity");
 
         server.Execute($"DELETE FROM {_schema}.ac_migration WHERE feature = 'findings' AND number = 2");
-        await StorePreparation.RunAsync(server.Store(_schema), ClusterSchema.All, waits: _ => { });
+        await StorePreparation.RunAsync(server.Store(_schema), ClusterSchema.All, onWait: _ => { });
 
         await TestCluster.UntilAsync(
             "the warning is stored",
@@ -185,7 +185,7 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
         new(
             "basket",
             [new JournalEntry(seq, 1, "m", [], tag is null ? null : [tag])],
-            followsOn: true,
+            requiresPredecessor: true,
             default,
             beside
         );

@@ -14,7 +14,9 @@ public sealed class SqlitePluginNode() : PluginNode(null);
 
 public sealed class PostgresPluginNode() : PluginNode(new PostgresServer());
 
-/// <summary>A node with our plugins and the stock ones on the same tables. Both have an event adapter and a custom serializer.</summary>
+/// <summary>
+/// A node with our plugins and the stock ones on the same tables. Both have an event adapter and a custom serializer.
+/// </summary>
 public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
 {
     private TestCluster _cluster = null!;
@@ -35,7 +37,7 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
         void With(AkkaConfigurationBuilder akka)
         {
             var store = postgres is null
-                ? StoreLocation.OfFile(_cluster.Store)
+                ? StoreLocation.ForSqliteFile(_cluster.Store)
                 : new StoreAddress(true, postgres, schema);
             akka.AddHocon(Plugins.Stock(store), HoconAddMode.Prepend)
                 .WithCustomSerializer("notes", [typeof(Note)], system => new NoteSerializer(system));
@@ -76,7 +78,7 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
         var events = new List<IPersistentRepresentation>();
         while (true)
         {
-            var message = await probe.ExpectMsgAsync<object>(TestCluster.Patience);
+            var message = await probe.ExpectMsgAsync<object>(TestCluster.DefaultTimeout);
             if (message is not ReplayedMessage replayed)
                 return new Replay(
                     events,
@@ -91,7 +93,7 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
         Akka
             .Persistence.Persistence.Instance.Apply(Node.System)
             .SnapshotStoreFor(plugin.SnapshotsId())
-            .Ask(request, TestCluster.Patience);
+            .Ask(request, TestCluster.DefaultTimeout);
 
     internal async Task<SelectedSnapshot?> LoadAsync(
         Plugin plugin,

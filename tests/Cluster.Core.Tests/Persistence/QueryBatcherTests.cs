@@ -86,7 +86,7 @@ public sealed class QueryBatcherTests
     private async Task<Task<long>[]> AskWhileBusyAsync(int count, int rowsEach = 1, int cancelled = 0)
     {
         _ = _batcher.ReadAsync(new QueryKey("first", 0), default);
-        await _busy.Task.WaitAsync(TestCluster.Patience);
+        await _busy.Task.WaitAsync(TestCluster.DefaultTimeout);
         Task<long>[] lookups =
         [
             .. Enumerable

@@ -84,5 +84,5 @@ public sealed class QueryTests(ITestOutputHelper output)
         PersistenceQuery.Get(node.System).ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier);
 
     private static async Task<IEnumerable<T>> ReadAsync<T>(TestNode node, Source<T, Akka.NotUsed> query) =>
-        await query.RunWith(Sink.Seq<T>(), node.System.Materializer()).WaitAsync(TestCluster.Patience);
+        await query.RunWith(Sink.Seq<T>(), node.System.Materializer()).WaitAsync(TestCluster.DefaultTimeout);
 }

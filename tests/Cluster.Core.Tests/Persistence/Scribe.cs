@@ -38,7 +38,10 @@ internal sealed class Scribe : ReceivePersistentActor
     public static async Task<object[]> RecoveredAsync(IActorRef scribe) =>
         (object[])await DoAsync(scribe, self => self._asker.Tell(self._recovered.ToArray()));
 
-    /// <summary>One atomic write. It answers with the last sequence number, or with the reason why it was rejected or has failed.</summary>
+    /// <summary>
+    /// One atomic write. It answers with the last sequence number, or with the reason why it was rejected or has
+    /// failed.
+    /// </summary>
     public void Write(params object[] events)
     {
         var left = events.Length;

@@ -72,7 +72,9 @@ public abstract class StoreWriterTests : IDisposable
     [Fact]
     public async Task Events_that_need_not_follow_on_leave_a_gap()
     {
-        await Writer.WriteAsync(new EventsWork("a", [new JournalEntry(5, 1, "m", [])], followsOn: false, default));
+        await Writer.WriteAsync(
+            new EventsWork("a", [new JournalEntry(5, 1, "m", [])], requiresPredecessor: false, default)
+        );
         Assert.Equal("a5", Rows());
     }
 
@@ -152,7 +154,7 @@ public abstract class StoreWriterTests : IDisposable
         new(
             id,
             [.. Enumerable.Range(0, count).Select(i => new JournalEntry(first + i, 1, "m", [1]))],
-            followsOn: true,
+            requiresPredecessor: true,
             default
         );
 

@@ -11,8 +11,12 @@ using Akka.Cluster;
 
 namespace ActorCluster.Tests.Persistence;
 
-/// <summary>A value of every wire type with every field set, and every member of each enumeration that is sent as a number.</summary>
-/// <remarks><c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.</remarks>
+/// <summary>
+/// A value of every wire type with every field set, and every member of each enumeration that is sent as a number.
+/// </summary>
+/// <remarks>
+/// <c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.
+/// </remarks>
 internal static class WireSamples
 {
     public static readonly WireType[] Types =
@@ -43,8 +47,8 @@ internal static class WireSamples
         true,
         true,
         [
-            .. Each<PersonStanding>("None Here Waiting Welcome Removed")
-                .Select(standing => new Person("bob", standing, 8, true, true, true, MediaKinds.Camera, true)),
+            .. Each<ParticipantStatus>("None Here Waiting Welcome Removed")
+                .Select(standing => new Participant("bob", standing, 8, true, true, true, MediaKinds.Camera, true)),
         ],
         s_place
     )
@@ -132,7 +136,7 @@ internal static class WireSamples
     /// <summary>Never changed: <c>promise/releases/54aa57a/wire.txt</c> has a line for each.</summary>
     public static readonly object[] Of54aa57a =
     [
-        .. s_events.Select(happened => new StoredEvent(happened, 21, s_id, 22) { Messages = 23, Mark = 24 }),
+        .. s_events.Select(happened => new StoredEvent(happened, 21, s_id, 22) { Messages = 23, Fingerprint = 24 }),
         new RoomSnapshot(
             "ann",
             [.. Each<RoomRole>("Guest Member Moderator Owner").Select(role => new RoomMember("bob", 25, role))],
@@ -141,13 +145,13 @@ internal static class WireSamples
                     s_id.Client,
                     26,
                     27,
-                    [.. s_commands.Select(command => new ExecutedCommand(28, 29, 30, command.Mark))]
+                    [.. s_commands.Select(command => new ExecutedCommand(28, 29, 30, command.ContentFingerprint))]
                 ),
             ],
             s_state
         )
         {
-            Charter = new RoomCharter(true, true, ["eve"], ["kim"]),
+            Metadata = new ChatRoomMetadata(true, true, ["eve"], ["kim"]),
             Messages = 31,
         },
         .. s_commands.Select(command => new RoomCall("raku", 32, command, s_id, -1) { Trace = "trace" }),
@@ -158,15 +162,15 @@ internal static class WireSamples
         new EntitySubscribe("raku", true) { Attending = ["ann"] },
         new RoomTyping("raku", "ann"),
         new EntitySubscribed("raku", 36, 37),
-        new EntityAnswers([
+        new CallReplies([
             .. Each<RoomRefusal>(
                     "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed "
                         + "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile"
                 )
-                .Select(refusal => new EntityAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
-            new EntityAnswer(43, new MembershipStatus(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
+                .Select(refusal => new CallReply(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
+            new CallReply(43, new MembershipStatus(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
             .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
-                .Select(kind => new EntityAnswer(48, null, new EntityFailure(kind, "why"))),
+                .Select(kind => new CallReply(48, null, new EntityFailure(kind, "why"))),
         ]),
         new EntityEvents(
             "raku",
@@ -178,13 +182,13 @@ internal static class WireSamples
             53,
             ["ann"]
         ),
-        new PresenceQuestion("b2", 54, ["ann"]),
-        new PresenceWord("b3", 55, "ann", Availability.Busy, "text"),
-        new PresenceAnswer(56, s_people),
+        new PresenceLookup("b2", 54, ["ann"]),
+        new SetStatus("b3", 55, "ann", Availability.Busy, "text"),
+        new PresenceReply(56, s_people),
         new PresenceWatch("b4", 57, ["bob"]),
-        new PresenceNews("b5", 58, s_people),
-        new PresenceNotice("b6", "eve"),
-        new PresenceRequest("b7"),
+        new PresenceUpdate("b5", 58, s_people),
+        new RoomsChangedNotice("b6", "eve"),
+        new AnnouncementRequest("b7"),
         .. s_requests.Select(request => new MediaCall("board", "ann", 59, request)),
         .. Each<MediaFailure>("Refused NotThere Full Unavailable")
             .Select(failure => new MediaReply("sdp")
@@ -194,25 +198,25 @@ internal static class WireSamples
                 Failure = failure,
                 Text = "why",
             }),
-        new MediaLeaves("board", 60, true) { To = "node2" },
+        new MediaRoomEvicted("board", 60, true) { To = "node2" },
     ];
 
     private static readonly ConferenceState s_laterState = s_state with
     {
         MeetingFrom = 61,
         LinkGeneration = 62,
-        People =
+        Participants =
         [
-            new Person("bob")
+            new Participant("bob")
             {
                 ReadsFrom = 63,
                 Device = 64,
                 IsAdmin = true,
             },
-            new Person("eve") { ComesMuted = true },
-            new Person("kim") { ReadsAfterEnd = true },
-            new Person("lee") { IsGuest = true },
-            new Person("max") { IsInvited = true },
+            new Participant("eve") { RejoinsMuted = true },
+            new Participant("kim") { ReadsAfterEnd = true },
+            new Participant("lee") { IsGuest = true },
+            new Participant("max") { IsInvited = true },
         ],
     };
 
@@ -250,7 +254,7 @@ internal static class WireSamples
         {
             Type = "order",
             Data = "[77]",
-            MarkAsSent = 78,
+            FingerprintAsSent = 78,
         },
         new EditCommand("ann", 79, "new text") { Data = "[80]" },
         new SetDataCommand("ann", "ticket", "[81]"),
@@ -277,13 +281,13 @@ internal static class WireSamples
                     s_id.Client,
                     90,
                     91,
-                    [.. s_laterCommands.Select(command => new ExecutedCommand(92, 93, 94, command.Mark))]
+                    [.. s_laterCommands.Select(command => new ExecutedCommand(92, 93, 94, command.ContentFingerprint))]
                 ),
             ],
             new PinnedMessages([95, 300])
         )
         {
-            Charter = new RoomCharter(true, false, [], ["kim"])
+            Metadata = new ChatRoomMetadata(true, false, [], ["kim"])
             {
                 InvitedBy = ["ann"],
                 FormerGuests = ["lee"],
@@ -291,15 +295,15 @@ internal static class WireSamples
                 Blockers = ["bob"],
             },
         },
-        new EntityAnswers([
+        new CallReplies([
             .. Each<RoomRefusal>("Filtered Blocked LinkRevoked")
-                .Select(refusal => new EntityAnswer(96, new RoomReply(refusal, 97, 98))),
+                .Select(refusal => new CallReply(96, new RoomReply(refusal, 97, 98))),
             .. Each<ReplyRemark>("AlreadyIn HostAway")
-                .Select(remark => new EntityAnswer(
+                .Select(remark => new CallReply(
                     99,
                     new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark }
                 )),
-            new EntityAnswer(
+            new CallReply(
                 113,
                 new MembershipStatus(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }
             ),
@@ -311,7 +315,7 @@ internal static class WireSamples
                 new EntityCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
                 new RoomQuery("raku", 124, "ann", true),
                 new EntitySubscribe("raku", true),
-                new EntityAnswers([new EntityAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
+                new CallReplies([new CallReply(125, new RoomReply(RoomRefusal.None, 126, 127))]),
                 new EntityEvents("raku", [new RoomItem(128, s_laterEvents[0], 129)]),
                 new EntitySubscribed("raku", 130, 131),
                 new RoomTyping("raku", "ann"),
@@ -358,12 +362,12 @@ internal static class WireSamples
 
     private static readonly RoomCommand[] s_commandsOf030 =
     [
-        new EraseCommand("ann") { UpTo = 142, Kept = Gains.Membership },
+        new EraseCommand("ann") { UpTo = 142, Kept = GainedRights.Membership },
         new SayCommand("ann", "")
         {
             IsStreamed = true,
-            MarkAsSent = 143,
-            HasKey = true,
+            FingerprintAsSent = 143,
+            HasIdempotencyKey = true,
         },
         new AppendCommand("ann", 144, new Piece(145, 146, "text")) { IsStored = true },
         new EndStreamCommand("ann", 147, StreamState.Complete) { Version = 148 },
@@ -383,9 +387,9 @@ internal static class WireSamples
             s_state with
             {
                 Next = "next",
-                People =
+                Participants =
                 [
-                    new Person("bob")
+                    new Participant("bob")
                     {
                         IsOnStage = true,
                         Zone = "branch",
@@ -396,7 +400,7 @@ internal static class WireSamples
         ),
         new RoomSnapshot("ann", [], [], null)
         {
-            Charter = new RoomCharter(true, false, [], [])
+            Metadata = new ChatRoomMetadata(true, false, [], [])
             {
                 FirstReadable = [("bob", 153)],
                 OpenMessages = [(154, "ann")],
@@ -406,13 +410,13 @@ internal static class WireSamples
         new EntitySubscribe("raku", false) { Watching = ["ann"] },
         s_draft,
         new DraftWanted("raku", 156),
-        new EntityAnswers([
+        new CallReplies([
             .. Each<RoomRefusal>("NotOnStage NoRaisedHand NotOpen StillOpen WrongPiece TooManyOpen")
-                .Select(refusal => new EntityAnswer(
+                .Select(refusal => new CallReply(
                     157,
                     new RoomReply(refusal, 158, 159) { Starts = DateTimeOffset.FromUnixTimeMilliseconds(160) }
                 )),
-            new EntityAnswer(
+            new CallReply(
                 161,
                 new JsonResult(162)
                 {
@@ -447,8 +451,8 @@ internal static class WireSamples
                 new EntityEvents("/auction/lot", [new JsonItem(178, 179, s_json, "ann")]),
             ]
         ),
-        new PresenceWord("b8", 180, "ann", Availability.Available, "") { Erases = true },
-        new ReadNews([new ReadMark("ann", "raku", 181)]),
+        new SetStatus("b8", 180, "ann", Availability.Available, "") { Erases = true },
+        new ReadPositionsUpdate([new ReadPositionUpdate("ann", "raku", 181)]),
         new MediaCall("board", "ann", 182, new MediaRequest.Stop()) { Head = 183 },
         new RelayCall(
             "board",

@@ -10,9 +10,9 @@ public sealed class MediaRoomTests
         Conference = "c",
         Node = "a",
         IncarnationId = 1,
-        People = 10,
+        ExpectedParticipants = 10,
         IsAnnounced = true,
-        Reserved = MediaUse.Expected(10).Units,
+        ReservedUnits = MediaUse.Expected(10).Units,
     };
 
     [Theory]
@@ -34,16 +34,16 @@ public sealed class MediaRoomTests
     )
     {
         var placedAt = s_now.AddMinutes(-minutesOpen);
-        var room = (s_expected with { PlacedAt = placedAt }).Seen(MediaUse.Expected(present), placedAt);
-        Assert.Equal(share, room.UnitsAt(s_now, s_now.AddMinutes(-minutesSinceReport)) / s_expected.Reserved, 2);
+        var room = (s_expected with { PlacedAt = placedAt }).WithReportedUse(MediaUse.Expected(present), placedAt);
+        Assert.Equal(share, room.UnitsAt(s_now, s_now.AddMinutes(-minutesSinceReport)) / s_expected.ReservedUnits, 2);
     }
 
     [Fact]
     public void Where_nobody_said_how_many_will_come_half_of_who_is_missing_after_a_minute_does_not_come()
     {
-        var opened = (s_expected with { IsAnnounced = false }).Seen(MediaUse.Expected(1), s_now);
+        var opened = (s_expected with { IsAnnounced = false }).WithReportedUse(MediaUse.Expected(1), s_now);
         Assert.Equal(
-            (s_expected.Reserved + opened.Present) / 2,
+            (s_expected.ReservedUnits + opened.PresentUnits) / 2,
             opened.UnitsAt(s_now.AddMinutes(1), s_now.AddMinutes(1)),
             2
         );
@@ -52,10 +52,10 @@ public sealed class MediaRoomTests
     [Fact]
     public void The_most_that_were_there_are_remembered()
     {
-        var room = s_expected.Seen(MediaUse.Expected(6), s_now).Seen(MediaUse.Expected(2), s_now);
+        var room = s_expected.WithReportedUse(MediaUse.Expected(6), s_now).WithReportedUse(MediaUse.Expected(2), s_now);
         Assert.Equal(
             (6, MediaUse.Expected(6).Units, MediaUse.Expected(2).Units),
-            (room.MostPeople, room.Most, room.Present)
+            (room.PeakParticipants, room.PeakUnits, room.PresentUnits)
         );
     }
 }

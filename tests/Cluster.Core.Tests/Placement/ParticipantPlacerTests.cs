@@ -2,7 +2,9 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Tests.Placement;
 
-/// <summary>A node is named by its zone and a number. The first is the home server, and everybody talks with a camera.</summary>
+/// <summary>
+/// A node is named by its zone and a number. The first is the home server, and everybody talks with a camera.
+/// </summary>
 public sealed class ParticipantPlacerTests
 {
     [Theory]
@@ -49,8 +51,8 @@ public sealed class ParticipantPlacerTests
             Conference = "other",
             Node = "hq1",
             IncarnationId = 1,
-            People = 25,
-            Reserved = 1_600,
+            ExpectedParticipants = 25,
+            ReservedUnits = 1_600,
             IsAnnounced = true,
         };
         Assert.Equal("hq1 5", Describe(new Call("hq1 hq2") { Others = [other] }.Join("hq*5")));

@@ -35,12 +35,12 @@ public sealed class PlacerTests
         Assert.Equal(
             "a",
             Placer
-                .Decide("huge-10", guess, PeopleByZone.Unknown, View("a:0.9"), WeightedParticipants.Instance, null)
+                .Decide("huge-10", guess, ZoneDistribution.Unknown, View("a:0.9"), WeightedParticipants.Instance, null)
                 .Node
         );
         Assert.Null(
             Placer
-                .Decide("huge-10", guess, PeopleByZone.Unknown, View("a:0.99"), WeightedParticipants.Instance, null)
+                .Decide("huge-10", guess, ZoneDistribution.Unknown, View("a:0.99"), WeightedParticipants.Instance, null)
                 .Node
         ); // Not even two would find room.
     }
@@ -76,8 +76,8 @@ public sealed class PlacerTests
     {
         var decision = Placer.Decide(
             "x",
-            ExpectedSize.Said(5),
-            PeopleByZone.Unknown,
+            ExpectedSize.Announced(5),
+            ZoneDistribution.Unknown,
             View("a:0.5 b:0.2 d:0!drains"),
             new Mine(says),
             null
@@ -95,8 +95,8 @@ public sealed class PlacerTests
                 Placer
                     .Decide(
                         "x",
-                        ExpectedSize.Said(5),
-                        PeopleByZone.Unknown,
+                        ExpectedSize.Announced(5),
+                        ZoneDistribution.Unknown,
                         View("a:0 b:0 c:0"),
                         WeightedParticipants.Instance,
                         random
@@ -126,8 +126,8 @@ public sealed class PlacerTests
             );
             var decision = Placer.Decide(
                 "x",
-                ExpectedSize.Said(random.Next(1, 60)),
-                PeopleByZone.Unknown,
+                ExpectedSize.Announced(random.Next(1, 60)),
+                ZoneDistribution.Unknown,
                 View(nodes),
                 WeightedParticipants.Instance,
                 random
@@ -146,8 +146,8 @@ public sealed class PlacerTests
     private static PlacementDecision Decide(string nodes, int people) =>
         Placer.Decide(
             "c",
-            ExpectedSize.Said(people),
-            PeopleByZone.Unknown,
+            ExpectedSize.Announced(people),
+            ZoneDistribution.Unknown,
             View(nodes),
             WeightedParticipants.Instance,
             null
@@ -191,9 +191,9 @@ public sealed class PlacerTests
                         Conference = $"on {name}",
                         Node = name,
                         IncarnationId = lives.Count,
-                        People = 1,
+                        ExpectedParticipants = 1,
                         IsAnnounced = true,
-                        Reserved = figures[0] * capacity * MediaUse.UnitsPerCapacity,
+                        ReservedUnits = figures[0] * capacity * MediaUse.UnitsPerCapacity,
                     }
                 );
         }

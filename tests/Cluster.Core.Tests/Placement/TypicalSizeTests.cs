@@ -27,21 +27,21 @@ public sealed class TypicalSizeTests
         Assert.Equal(
             (10, "a guess"),
             (
-                TypicalSize.Expect("new", TypicalSize.Unknown, TypicalSize.Unknown, s_nothing).People,
+                TypicalSize.Expect("new", TypicalSize.Unknown, TypicalSize.Unknown, s_nothing).Participants,
                 TypicalSize.Expect("new", TypicalSize.Unknown, TypicalSize.Unknown, s_nothing).Source
             )
         );
 
     [Fact]
     public void A_new_series_is_expected_to_be_like_all_others() =>
-        Assert.Equal(8, TypicalSize.Expect("new", TypicalSize.Unknown, s_all, s_nothing).People);
+        Assert.Equal(8, TypicalSize.Expect("new", TypicalSize.Unknown, s_all, s_nothing).Participants);
 
     [Fact]
     public void A_known_series_is_expected_to_be_as_it_was()
     {
-        Assert.Equal(24, TypicalSize.Expect("once", Learned(40), s_all, s_nothing).People); // Once says half.
+        Assert.Equal(24, TypicalSize.Expect("once", Learned(40), s_all, s_nothing).Participants); // Once says half.
         Assert.InRange(
-            TypicalSize.Expect("weekly", Learned([.. Enumerable.Repeat(40, 10)]), s_all, s_nothing).People,
+            TypicalSize.Expect("weekly", Learned([.. Enumerable.Repeat(40, 10)]), s_all, s_nothing).Participants,
             37,
             40
         );
@@ -67,14 +67,14 @@ public sealed class TypicalSizeTests
             Conference = parts[0],
             Node = "a",
             IncarnationId = 1,
-            People = announced,
-            Reserved = 1,
+            ExpectedParticipants = announced,
+            ReservedUnits = 1,
             IsAnnounced = announced > 0,
-        }.Seen(MediaUse.Expected(came), opened);
+        }.WithReportedUse(MediaUse.Expected(came), opened);
         var old = Learned([.. Enumerable.Repeat(8, 1_000)]);
         Assert.Equal(
             people,
-            TypicalSize.Expect("townhall", TypicalSize.Unknown, old, s_nothing with { Rooms = [placed] }).People
+            TypicalSize.Expect("townhall", TypicalSize.Unknown, old, s_nothing with { Rooms = [placed] }).Participants
         );
     }
 
@@ -82,7 +82,7 @@ public sealed class TypicalSizeTests
     public void A_series_that_grows_is_followed()
     {
         var grown = Learned([.. Enumerable.Repeat(5, 50), .. Enumerable.Repeat(50, 20)]);
-        Assert.InRange(grown.People, 43, 50);
+        Assert.InRange(grown.Participants, 43, 50);
     }
 
     private static TypicalSize Learned(params int[] people) =>

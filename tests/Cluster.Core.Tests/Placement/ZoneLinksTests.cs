@@ -16,8 +16,8 @@ public sealed class ZoneLinksTests
     [InlineData("paris", "", null)] // Nobody knows where they are.
     public void A_conference_does_not_go_where_a_link_would_carry_too_much(string zone, string people, string? obstacle)
     {
-        var zones = PeopleByZone.Parse(people);
-        Assert.Equal(obstacle, s_links.Overloaded(zone, zones.Counts.Values.Sum(), zones, []));
+        var zones = ZoneDistribution.Parse(people);
+        Assert.Equal(obstacle, s_links.FindOverload(zone, zones.Counts.Values.Sum(), zones, []));
     }
 
     [Fact]
@@ -26,7 +26,7 @@ public sealed class ZoneLinksTests
         (string, MediaRoom)[] placed = [("berlin", Room("paris=5")), ("paris", Room("berlin=5"))];
         Assert.Equal(
             "the link paris/berlin would carry 51 of 40 Mbit/s",
-            s_links.Overloaded("paris", 5, PeopleByZone.In("berlin"), placed)
+            s_links.FindOverload("paris", 5, ZoneDistribution.In("berlin"), placed)
         );
 
         static MediaRoom Room(string zones) =>
@@ -35,9 +35,9 @@ public sealed class ZoneLinksTests
                 Conference = "c",
                 Node = "n",
                 IncarnationId = 1,
-                People = 5,
-                Reserved = 1,
-                Zones = PeopleByZone.Parse(zones),
+                ExpectedParticipants = 5,
+                ReservedUnits = 1,
+                Zones = ZoneDistribution.Parse(zones),
             };
     }
 

@@ -15,48 +15,48 @@ public class PresenceDirectoryTests
     [Fact]
     public void A_user_is_online_while_any_node_holds_a_connection()
     {
-        Assert.Equal(["ann", "bob"], _directory.Announced(A, 1, ["ann", "bob"], Now));
-        Assert.Empty(_directory.Announced(B, 1, ["ann"], Now));
-        _directory.Announced(A, 2, [], Now);
-        Assert.Equal(["bob"], _directory.Gone(_ => true, Later));
+        Assert.Equal(["ann", "bob"], _directory.ApplyAnnouncement(A, 1, ["ann", "bob"], Now));
+        Assert.Empty(_directory.ApplyAnnouncement(B, 1, ["ann"], Now));
+        _directory.ApplyAnnouncement(A, 2, [], Now);
+        Assert.Equal(["bob"], _directory.Sweep(_ => true, Later));
         Assert.Equal("ann", Online());
-        _directory.Announced(B, 2, [], Now);
-        Assert.Equal(["ann"], _directory.Gone(_ => true, Later));
+        _directory.ApplyAnnouncement(B, 2, [], Now);
+        Assert.Equal(["ann"], _directory.Sweep(_ => true, Later));
         Assert.Equal("", Online());
     }
 
     [Fact]
     public void An_older_announcement_that_arrives_late_changes_nothing()
     {
-        _directory.Announced(A, 2, ["ann"], Now);
-        _directory.Announced(A, 1, ["bob"], Now);
+        _directory.ApplyAnnouncement(A, 2, ["ann"], Now);
+        _directory.ApplyAnnouncement(A, 1, ["bob"], Now);
         Assert.Equal("ann", Online());
-        _directory.Announced(A, 4, [], Now);
-        _directory.Announced(A, 3, ["ann"], Now);
-        _directory.Gone(_ => true, Later);
+        _directory.ApplyAnnouncement(A, 4, [], Now);
+        _directory.ApplyAnnouncement(A, 3, ["ann"], Now);
+        _directory.Sweep(_ => true, Later);
         Assert.Equal("", Online());
     }
 
     [Fact]
     public void A_node_that_is_gone_or_silent_has_nobody()
     {
-        _directory.Announced(A, 1, ["ann"], Now);
-        _directory.Announced(B, 1, ["bob"], Now);
-        _directory.Gone(B.Equals, Now);
-        Assert.Equal(["ann"], _directory.Gone(B.Equals, Later));
+        _directory.ApplyAnnouncement(A, 1, ["ann"], Now);
+        _directory.ApplyAnnouncement(B, 1, ["bob"], Now);
+        _directory.Sweep(B.Equals, Now);
+        Assert.Equal(["ann"], _directory.Sweep(B.Equals, Later));
         Assert.Equal("bob", Online());
-        _directory.Gone(_ => true, Now + PresenceDirectory.SilenceMax + TimeSpan.FromSeconds(1));
-        Assert.Equal(["bob"], _directory.Gone(_ => true, Now + (2 * PresenceDirectory.SilenceMax)));
+        _directory.Sweep(_ => true, Now + PresenceDirectory.SilenceMax + TimeSpan.FromSeconds(1));
+        Assert.Equal(["bob"], _directory.Sweep(_ => true, Now + (2 * PresenceDirectory.SilenceMax)));
     }
 
     [Fact]
     public void Whoever_changes_the_node_does_not_flicker()
     {
-        _directory.Announced(A, 1, ["ann", "bob"], Now);
-        Assert.Empty(_directory.Gone(_ => false, Now)); // Their node was killed.
+        _directory.ApplyAnnouncement(A, 1, ["ann", "bob"], Now);
+        Assert.Empty(_directory.Sweep(_ => false, Now)); // Their node was killed.
         Assert.Equal("ann bob", Online());
-        Assert.Empty(_directory.Announced(B, 1, ["ann"], Now + TimeSpan.FromSeconds(1)));
-        Assert.Equal(["bob"], _directory.Gone(B.Equals, Later));
+        Assert.Empty(_directory.ApplyAnnouncement(B, 1, ["ann"], Now + TimeSpan.FromSeconds(1)));
+        Assert.Equal(["bob"], _directory.Sweep(B.Equals, Later));
         Assert.Equal("ann", Online());
     }
 

@@ -18,10 +18,10 @@ public class PresenceWatchesTests
     {
         var (first, second) = (new Listener(), new Listener());
         _watches.Set(first, ["ann"]);
-        Assert.Equal(0, Due().Life);
+        Assert.Equal(0, Due().BucketRunId);
         Say(1, new PersonPresence("ann", true));
         _watches.Set(first, ["ann", s_other]);
-        Assert.Equal(0, Due().Life); // The bucket is to tell everything: of ann nothing is remembered.
+        Assert.Equal(0, Due().BucketRunId); // The bucket is to tell everything: of ann nothing is remembered.
         _watches.Set(second, ["ann"]);
         Say(1, new PersonPresence("ann", true), new PersonPresence(s_other, false));
         _watches.Set(new Listener(), []);
@@ -37,7 +37,7 @@ public class PresenceWatchesTests
         _watches.Set(listener, ["ann"]);
         Due();
         Say(1, new PersonPresence("ann", true));
-        Assert.Equal([1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 0, 1], Enumerable.Range(0, 12).Select(_ => Due().Life));
+        Assert.Equal([1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 0, 1], Enumerable.Range(0, 12).Select(_ => Due().BucketRunId));
     }
 
     [Fact]
@@ -50,15 +50,15 @@ public class PresenceWatchesTests
         Due();
         Say(2, new PersonPresence("ann", false)); // On her way from a node that is gone.
         Assert.Equal(["ann True"], listener.Told);
-        Assert.Equal([2, 2, 0], Enumerable.Range(0, 3).Select(_ => Due().Life));
+        Assert.Equal([2, 2, 0], Enumerable.Range(0, 3).Select(_ => Due().BucketRunId));
         Say(2, new PersonPresence("ann", false));
         Assert.Equal(["ann True", "ann False"], listener.Told);
     }
 
-    private PresenceWatch Due() => Assert.Single(_watches.Due(_now += TimeSpan.FromSeconds(2)));
+    private PresenceWatch Due() => Assert.Single(_watches.DueWatches(_now += TimeSpan.FromSeconds(2)));
 
     private void Say(long life, params PersonPresence[] people) =>
-        _watches.News(new PresenceNews(s_bucket, life, people));
+        _watches.Apply(new PresenceUpdate(s_bucket, life, people));
 
     private sealed class Listener : IPresenceListener
     {

@@ -26,20 +26,20 @@ public class CallTableTests
     {
         var call = Call(1, "a");
         Assert.True(_calls.TryAdd(call));
-        call.Sent(0);
+        call.RecordAttempt(0);
         var again = new List<long>();
         for (var now = 0; now < 5_000; now += 50)
         {
-            var (due, over) = _calls.Due(now);
+            var (due, over) = _calls.CollectDue(now);
             Assert.Empty(over);
             foreach (var late in due)
             {
                 again.Add(now);
-                late.Sent(now);
+                late.RecordAttempt(now);
             }
         }
         Assert.Equal([250, 650, 1_250, 2_100, 3_100, 4_100], again);
-        Assert.Equal([call], _calls.Due(5_000).Over);
+        Assert.Equal([call], _calls.CollectDue(5_000).Over);
         Assert.Null(_calls.Find(1));
     }
 

@@ -8,7 +8,7 @@ public class ChatNamesTests
     [InlineData("r")]
     [InlineData("café à Paris #1")]
     [InlineData("日本語 😀")]
-    public void A_name_of_characters_is_taken(string name) => Assert.Equal(name, ChatNames.Room(name));
+    public void A_name_of_characters_is_taken(string name) => Assert.Equal(name, ChatNames.ValidateRoom(name));
 
     [Theory]
     [InlineData("cafe\u0301", "caf\u00e9")]
@@ -19,7 +19,8 @@ public class ChatNamesTests
         "👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦",
         "👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦"
     )] // Six characters to people.
-    public void Names_that_look_alike_are_one(string name, string form) => Assert.Equal(form, ChatNames.Room(name));
+    public void Names_that_look_alike_are_one(string name, string form) =>
+        Assert.Equal(form, ChatNames.ValidateRoom(name));
 
     [Theory]
     [InlineData(" ")]
@@ -29,7 +30,7 @@ public class ChatNamesTests
     public void A_room_has_a_name_that_can_be_seen(string name) =>
         Assert.Contains(
             "nothing to see",
-            Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message,
+            Assert.Throws<ArgumentException>(() => ChatNames.ValidateRoom(name)).Message,
             StringComparison.Ordinal
         );
 
@@ -41,12 +42,12 @@ public class ChatNamesTests
     {
         Assert.Contains(
             word,
-            Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message,
+            Assert.Throws<ArgumentException>(() => ChatNames.ValidateRoom(name)).Message,
             StringComparison.Ordinal
         );
         Assert.Contains(
             word,
-            Assert.Throws<ArgumentException>(() => ChatNames.User(name)).Message,
+            Assert.Throws<ArgumentException>(() => ChatNames.ValidateUser(name)).Message,
             StringComparison.Ordinal
         );
     }
@@ -57,11 +58,12 @@ public class ChatNamesTests
         foreach (var name in (string[])["😀"[..1], "😀"[1..], "a" + "😀"[1..] + "😀"[..1]])
             Assert.Contains(
                 "half a surrogate pair",
-                Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message,
+                Assert.Throws<ArgumentException>(() => ChatNames.ValidateRoom(name)).Message,
                 StringComparison.Ordinal
             );
     }
 
     [Fact]
-    public void A_text_is_cut_between_characters() => Assert.Throws<ArgumentException>(() => ChatNames.Text("😀"[..1]));
+    public void A_text_is_cut_between_characters() =>
+        Assert.Throws<ArgumentException>(() => ChatNames.ValidateText("😀"[..1]));
 }

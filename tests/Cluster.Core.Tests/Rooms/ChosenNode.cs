@@ -32,7 +32,10 @@ internal sealed class ChosenNode : IShardAllocationStrategy
         return Task.FromResult(elsewhere);
     }
 
-    /// <summary>The coordinator's own region has an address without host and port, and the coordinator stays where the cluster was founded.</summary>
+    /// <summary>
+    /// The coordinator's own region has an address without host and port, and the coordinator stays where the cluster
+    /// was founded.
+    /// </summary>
     private bool IsChosen(IActorRef region) =>
         region.Path.Address.HasGlobalScope
             ? Node is { } node && region.Path.Address == Cluster.Get(node.System).SelfAddress

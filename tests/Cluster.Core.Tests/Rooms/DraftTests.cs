@@ -13,28 +13,28 @@ public sealed class DraftTests
         for (var seed = 0; seed < 200; seed++)
         {
             var random = new Random(seed);
-            var (room, relay, cursor, shown) = (Draft.Empty, new RelayDrafts(), new GrowthCursor(), "");
+            var (room, relay, cursor, shown) = (Draft.Empty, new FanoutDrafts(), new DraftCursor(), "");
             for (var version = 1; version <= 30; version++)
             {
                 var text =
                     (random.Next(8) == 0 ? room.Text.Replace("😀", "😁", StringComparison.Ordinal) : room.Text)
                     + (random.Next(2) == 0 ? "😀" : "a");
                 var piece = Piece.Between(room.Text, text, version);
-                Assert.False(ChatNames.HasHalfPair(piece.Text));
+                Assert.False(ChatNames.HasUnpairedSurrogate(piece.Text));
                 room = room.With(piece)!;
                 Assert.Equal(text, room.Text);
                 for (var copies = random.Next(3); copies > 0; copies--)
                     Deliver(new("r", 1, 1, piece));
             }
 
-            relay.MayAskAgain();
+            relay.ResetRequests();
             Deliver(new("r", 1, 1, new Piece(room.Version, 0, "")) { IsReminder = true });
             Assert.Equal(room.Text, shown);
 
             void Deliver(DraftChanged change)
             {
-                if (!relay.TryTake(change))
-                    relay.TryTake(new("r", 1, 1, new Piece(room.Version, 0, room.Text)));
+                if (!relay.TryApply(change))
+                    relay.TryApply(new("r", 1, 1, new Piece(room.Version, 0, room.Text)));
                 if (relay.All.GetValueOrDefault(1) is { } known && cursor.Advance(1, known.Draft.Text) is { } growth)
                     shown = (growth.Replaces ? "" : shown) + growth.Text;
             }
@@ -44,10 +44,10 @@ public sealed class DraftTests
     [Fact]
     public void A_late_signal_does_not_open_a_message_again()
     {
-        var relay = new RelayDrafts();
-        relay.Take(new RoomItem(5, new DeletedEvent("ann", 2), 0));
+        var relay = new FanoutDrafts();
+        relay.RemoveIfEnded(new RoomItem(5, new DeletedEvent("ann", 2), 0));
 
-        relay.TryTake(new DraftChanged("r", Of: 2, Head: 4, new Piece(1, 0, "secret")));
+        relay.TryApply(new DraftChanged("r", MessageSeq: 2, Head: 4, new Piece(1, 0, "secret")));
 
         Assert.Empty(relay.All);
     }
@@ -56,11 +56,11 @@ public sealed class DraftTests
     public void A_signal_from_before_a_subscription_is_dropped_since_its_message_may_have_ended()
     {
         var window = new RoomWindow();
-        var early = new DraftChanged("r", Of: 2, Head: 4, new Piece(1, 0, "secret"));
-        window.Drafts.TryTake(early);
+        var early = new DraftChanged("r", MessageSeq: 2, Head: 4, new Piece(1, 0, "secret"));
+        window.Drafts.TryApply(early);
 
         window.Subscribed(head: 5, count: 1);
-        window.Drafts.TryTake(early);
+        window.Drafts.TryApply(early);
 
         Assert.Empty(window.Drafts.All);
     }
@@ -73,10 +73,10 @@ public sealed class DraftTests
         first.Apply(new CreatedEvent("ann"), 1);
         for (var seq = 2; first.Decide(say).Event is { } opened; seq++)
             first.Apply(opened, seq);
-        var (_, manifest, bytes) = RoomWire.Stored(first.Save([]));
+        var (_, manifest, bytes) = RoomWire.Serialize(first.Save([]));
         room.Restore(RoomWire.ReadSnapshot(manifest, bytes));
         var drafts = new RoomDrafts(room, time);
-        drafts.Stored(2, Draft.Empty);
+        drafts.RecordStored(2, Draft.Empty);
 
         Assert.Equal(RoomRefusal.TooManyOpen, room.Decide(say).Refusal);
         Assert.Empty(drafts.Review());

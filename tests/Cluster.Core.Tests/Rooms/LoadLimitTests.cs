@@ -32,7 +32,7 @@ public sealed class LoadLimitTests
                         rejected++;
                 }
                 for (var i = 0; i < 20 && backlog.TryDequeue(out var sent); i++)
-                    _limit.Answered(_nowMs - sent);
+                    _limit.RecordReply(_nowMs - sent);
                 longest = Math.Max(longest, backlog.Count);
             }
         }
@@ -46,7 +46,7 @@ public sealed class LoadLimitTests
         for (; _nowMs < 10_000; _limit.Tick(_nowMs += 50))
         {
             for (var i = 0; i < quickAnswers; i++)
-                _limit.Answered(3);
+                _limit.RecordReply(3);
             Assert.True(_limit.Admits(20_000));
         }
     }

@@ -177,7 +177,9 @@ public sealed class MentionParserTests
         }
     }
 
-    /// <summary>Reads and large rooms rely on this: they look for candidates first, and resolve against those.</summary>
+    /// <summary>
+    /// Reads and large rooms rely on this: they look for candidates first, and resolve against those.
+    /// </summary>
     [Fact]
     public void In_any_text_the_candidates_decide_as_all_members_do()
     {

@@ -14,7 +14,9 @@ public sealed class PostgresMentionTests(MentionTests.PostgresNode node)
     : MentionTests(node),
         IClassFixture<MentionTests.PostgresNode>;
 
-/// <summary>The node stores no mentions by itself, like one of 0.2.1. Each test has rooms and users of its own.</summary>
+/// <summary>
+/// The node stores no mentions by itself, like one of 0.2.1. Each test has rooms and users of its own.
+/// </summary>
 public abstract class MentionTests(MentionTests.Node node)
 {
     private readonly IChatRooms _rooms = node.Running.Client;
@@ -128,7 +130,7 @@ public abstract class MentionTests(MentionTests.Node node)
         Assert.Equal([2_500, 1], await CountsInSlicesAsync());
 
         async Task<IEnumerable<int>> CountsInSlicesAsync() =>
-            (await upgraded.Mentions.WithCountsAsync("hal", await upgraded.Lists.OfAsync("hal"))).Select(room =>
+            (await upgraded.Mentions.WithCountsAsync("hal", await upgraded.Lists.ListAsync("hal"))).Select(room =>
                 room.Mentions
             );
     }
@@ -220,7 +222,7 @@ public abstract class MentionTests(MentionTests.Node node)
 
         var writer = new MentionWriter(node.Journal, WriteAsync);
         for (var slice = 0; slice < 3; slice++)
-            await writer.TidyAsync(default);
+            await writer.CleanUpAsync(default);
         Assert.Equal(1, RowsOf("old"));
 
         using var later = new RoomJournal(
@@ -286,7 +288,9 @@ public abstract class MentionTests(MentionTests.Node node)
         Assert.Equal([intact], (await _rooms.MentionsOfAsync("wes")).Messages.Select(found => found.Entry.Seq));
     }
 
-    /// <summary>Checks the count, the list and whom the feed would tell, before and after the new events are resolved.</summary>
+    /// <summary>
+    /// Checks the count, the list and whom the feed would tell, before and after the new events are resolved.
+    /// </summary>
     private async Task ExpectAsync(string user, string room, long[] unread, long[]? read = null)
     {
         var messages = (await _rooms.HistoryAsync(room))

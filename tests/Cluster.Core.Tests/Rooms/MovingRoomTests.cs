@@ -21,7 +21,7 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
         await using var second = await RoomNode.StartAsync(store.Address, first, placement: placement);
         var follower = new Follower(first.Host);
         await first.Client.JoinAsync("raku", "ann");
-        await follower.NextOwnerAsync(() => first.Host.Follow("raku", follower));
+        await follower.NextOwnerAsync(() => first.Host.Subscribe("raku", follower));
 
         var (said, stop, longest) = (
             new ConcurrentDictionary<long, string>(),
@@ -97,7 +97,7 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
             await next.Task.WaitAsync(TimeSpan.FromSeconds(20));
         }
 
-        public void Subscribed(long head, int count)
+        public void OnSubscribed(long head, int count)
         {
             if (!_isGone)
                 return;
@@ -105,12 +105,12 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
             _next?.TrySetResult();
         }
 
-        public void Committed(IReadOnlyList<EntityItem> items) { }
+        public void OnCommitted(IReadOnlyList<EntityItem> items) { }
 
-        public void OwnerGone()
+        public void OnSubscriptionLost()
         {
             _isGone = true;
-            host.Follow("raku", this);
+            host.Subscribe("raku", this);
         }
     }
 }

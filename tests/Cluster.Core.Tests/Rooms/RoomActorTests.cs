@@ -89,7 +89,7 @@ public sealed class RoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
-        _journal.IsAway = () => true;
+        _journal.IsUnavailable = () => true;
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END"); // A write would end it.
         Assert.Equal(
             HostFailure.StoreUnavailable,
@@ -97,7 +97,7 @@ public sealed class RoomActorTests : TestKit
         );
 
         _store.Execute("DROP TRIGGER full");
-        _journal.IsAway = () => false;
+        _journal.IsUnavailable = () => false;
         Assert.Equal(2, (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Reply?.Seq);
     }
 
@@ -210,9 +210,9 @@ public sealed class RoomActorTests : TestKit
     {
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
-        using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
+        using var slow = new RoomJournal(asItWas.Address with { BeforeAccess = () => late.Task });
         var room = Sys.ActorOf(
-            ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new EventRetention(TimeSpan.Zero, 0)))
+            ChatRoomActor.PropsOf("raku", new RoomActorSetup(slow, new EventRetention(TimeSpan.Zero, 0)))
         );
         room.Tell(new RoomQuery("raku", 0, "u1"), TestActor);
         for (var i = 1; i <= SnapshotRule.TailMax; i++)
@@ -374,7 +374,7 @@ public sealed class RoomActorTests : TestKit
 
     private IActorRef Start(string? name = null) =>
         Sys.ActorOf(
-            ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new EventRetention(TimeSpan.Zero, 0))),
+            ChatRoomActor.PropsOf("raku", new RoomActorSetup(_journal, new EventRetention(TimeSpan.Zero, 0))),
             name is null ? null : $"{name}-{++_number}"
         );
 
@@ -391,7 +391,7 @@ public sealed class RoomActorTests : TestKit
             TestActor
         );
 
-    private async Task<EntityAnswer> AskAsync(IActorRef room, long sequence, RoomCommand command)
+    private async Task<CallReply> AskAsync(IActorRef room, long sequence, RoomCommand command)
     {
         Tell(room, sequence, command);
         return (await AnswersAsync(1))[0];
@@ -403,11 +403,11 @@ public sealed class RoomActorTests : TestKit
         return (await AnswersAsync(1))[0].Standing!;
     }
 
-    private async Task<List<EntityAnswer>> AnswersAsync(int count)
+    private async Task<List<CallReply>> AnswersAsync(int count)
     {
-        var answers = new List<EntityAnswer>();
+        var answers = new List<CallReply>();
         while (answers.Count < count)
-            answers.AddRange((await ExpectMsgAsync<EntityAnswers>(TimeSpan.FromSeconds(20))).Items);
+            answers.AddRange((await ExpectMsgAsync<CallReplies>(TimeSpan.FromSeconds(20))).Items);
         return answers;
     }
 }

@@ -6,7 +6,7 @@ namespace ActorCluster.Tests.Rooms;
 
 internal static class RoomAnswers
 {
-    extension(EntityAnswer answer)
+    extension(CallReply answer)
     {
         public RoomReply? Reply => answer.Result as RoomReply;
 

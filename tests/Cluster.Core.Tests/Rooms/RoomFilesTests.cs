@@ -109,7 +109,7 @@ public abstract class RoomFilesTests : IDisposable
         await files.Contents.AddAsync(new string('c', 32), new MemoryStream([1]), 1, default); // Written while its file was dropped.
 
         Assert.Equal(RoomRefusal.NoSuchFile, (await SayAsync(node, "raku", "ann", old)).Refusal); // It may be gone at any moment.
-        await files.TidyAsync();
+        await files.CleanUpAsync();
         Assert.NotNull(await files.FindAsync("raku", kept.Id));
         Assert.NotNull(await files.OpenAsync(young.Id, 0, 5, default));
         Assert.Equal((2, 2), (Count("ac_file"), Count("ac_file_part")));
@@ -151,7 +151,7 @@ public abstract class RoomFilesTests : IDisposable
     public async Task Nobody_has_any_number_of_files_that_no_message_names()
     {
         using var files = new RoomFiles(_store.Address);
-        for (var i = 0; i < RoomFiles.WaitingMax; i++)
+        for (var i = 0; i < RoomFiles.UnattachedMax; i++)
             Assert.True(await files.BeginAsync(New(1), "raku", "ann"));
         Assert.False(await files.BeginAsync(New(1), "perl", "ann"));
         Assert.True(await files.BeginAsync(New(1), "raku", "bob"));

@@ -38,28 +38,28 @@ public class RoomMemoryTests
             if (_room.Head == snapshotAt)
                 copy.Restore(_room.Save(0), _room.Head);
             else if (_room.Head > snapshotAt)
-                copy.Replay(stored.Event is SaidEvent ? stored with { Mark = 0 } : stored, _room.Head);
+                copy.Replay(stored.Event is SaidEvent ? stored with { Fingerprint = 0 } : stored, _room.Head);
         }
 
         foreach (var room in (RoomMemory[])[_room, copy])
         {
-            Assert.Equal(2, room.Take(say, new CommandId(Client, 2), 0, 0).Reply?.Seq);
+            Assert.Equal(2, room.Handle(say, new CommandId(Client, 2), 0, 0).Reply?.Seq);
             Assert.All(
                 [
                     say with
                     {
-                        HasKey = true,
+                        HasIdempotencyKey = true,
                     },
                     new LeaveCommand("ann"),
                     new DeleteCommand("ann", 2),
                     new ManageCommand("ann", RoomAct.Ban, "bob"),
                 ],
                 (RoomCommand other) =>
-                    Assert.Equal(HostFailure.IdUsed, room.Take(other, new CommandId(Client, 2), 0, 0).Failure?.Kind)
+                    Assert.Equal(HostFailure.IdUsed, room.Handle(other, new CommandId(Client, 2), 0, 0).Failure?.Kind)
             );
             Assert.Equal(
                 [true, false, true],
-                room.Save(0).Clients.Single().Commands.Select(executed => executed.Mark != 0)
+                room.Save(0).Clients.Single().Commands.Select(executed => executed.Fingerprint != 0)
             );
         }
     }
@@ -104,14 +104,16 @@ public class RoomMemoryTests
     [Fact]
     public void Whatever_rests_on_who_is_in_the_room_is_not_sure()
     {
-        Assert.False(Take(1, 0, new SayCommand("ann", "hi")).IsSure);
-        Assert.False(Take(2, 0, new LeaveCommand("ann")).IsSure);
+        Assert.False(Take(1, 0, new SayCommand("ann", "hi")).NeedsNoConfirmation);
+        Assert.False(Take(2, 0, new LeaveCommand("ann")).NeedsNoConfirmation);
         Take(3, 0, new JoinCommand("ann"));
-        Assert.False(Take(4, 0, new CreateCommand("ann")).IsSure);
-        Assert.False(Take(3, 0, new JoinCommand("ann")).IsSure); // It opens the stream to her.
+        Assert.False(Take(4, 0, new CreateCommand("ann")).NeedsNoConfirmation);
+        Assert.False(Take(3, 0, new JoinCommand("ann")).NeedsNoConfirmation); // It opens the stream to her.
         Take(5, 0, new SayCommand("ann", "hi"));
-        Assert.True(Take(5, 0, new SayCommand("ann", "hi")).IsSure);
-        Assert.True(Take(6, 0, new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax + 1))).IsSure);
+        Assert.True(Take(5, 0, new SayCommand("ann", "hi")).NeedsNoConfirmation);
+        Assert.True(
+            Take(6, 0, new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax + 1))).NeedsNoConfirmation
+        );
     }
 
     [Fact]
@@ -123,7 +125,9 @@ public class RoomMemoryTests
         );
     }
 
-    /// <summary>Random commands of few clients, some sent again; each time the room is saved or only replayed at another place.</summary>
+    /// <summary>
+    /// Random commands of few clients, some sent again; each time the room is saved or only replayed at another place.
+    /// </summary>
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -156,8 +160,8 @@ public class RoomMemoryTests
                         )
                     );
             calls.Add(call);
-            if (_room.Take(call.Command, call.Id, IRoomHost.Unordered, i) is { Stored: { } stored } turn)
-                events.AddRange(turn.Several ?? [stored]);
+            if (_room.Handle(call.Command, call.Id, IRoomHost.Unordered, i) is { Stored: { } stored } turn)
+                events.AddRange(turn.AllEvents ?? [stored]);
             if (random.Next(1_000) == 0)
                 snapshot = (_room.Head, _room.Save(i));
         }
@@ -170,14 +174,14 @@ public class RoomMemoryTests
 
         Assert.Equal(_room.Head, copy.Head);
         foreach (var user in users)
-            Assert.Equal(_room.Standing(user), copy.Standing(user));
+            Assert.Equal(_room.StatusOf(user), copy.StatusOf(user));
         foreach (var (id, _) in calls.Where(c => events.Exists(e => e.Command == c.Id)).TakeLast(200))
             Assert.Equal(
-                _room.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000),
-                copy.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000)
+                _room.Handle(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000),
+                copy.Handle(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000)
             );
     }
 
     private RoomTurn Take(long sequence, long after, RoomCommand command) =>
-        _room.Take(command, new CommandId(Client, sequence), after, 0);
+        _room.Handle(command, new CommandId(Client, sequence), after, 0);
 }

@@ -96,7 +96,9 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         return await JoinAsync(store, other, settings ?? new RoomSettings(), config, placement);
     }
 
-    /// <summary>A real node warms up before it serves. On a busy machine, a process's first write or remote call can time out.</summary>
+    /// <summary>
+    /// A real node warms up before it serves. On a busy machine, a process's first write or remote call can time out.
+    /// </summary>
     private static async Task WarmUpAsync()
     {
         using var store = new TestStore();

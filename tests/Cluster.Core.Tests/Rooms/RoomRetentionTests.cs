@@ -17,6 +17,11 @@ public class RoomRetentionTests
     public void An_event_goes_by_age_or_by_number(double days, long rows, double old, long behind, bool goes) =>
         Assert.Equal(
             goes,
-            new EventRetention(TimeSpan.FromDays(days), rows).LetsGo(5, Now - TimeSpan.FromDays(old), 5 + behind, Now)
+            new EventRetention(TimeSpan.FromDays(days), rows).MayDelete(
+                5,
+                Now - TimeSpan.FromDays(old),
+                5 + behind,
+                Now
+            )
         );
 }

@@ -8,7 +8,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Rooms;
 
-/// <summary>Journals hold these bytes for years, and links carry them between releases: a line that must be changed here is a broken promise.</summary>
+/// <summary>
+/// Journals hold these bytes for years, and links carry them between releases: a line that must be changed here is a
+/// broken promise.
+/// </summary>
 public class RoomWireTests
 {
     private static readonly IReadOnlyList<WireType> s_types = [.. RoomWire.Types, .. MediaCallWire.Types];
@@ -129,10 +132,10 @@ public class RoomWireTests
         ["room.listening.v1"] = ("0A0472616B75100C1803", new EntitySubscribed("raku", 12, 3)),
         ["room.answers.v1"] = (
             "0A060801100120030A0A0802180120032801300C0A0A08033801420466756C6C",
-            new EntityAnswers([
-                new EntityAnswer(1, new RoomReply(RoomRefusal.NotInRoom, 0, 3)),
-                new EntityAnswer(2, new MembershipStatus(1, 12, 3)),
-                new EntityAnswer(3, null, new EntityFailure(HostFailure.Busy, "full")),
+            new CallReplies([
+                new CallReply(1, new RoomReply(RoomRefusal.NotInRoom, 0, 3)),
+                new CallReply(2, new MembershipStatus(1, 12, 3)),
+                new CallReply(3, null, new EntityFailure(HostFailure.Busy, "full")),
             ])
         ),
         ["room.news.v1"] = (
@@ -182,7 +185,7 @@ public class RoomWireTests
         ),
         ["media.server-wanted.v1"] = ("0A01631203616E6E1A04726F6D65", new ServerWanted("c", "ann", "rome")),
         ["media.relay-failed.v1"] = ("0A0163100B180C", new RelayFailed("c", 11, 12)),
-        ["media.leaves.v1"] = ("0A077374616E64757010071801", new MediaLeaves("standup", 7, IsLost: true)),
+        ["media.leaves.v1"] = ("0A077374616E64757010071801", new MediaRoomEvicted("standup", 7, IsLost: true)),
     };
 
     public static TheoryData<string> Names => [.. s_types.SelectMany(t => t.Manifests)];
@@ -216,8 +219,8 @@ public class RoomWireTests
             IsLocked: true,
             HasEnded: true,
             [
-                new Person("ann", PersonStanding.Here, 3, true, true, true, MediaKinds.Camera, true),
-                new Person("bob", PersonStanding.Waiting, 4),
+                new Participant("ann", ParticipantStatus.Here, 3, true, true, true, MediaKinds.Camera, true),
+                new Participant("bob", ParticipantStatus.Waiting, 4),
             ],
             new MediaPlace("node1", 7, "it has room")
         )
@@ -236,7 +239,7 @@ public class RoomWireTests
         Same(new StoredEvent(new ConferenceEvent.Placed(new("n", 2, "why") { HasRelays = true }), 3, default, 4));
         Same(new RoomQuery("x", 1, "ann", WithState: true));
         Same(new EntitySubscribe("x") { Attending = ["ann", "bob"] });
-        Same(new EntityAnswers([new EntityAnswer(1, new MembershipStatus(1, 2, 3, state))]));
+        Same(new CallReplies([new CallReply(1, new MembershipStatus(1, 2, 3, state))]));
         Same(new StoredEvent(new JoinedEvent("ann") { IsAttended = true }, At, Id, 1));
     }
 
@@ -267,7 +270,7 @@ public class RoomWireTests
             },
         ];
         foreach (var happened in events)
-            Same(new StoredEvent(happened, At, Id, 1) { Messages = 7, Mark = 5 });
+            Same(new StoredEvent(happened, At, Id, 1) { Messages = 7, Fingerprint = 5 });
         Same(new EntityEvents("raku", [new RoomItem(12, new EditedEvent("ann", 3, ""), At) { MembersAfter = 3 }]));
         RoomCommand[] commands =
         [
@@ -293,13 +296,13 @@ public class RoomWireTests
             )
             {
                 Messages = 7,
-                Charter = new RoomCharter(IsOwned: true, IsClosed: true, ["eve"], ["joe"]),
+                Metadata = new ChatRoomMetadata(IsOwned: true, IsClosed: true, ["eve"], ["joe"]),
             }
         );
         Same(
-            new EntityAnswers([
-                new EntityAnswer(1, new RoomReply(RoomRefusal.None, 2, 3) { Head = 9 }),
-                new EntityAnswer(2, new MembershipStatus(5, 9, 3) { ReadsFrom = 5, IsClosed = true }),
+            new CallReplies([
+                new CallReply(1, new RoomReply(RoomRefusal.None, 2, 3) { Head = 9 }),
+                new CallReply(2, new MembershipStatus(5, 9, 3) { ReadsFrom = 5, IsClosed = true }),
             ])
         );
     }
@@ -339,7 +342,7 @@ public class RoomWireTests
     [Fact]
     public void A_row_of_the_former_engine_is_read_without_what_it_lacks()
     {
-        var read = RoomWire.ReadEvent("room.message.v1", Convert.FromHexString("0A03616E6E1202686918FB8CB996AF33"));
+        var read = new EventRow("room.message.v1", Convert.FromHexString("0A03616E6E1202686918FB8CB996AF33")).Decode();
         Assert.Equal(new StoredEvent(new SaidEvent("ann", "hi"), 1_765_010_196_091, default, null), read);
     }
 

@@ -17,7 +17,7 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
     {
         using var store = new TestStore();
         await RestoreAsync(store);
-        var (former, current) = (IndexTables.Former(store.Address), new IndexTables(store.Address));
+        var (former, current) = (IndexTables.Previous(store.Address), new IndexTables(store.Address));
         var sizes = new IndexSizes
         {
             Small = 100,
@@ -30,7 +30,7 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
         Assert.NotEqual(0L, store.Execute($"SELECT count(*) FROM {former.Parts}"));
 
         await AssertAnswersAsync();
-        await indexer.DropFormerAsync(default);
+        await indexer.DropPreviousIndexAsync(default);
         do await AssertAnswersAsync();
         while (await indexer.StepAsync(default));
 
@@ -56,10 +56,10 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
                 features.Get<SearchFeature>().Search.Sizes = new()
                 {
                     Small = 1,
-                    LookEvery = TimeSpan.FromMilliseconds(20),
+                    PollInterval = TimeSpan.FromMilliseconds(20),
                 };
                 if (features.State.Name == "old")
-                    features.State.Capabilities.Add(SearchFeature.IndexesFormer);
+                    features.State.Capabilities.Add(SearchFeature.PreviousIndexCapability);
             },
         };
         var nodes = await net.StartInOrderAsync("new", "old");
@@ -69,8 +69,8 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
             found => found == 2
         );
         var store = nodes[0].Node.Store;
-        var (former, current, reader) = (IndexTables.Former(store), new IndexTables(store), new StoreReader(store));
-        await using (var line = new StoreLine(store))
+        var (former, current, reader) = (IndexTables.Previous(store), new IndexTables(store), new StoreReader(store));
+        await using (var line = new StoreConnection(store))
             await line.TransactAsync(db =>
                 db.RunAsync($"INSERT INTO {former.Segments} VALUES(1, 1, 0, 1, 2, 0, 0, 0, 0, 0)")
             );
@@ -78,15 +78,15 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
         await TestNet.AnswerAsync(() => nodes[0].Rooms.JoinAsync("lobby", "ann"));
         await TestCluster.UntilAsync(
             "the new index is built",
-            () => current.LiveAsync(reader),
+            () => current.ReadLiveSegmentsAsync(reader),
             segments => segments.Count > 0
         );
-        Assert.Single(await former.LiveAsync(reader));
+        Assert.Single(await former.ReadLiveSegmentsAsync(reader));
 
         await nodes[1].StopAsync();
         await TestCluster.UntilAsync(
             "the former index is dropped",
-            () => former.LiveAsync(reader),
+            () => former.ReadLiveSegmentsAsync(reader),
             segments => segments.Count == 0
         );
     }
@@ -125,7 +125,7 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
             source.BackupDatabase(target);
         }
 
-        await using var line = new StoreLine(store.Address);
+        await using var line = new StoreConnection(store.Address);
         await line.TransactAsync(db => Migrations.ApplyAsync(db, store.Address, ClusterSchema.All));
     }
 

@@ -175,7 +175,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await _journal.AddAsync("lobby", [new SaidEvent("eve", "secret"), .. Chatter(90)]);
         await IndexAsync(_sizes);
         var (journal, erasures) = (_store.Address.Table("ac_journal"), _store.Address.Table("ac_erasure"));
-        var before = await _tables.LiveAsync(new StoreReader(_store.Address));
+        var before = await _tables.ReadLiveSegmentsAsync(new StoreReader(_store.Address));
         _store.Execute($"INSERT INTO {erasures} VALUES('eve', 1000, 0, 0, 0, '')");
         await IndexAsync(_sizes);
 
@@ -187,7 +187,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await IndexAsync(_sizes);
 
         Assert.False(await IsListedAsync("secret"));
-        Assert.Equal([before[0]], before.Except(await _tables.LiveAsync(new StoreReader(_store.Address))));
+        Assert.Equal([before[0]], before.Except(await _tables.ReadLiveSegmentsAsync(new StoreReader(_store.Address))));
     }
 
     [Fact]
@@ -199,7 +199,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         );
         await _journal.AddAsync("lobby", Chatter(40));
         await IndexAsync(_sizes);
-        await using var line = new StoreLine(_store.Address);
+        await using var line = new StoreConnection(_store.Address);
         await _journal.AddAsync("lobby", new DeletedEvent("", 2));
         await line.TransactAsync(db => db.RunAllAsync(_tables.Hold(2, 60)));
 
@@ -219,7 +219,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         swedish.NumberFormat.NegativeSign = "\u2212";
         CultureInfo.CurrentCulture = swedish; // Until this method returns.
         await _journal.AddAsync("lobby", [new SaidEvent("ann", "needle"), .. Chatter(90)]);
-        await using var line = new StoreLine(_store.Address);
+        await using var line = new StoreConnection(_store.Address);
 
         await IndexAsync(_sizes);
         await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.Release]));
@@ -231,20 +231,20 @@ public abstract class MessageSearchTests : IAsyncLifetime
     [Fact]
     public async Task An_erasure_waits_for_the_index_of_0_2_1_too_until_that_is_dropped()
     {
-        var former = IndexTables.Former(_store.Address);
+        var former = IndexTables.Previous(_store.Address);
         await _journal.AddAsync("lobby", Chatter(10));
         await IndexAsync(_sizes);
         Assert.Equal(0, Count(former.Segments));
         _store.Execute($"INSERT INTO {former.Segments} SELECT * FROM {_tables.Segments}");
         _store.Execute($"INSERT INTO {former.Parts} SELECT * FROM {_tables.Parts}");
-        await using var line = new StoreLine(_store.Address);
+        await using var line = new StoreConnection(_store.Address);
         await using var indexer = new SearchIndexer(_store.Address, _sizes);
 
         await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.Release]));
         Assert.Equal(2, Outdated());
         await IndexAsync(_sizes);
         Assert.Equal(1, Outdated());
-        await indexer.DropFormerAsync(default);
+        await indexer.DropPreviousIndexAsync(default);
 
         Assert.Equal((0, 0, 1), (Outdated(), Count(former.Parts), Count(_tables.Segments)));
 
@@ -322,7 +322,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await indexing;
 
         await IndexAsync(_sizes);
-        var segments = await _tables.LiveAsync(new StoreReader(_store.Address));
+        var segments = await _tables.ReadLiveSegmentsAsync(new StoreReader(_store.Address));
         Assert.Equal(
             segments.SkipLast(1).Select(segment => segment.Last),
             segments.Skip(1).Select(segment => segment.After)

@@ -124,7 +124,7 @@ public sealed class ClusterOptionsTests
     private static ClusterOptions Read(params (string Key, string Value)[] settings)
     {
         var akka = new AkkaConfigurationBuilder(new ServiceCollection(), "collab");
-        return ClusterNode.Of(akka.WithClusterNode(Section(settings))).Get<OptionsFeature>().Options;
+        return ClusterNode.GetOrAdd(akka.WithClusterNode(Section(settings))).Get<OptionsFeature>().Options;
     }
 
     private static IConfigurationSection Section((string Key, string Value)[] settings)

@@ -29,7 +29,7 @@ public sealed class DutyOptionsTests
             options,
             settings.Split('|').Select(s => s.Split('=')).Select(s => KeyValuePair.Create($"Cluster:{s[0]}", s[1]))
         );
-        Assert.Contains(unread.Concat(ClusterOptionsValidator.Faults(options)), fault =>
+        Assert.Contains(unread.Concat(ClusterOptionsValidator.Validate(options)), fault =>
             fault.Contains(why, StringComparison.Ordinal)
         );
     }

@@ -15,7 +15,7 @@ public sealed class HandshakeTests(ITestOutputHelper output)
         const string Open =
             "akka.remote.dot-netty.tcp.transport-class = \"Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote\"";
         await using var net = new TestNet(output) { With = akka => akka.AddHocon(Open, HoconAddMode.Prepend) };
-        Assert.Equal(ExitCodes.Refused, await net.Start("ann").Ended.WaitAsync(TestCluster.Patience));
+        Assert.Equal(ExitCodes.Rejected, await net.Start("ann").Ended.WaitAsync(TestCluster.DefaultTimeout));
         await net.NotedAsync("Remove transport-class");
     }
 

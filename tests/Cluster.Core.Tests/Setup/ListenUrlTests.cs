@@ -15,5 +15,5 @@ public sealed class ListenUrlTests
     [InlineData("http://unix:/run/app.sock", "127.0.0.1", "")]
     [InlineData(null, "127.0.0.1", "")]
     public void Only_an_address_that_other_nodes_clients_can_reach_is_taken(string? urls, string? link, string url) =>
-        Assert.Equal(url, ListenUrl.Of(urls, link));
+        Assert.Equal(url, ListenUrl.Derive(urls, link));
 }

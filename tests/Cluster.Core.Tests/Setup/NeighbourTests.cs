@@ -96,7 +96,7 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
                 ),
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
-        await ann.Region<Order>().Ask("order-17", TestCluster.Patience);
+        await ann.Region<Order>().Ask("order-17", TestCluster.DefaultTimeout);
 
         await ann.StopAsync();
         await net.Start("ann").ServesWithAsync();
@@ -155,7 +155,7 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
             after?.Invoke(akka);
         });
         using var host = builder.Build();
-        await host.StartAsync().WaitAsync(TestCluster.Patience);
+        await host.StartAsync().WaitAsync(TestCluster.DefaultTimeout);
         try
         {
             check(host.Services.GetRequiredService<ActorSystem>());

@@ -68,7 +68,7 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     public void What_is_probably_a_mistake_keeps_its_meaning_and_is_warned_of(string json, string warning) =>
         Assert.StartsWith(
             warning,
-            Assert.Single(NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)).Doubts),
+            Assert.Single(NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)).SettingWarnings),
             StringComparison.Ordinal
         );
 
@@ -110,7 +110,7 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
             .AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes($$"""{"Cluster":{{json}}}""")))
             .Build()
             .GetSection("Cluster");
-        return ClusterNode.Of(
+        return ClusterNode.GetOrAdd(
             new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section, defaults =>
                 (defaults.Node.Name, defaults.Secret, defaults.Store.Sqlite) = ("node1", "only for tests", "cluster.db")
             )

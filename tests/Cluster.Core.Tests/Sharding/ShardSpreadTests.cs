@@ -9,7 +9,10 @@ public sealed class ShardSpreadTests
     private static readonly TimeSpan s_every = TimeSpan.FromSeconds(2);
     private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch.AddYears(50);
 
-    /// <summary>Shards of each node, with its capacity behind a star, and behind an exclamation mark in how many seconds it should be empty.</summary>
+    /// <summary>
+    /// Shards of each node, with its capacity behind a star, and behind an exclamation mark in how many seconds it
+    /// should be empty.
+    /// </summary>
     [Theory]
     [InlineData("10 10 10", "")]
     [InlineData("11 10 10", "")] // A move would only change who has one more.
@@ -25,7 +28,7 @@ public sealed class ShardSpreadTests
     [InlineData("100!50 8!2 10", "b0 b1 b2 b3 b4 b5 b6 b7")] // The first has time to make up for it.
     [InlineData("10!0 10!0", "")] // Nobody is left to take them.
     public void What_moves_now(string nodes, string leaving) =>
-        Assert.Equal(leaving, string.Join(' ', ShardSpread.Leaving(Read(nodes), s_every, s_now).Order()));
+        Assert.Equal(leaving, string.Join(' ', ShardSpread.ShardsToMove(Read(nodes), s_every, s_now).Order()));
 
     [Theory]
     [InlineData("10 10", 1, "a3", "a3")]
@@ -41,7 +44,7 @@ public sealed class ShardSpreadTests
             leaving,
             string.Join(
                 ' ',
-                ShardSpread.Leaving(
+                ShardSpread.ShardsToMove(
                     [.. Read(nodes).Select((s, i) => i == node ? s with { Pinned = [shard] } : s)],
                     s_every,
                     s_now
@@ -57,7 +60,7 @@ public sealed class ShardSpreadTests
     public void Where_a_new_shard_goes(string nodes, int node)
     {
         var shares = Read(nodes);
-        Assert.Same(shares[node], ShardSpread.For(shares));
+        Assert.Same(shares[node], ShardSpread.ChooseNode(shares));
     }
 
     [Fact]
@@ -77,7 +80,7 @@ public sealed class ShardSpreadTests
             var moves = 0;
             for (
                 var round = 0;
-                ShardSpread.Leaving(shares, s_every, s_now + (s_every * round)) is { Count: > 0 } leaving;
+                ShardSpread.ShardsToMove(shares, s_every, s_now + (s_every * round)) is { Count: > 0 } leaving;
                 round++
             )
             {
@@ -89,14 +92,14 @@ public sealed class ShardSpreadTests
                 }
                 foreach (var shard in leaving)
                 {
-                    var to = shares.IndexOf(ShardSpread.For(shares));
+                    var to = shares.IndexOf(ShardSpread.ChooseNode(shares));
                     shares[to] = shares[to] with { Shards = shares[to].Shards.Add(shard) };
                 }
                 Assert.True((moves += leaving.Count) < 2_000, "They go round in circles.");
                 if (drained && round + 1 >= Math.Max(rounds, 60 / ShardSpread.AtOnceMax + 1))
                     Assert.Empty(shares[0].Shards);
             }
-            var open = shares.Where(s => s.EmptyBy is null).ToList();
+            var open = shares.Where(s => s.DrainDeadline is null).ToList();
             Assert.All(open, from =>
                 Assert.All(open, to =>
                     Assert.True((to.Shards.Length + 1) / to.Capacity >= from.Shards.Length / from.Capacity)

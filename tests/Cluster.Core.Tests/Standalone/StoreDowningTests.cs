@@ -48,7 +48,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
         );
 
         await AloneAsync(bob);
-        await ann.System.WhenTerminated.WaitAsync(TestCluster.Patience);
+        await ann.System.WhenTerminated.WaitAsync(TestCluster.DefaultTimeout);
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
             () => _store.Execute("SELECT state FROM ac_life"),
             state => state is "In"
         );
-        await Start($"{Sqlite}, downing.silent-after = 4s").System.WhenTerminated.WaitAsync(TestCluster.Patience);
+        await Start($"{Sqlite}, downing.silent-after = 4s").System.WhenTerminated.WaitAsync(TestCluster.DefaultTimeout);
         await AloneAsync(ann);
     }
 
@@ -89,7 +89,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
                     "actorcluster.downing.referee is 'dora', which is not a member",
                     StringComparison.Ordinal
                 ),
-            TestCluster.Patience
+            TestCluster.DefaultTimeout
         );
     }
 
@@ -97,7 +97,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
     public void Faults_name_keys_as_Akka_spells_them()
     {
         var refused = Assert.Throws<ConfigurationException>(() =>
-            StandaloneOptions.Of(
+            StandaloneOptions.Read(
                 "actorcluster.downing { strategy = static-quorum, strict = on, stable-after = 1s, witnesses = [store] }"
             )
         );

@@ -41,10 +41,10 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
     public async Task Sessions_the_pool_and_a_backup_connect(string way)
     {
         var text = server.Fill(way);
-        var store = StoreLocation.Of(new StoreOptions { Postgres = text });
+        var store = StoreLocation.Resolve(new StoreOptions { Postgres = text });
         using var connections = store.Postgres;
 
-        await using (var session = await store.OpenAsync(SessionKind.Prompt))
+        await using (var session = await store.OpenAsync(SessionKind.ShortStatements))
             Assert.Equal(1, await session.CountAsync("SELECT count(*) FROM ac_store"));
         Assert.Single(
             await new StoreReader(store).ReadAsync(new StoreStatement("SELECT id FROM ac_store"), row =>
@@ -117,7 +117,7 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
         var (code, said) = await ToolTests.RunAsync("status", "--store", server.Fill(way));
 
         output.WriteLine(said);
-        Assert.Equal(ExitCodes.Refused, code);
+        Assert.Equal(ExitCodes.Rejected, code);
         Assert.Contains(cause, Assert.Single(said.TrimEnd().Split('\n')), StringComparison.Ordinal);
         Assert.DoesNotContain("only-for-tests", said, StringComparison.Ordinal);
     }

@@ -63,7 +63,7 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         var ann = net.Start("ann", $"{primary.ConnectionString};Host={primary.Host},{standby.Host}");
         await ann.ServesWithAsync();
         await ann.Rooms.JoinAsync("raku", "eve");
-        using var enough = new CancellationTokenSource(TestCluster.Patience);
+        using var enough = new CancellationTokenSource(TestCluster.DefaultTimeout);
         var listener = ann.Rooms.ListenAsync("raku", after: 1, cancel: enough.Token).GetAsyncEnumerator();
         var heard = listener.MoveNextAsync().AsTask();
 
@@ -160,7 +160,9 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         await ToolTests.JsonAsync("restore", backup, "--store", $"postgres:{server.ConnectionString};Database=second");
     }
 
-    /// <summary>Joins new rooms, five at a time. A join that is refused for now is repeated, and its time goes on.</summary>
+    /// <summary>
+    /// Joins new rooms, five at a time. A join that is refused for now is repeated, and its time goes on.
+    /// </summary>
     private async Task<TimeSpan> SlowestJoinAsync(TestNode node)
     {
         var slowest = TimeSpan.Zero;

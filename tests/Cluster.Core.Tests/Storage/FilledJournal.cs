@@ -23,21 +23,25 @@ internal sealed class FilledJournal(TestStore store) : IDisposable
         {
             var stored = new StoredEvent(happened, ++Now, default, 1);
             items.Add(stored.ToItem(items.Count + 1));
-            var (serializer, manifest, bytes) = RoomWire.Stored(stored);
+            var (serializer, manifest, bytes) = RoomWire.Serialize(stored);
             entries.Add(new JournalEntry(items.Count, serializer, manifest, bytes));
             if (happened is CreatedEvent or JoinedEvent)
-                beside.Add(_rows.Member(RoomJournal.IdOf(room), new MemberChange(happened.User, items.Count)));
+                beside.Add(_rows.SetMember(RoomJournal.IdOf(room), new MemberChange(happened.User, items.Count)));
             if (happened is not ChangedEvent changed)
                 continue;
-            var message = items[(int)changed.Of - 1];
-            items[(int)changed.Of - 1] = message = message with
+            var message = items[(int)changed.MessageSeq - 1];
+            items[(int)changed.MessageSeq - 1] = message = message with
             {
                 Event = changed.Apply((SaidEvent)message.Event, items.Count),
             };
-            beside.Add(_rows.Rewrite(room, changed.Of, new StoredEvent(message.Event, message.AtUnixMs, default, 1)));
+            beside.Add(
+                _rows.Rewrite(room, changed.MessageSeq, new StoredEvent(message.Event, message.AtUnixMs, default, 1))
+            );
         }
 
-        return _writer.WriteAsync(new EventsWork(RoomJournal.IdOf(room), entries, followsOn: true, default, beside));
+        return _writer.WriteAsync(
+            new EventsWork(RoomJournal.IdOf(room), entries, requiresPredecessor: true, default, beside)
+        );
     }
 
     public void Dispose() => _writer.Dispose();

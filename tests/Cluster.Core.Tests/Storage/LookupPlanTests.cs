@@ -67,7 +67,7 @@ public sealed class LookupPlanTests : IDisposable
 
     private static async Task ListAsync(RoomJournal journal)
     {
-        var listed = Assert.Single(await journal.Lists.OfAsync("ann"));
+        var listed = Assert.Single(await journal.Lists.ListAsync("ann"));
         var rooms = await journal.Unread.WithCountsAsync("ann", [listed with { Unread = 1 }]);
         Assert.Equal(
             (1, 1),
@@ -77,7 +77,9 @@ public sealed class LookupPlanTests : IDisposable
         Assert.Single(await journal.Catalog.FindAsync("lobby"));
     }
 
-    /// <summary>Of the pool's one connection. The statistics of a session are published when its statement ends.</summary>
+    /// <summary>
+    /// Of the pool's one connection. The statistics of a session are published when its statement ends.
+    /// </summary>
     private async Task<long> BlocksReadAsync()
     {
         await NumberAsync("SELECT CAST(1 AS BIGINT) FROM pg_stat_force_next_flush()");

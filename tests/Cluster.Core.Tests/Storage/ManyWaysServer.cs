@@ -7,7 +7,10 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Tests.Storage;
 
-/// <summary>A PostgreSQL with a cluster's tables that listens on sockets, IPv4 and IPv6, with TLS. The files of its clients are in its folder.</summary>
+/// <summary>
+/// A PostgreSQL with a cluster's tables that listens on sockets, IPv4 and IPv6, with TLS. The files of its clients are
+/// in its folder.
+/// </summary>
 public sealed class ManyWaysServer : IAsyncLifetime
 {
     private const string Roles = """

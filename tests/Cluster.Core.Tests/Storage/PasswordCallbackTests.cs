@@ -47,7 +47,7 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
         var once = Guid.NewGuid();
         await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once));
         Assert.Equal("hello", (await TestNet.AnswerAsync(() => ann.Rooms.HistoryAsync("raku")))[^1].Text);
-        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(
+        await new NewBackup(ann.Node.Store, new BackupDirectory(Path.Combine(net.Folder, "backups"))).MakeAsync(
             DateTimeOffset.UtcNow,
             default
         );
@@ -59,7 +59,9 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
     {
         server.Execute($"CREATE ROLE {_name} LOGIN PASSWORD 'T0ken-1'");
         _token = "T0ken-1";
-        var store = StoreLocation.Of(new StoreOptions { Postgres = $"{server.ConnectionString};Username={_name}" });
+        var store = StoreLocation.Resolve(
+            new StoreOptions { Postgres = $"{server.ConnectionString};Username={_name}" }
+        );
         new StorePasswordSetup(TokenAsync).ApplyTo(store);
         using var connections = store.Postgres;
         using var connection = connections.FromPool();
@@ -90,7 +92,7 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
             _ => true
         );
 
-        Assert.Equal(_name, await session.AskAsync("SELECT current_user"));
+        Assert.Equal(_name, await session.ScalarAsync("SELECT current_user"));
     }
 
     private async ValueTask<string> TokenAsync(CancellationToken cancel)

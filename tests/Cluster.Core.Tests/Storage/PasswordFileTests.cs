@@ -36,7 +36,7 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
         var once = Guid.NewGuid();
         await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once));
         Assert.Equal("hello", (await TestNet.AnswerAsync(() => ann.Rooms.HistoryAsync("raku")))[^1].Text);
-        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(
+        await new NewBackup(ann.Node.Store, new BackupDirectory(Path.Combine(net.Folder, "backups"))).MakeAsync(
             DateTimeOffset.UtcNow,
             default
         );
@@ -53,7 +53,7 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
         Write($"{_name}_a", "S3cr3t-1");
         var options = new RuntimeOptions();
         Bind(options);
-        var store = StoreLocation.Of(options.Store);
+        var store = StoreLocation.Resolve(options.Store);
         using var connections = store.Postgres;
         Assert.Equal(($"{_name}_a", $"{_name}_a"), await UsersAsync());
 
@@ -66,9 +66,9 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
         async Task<(object? OfSession, string OfPool)> UsersAsync()
         {
             const string User = "SELECT CAST(current_user AS text)";
-            await using var session = await store.OpenAsync(SessionKind.Prompt);
+            await using var session = await store.OpenAsync(SessionKind.ShortStatements);
             return (
-                await session.AskAsync(User),
+                await session.ScalarAsync(User),
                 (await new StoreReader(store).ReadAsync(new StoreStatement(User), row => row.GetString(0)))[0]
             );
         }
@@ -89,12 +89,12 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
                 pipe.Write(server.ConnectionString);
             })
         );
-        var store = StoreLocation.Of(options.Store);
+        var store = StoreLocation.Resolve(options.Store);
 
-        await using var session = await Task.Run(() => store.OpenAsync(SessionKind.Prompt))
+        await using var session = await Task.Run(() => store.OpenAsync(SessionKind.ShortStatements))
             .WaitAsync(TimeSpan.FromSeconds(20));
 
-        Assert.Equal("chat", await session.AskAsync("SELECT CAST(current_user AS text)"));
+        Assert.Equal("chat", await session.ScalarAsync("SELECT CAST(current_user AS text)"));
     }
 
     private void Bind(object options) =>

@@ -25,6 +25,6 @@ public sealed class PostgresHostsTests
             return connection;
         });
 
-        Assert.Equal("standby", (await hosts.FindAsync().WaitAsync(TestCluster.Patience)).Host);
+        Assert.Equal("standby", (await hosts.FindAsync().WaitAsync(TestCluster.DefaultTimeout)).Host);
     }
 }

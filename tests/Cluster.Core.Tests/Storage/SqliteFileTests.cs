@@ -19,7 +19,7 @@ public sealed class SqliteFileTests : IDisposable
     {
         using (var writer = new SqliteWriter(_store.Address))
             await writer.WriteAsync(new StatementWork([new($"CREATE TABLE seen AS {FullSync}")], default));
-        await using var session = await _store.Address.OpenAsync(SessionKind.Prompt);
+        await using var session = await _store.Address.OpenAsync(SessionKind.ShortStatements);
         await using var journal = new SqliteConnection($"Data Source={_store.File};Pooling=false");
         journal.Open();
         new SqliteConnections().ConnectionOpened(default, journal);
@@ -30,7 +30,9 @@ public sealed class SqliteFileTests : IDisposable
         Assert.Equal([1], await new StoreReader(_store.Address).ReadAsync(new(FullSync), row => row.GetInt32(0)));
     }
 
-    /// <summary>A call that is added here must have fixed arguments only, and must exist on macOS or be avoided there.</summary>
+    /// <summary>
+    /// A call that is added here must have fixed arguments only, and must exist on macOS or be avoided there.
+    /// </summary>
     [Fact]
     public void No_native_call_has_a_variadic_argument() =>
         Assert.Equal(
@@ -65,7 +67,7 @@ public sealed class SqliteFileTests : IDisposable
         );
         Assert.False(entered.IsCompleted);
         first.Leave();
-        await entered.WaitAsync(TestCluster.Patience);
+        await entered.WaitAsync(TestCluster.DefaultTimeout);
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class StoreLocationTests
     [Fact]
     public void An_SQLite_store_is_a_file_whatever_folder_the_process_goes_to()
     {
-        var store = StoreLocation.Of(new StoreOptions { Sqlite = "data/cluster.db" });
+        var store = StoreLocation.Resolve(new StoreOptions { Sqlite = "data/cluster.db" });
         Assert.Equal($"SQLite {Path.GetFullPath("data/cluster.db")}", StoreLocation.Describe(store));
     }
 
@@ -20,7 +20,7 @@ public sealed class StoreLocationTests
     [InlineData(Server + ";Search Path=chat_2", "chat_2")]
     public void A_PostgreSQL_store_is_a_schema_of_a_server(string text, string schema)
     {
-        var store = StoreLocation.Of(new StoreOptions { Postgres = text });
+        var store = StoreLocation.Resolve(new StoreOptions { Postgres = text });
         Assert.Equal((true, schema), (store.IsPostgres, store.Schema));
         Assert.Equal($"PostgreSQL db1, schema {schema}", StoreLocation.Describe(store));
     }
@@ -29,7 +29,7 @@ public sealed class StoreLocationTests
     public void Of_several_servers_the_one_that_takes_writes_is_meant() =>
         Assert.Contains(
             "Target Session Attributes=read-write",
-            StoreLocation.Of(new StoreOptions { Postgres = "Host=db1,db2;Username=chat" }).ConnectionString,
+            StoreLocation.Resolve(new StoreOptions { Postgres = "Host=db1,db2;Username=chat" }).ConnectionString,
             StringComparison.Ordinal
         );
 
@@ -49,7 +49,7 @@ public sealed class StoreLocationTests
     public void A_connection_string_that_cannot_be_is_told_with_its_fix(string text, string fault) =>
         Assert.StartsWith(
             $"Cluster:Store:Postgres: {fault}",
-            StoreLocation.Fault(new StoreOptions { Postgres = text }),
+            StoreLocation.FindError(new StoreOptions { Postgres = text }),
             StringComparison.Ordinal
         );
 
@@ -61,7 +61,7 @@ public sealed class StoreLocationTests
     public void Both_forms_of_libpq_are_read(string text)
     {
         var read = new NpgsqlConnectionStringBuilder(
-            StoreLocation.Of(new StoreOptions { Postgres = text }).ConnectionString
+            StoreLocation.Resolve(new StoreOptions { Postgres = text }).ConnectionString
         );
         Assert.Equal(
             ("chat", "S3cr3t/Pw", "rooms", SslMode.Disable),
@@ -78,11 +78,11 @@ public sealed class StoreLocationTests
     {
         Assert.Equal(
             $"SQLite {Path.GetFullPath("chat.db")}",
-            StoreLocation.Describe(StoreLocation.Of(new StoreOptions { Sqlite = "Data Source=chat.db" }))
+            StoreLocation.Describe(StoreLocation.Resolve(new StoreOptions { Sqlite = "Data Source=chat.db" }))
         );
         Assert.Equal(
             "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres.",
-            StoreLocation.Fault(new StoreOptions { Sqlite = "postgres://chat:S3cr3tPw@db/chat" })
+            StoreLocation.FindError(new StoreOptions { Sqlite = "postgres://chat:S3cr3tPw@db/chat" })
         );
     }
 
@@ -103,7 +103,7 @@ public sealed class StoreLocationTests
                     .Remove(at, random.Next(2))
                     .Insert(at, random.Next(3) == 0 ? "" : $"{Slips[random.Next(Slips.Length)]}"),
             };
-            var shown = StoreLocation.Fault(options) ?? StoreLocation.Describe(StoreLocation.Of(options));
+            var shown = StoreLocation.FindError(options) ?? StoreLocation.Describe(StoreLocation.Resolve(options));
             Assert.False(
                 shown.Contains("S3cr3tPw", StringComparison.OrdinalIgnoreCase),
                 $"{options.Postgres} gives: {shown}"
@@ -115,7 +115,7 @@ public sealed class StoreLocationTests
     public void No_fault_tells_the_password() =>
         Assert.DoesNotContain(
             "geheim",
-            StoreLocation.Fault(new StoreOptions { Postgres = Server + ";Port=many" }),
+            StoreLocation.FindError(new StoreOptions { Postgres = Server + ";Port=many" }),
             StringComparison.Ordinal
         );
 }

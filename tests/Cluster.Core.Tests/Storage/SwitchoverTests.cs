@@ -36,11 +36,11 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         {
             Services = (_, services) => services.AddSingleton(feed),
             With = akka =>
-                ClusterNode.Of(akka.WithFeedHandler<FeedLog.Handler>("audit")).Get<SearchFeature>().Search.Sizes =
+                ClusterNode.GetOrAdd(akka.WithFeedHandler<FeedLog.Handler>("audit")).Get<SearchFeature>().Search.Sizes =
                     new IndexSizes
                     {
                         Small = 1,
-                        LookEvery = TimeSpan.FromMilliseconds(50),
+                        PollInterval = TimeSpan.FromMilliseconds(50),
                         CompareEvery = TimeSpan.FromHours(1),
                     },
         };
@@ -93,7 +93,7 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         var head = (long)second.Execute("SELECT max(ordering) FROM actorcluster.ac_journal")!;
         await TestCluster.UntilAsync<List<Segment>>(
             "all is indexed",
-            () => new IndexTables(ann.Node.Store).LiveAsync(new StoreReader(ann.Node.Store)),
+            () => new IndexTables(ann.Node.Store).ReadLiveSegmentsAsync(new StoreReader(ann.Node.Store)),
             segments => segments[^1].Last >= head
         );
         Assert.Equal(3, (await ann.Rooms.SearchAsync("eve", "tortoise")).Count);
@@ -150,7 +150,7 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         using var primary = new PostgresServer();
         await StorePreparation.RunAsync(primary.Store("actorcluster"), ClusterSchema.All, Assert.Fail);
         using var standby = primary.Standby();
-        var ofNode = StoreLocation.Of(new StoreOptions { Postgres = standby.ConnectionString });
+        var ofNode = StoreLocation.Resolve(new StoreOptions { Postgres = standby.ConnectionString });
         var ofTool = StoreOption.Parse($"postgres:{standby.ConnectionString}");
 
         await RejectedAsync(() => JournalPositions.WritersAsync(ofTool, new StoreReader(ofTool)));
@@ -175,13 +175,13 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         using var first = new PostgresServer();
         using var second = first.Standby();
         using var name = new TcpRelay(first.Port);
-        var store = StoreLocation.Of(new StoreOptions { Postgres = $"{first.ConnectionString};Port={name.Port}" });
+        var store = StoreLocation.Resolve(new StoreOptions { Postgres = $"{first.ConnectionString};Port={name.Port}" });
         await using var former = await store.OpenAsync(SessionKind.Writer);
         Assert.Equal($"{first.Port}", await AskPoolAsync(store, Port));
 
         second.Promote();
         name.Target = At(second);
-        await using var current = await store.OpenAsync(SessionKind.Prompt);
+        await using var current = await store.OpenAsync(SessionKind.ShortStatements);
 
         Assert.Equal($"{second.Port}", await AskPoolAsync(store, Port));
         Assert.Equal((false, true), (former.IsUsable, current.IsUsable));

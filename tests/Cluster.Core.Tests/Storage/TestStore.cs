@@ -11,7 +11,9 @@ using Npgsql;
 
 namespace ActorCluster.Tests.Storage;
 
-/// <summary>A store with the tables of journal and rooms: a file of its own, removed with it, or a schema of a server.</summary>
+/// <summary>
+/// A store with the tables of journal and rooms: a file of its own, removed with it, or a schema of a server.
+/// </summary>
 internal sealed class TestStore : IDisposable
 {
     private readonly DirectoryInfo? _folder;

@@ -21,7 +21,7 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
 
         Assert.Equal(
-            ExitCodes.Refused,
+            ExitCodes.Rejected,
             await net.Start("ann", $"{server.ConnectionString};Database=narrow")
                 .Ended.WaitAsync(TimeSpan.FromSeconds(30))
         );

@@ -84,13 +84,13 @@ public sealed class GuideExamples(ITestOutputHelper output)
         var ann = (await cluster.StartInOrderAsync("ann"))[0];
         await ann.Rooms.JoinAsync("raku", "eve");
         var (echo, probe) = (await ann.Get<IRequiredActor<Echo>>().GetAsync(), ann.CreateTestProbe());
-        Assert.Equal("first", await echo.Ask("first", TestCluster.Patience));
+        Assert.Equal("first", await echo.Ask("first", TestCluster.DefaultTimeout));
 
         await ann.FreezeAsync();
         echo.Tell("second", probe);
         await probe.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(300));
         await ann.ThawAsync();
-        await probe.ExpectMsgAsync("second", TestCluster.Patience);
+        await probe.ExpectMsgAsync("second", TestCluster.DefaultTimeout);
 
         ann.CutStore();
         Assert.True(

@@ -6,7 +6,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.UserData;
 
-/// <summary>What rooms do when eve is erased. <c>complete N GAINS</c> is the late completion of an erasure after event N.</summary>
+/// <summary>
+/// What rooms do when eve is erased. <c>complete N GAINS</c> is the late completion of an erasure after event N.
+/// </summary>
 public sealed class EraseCommandTests
 {
     private const string Private = "\u0003x8Fq";
@@ -50,7 +52,7 @@ public sealed class EraseCommandTests
     {
         var last = After(room, commands).Last;
 
-        var events = last.Several ?? (last.Stored is { } one ? [one] : []);
+        var events = last.AllEvents ?? (last.Stored is { } one ? [one] : []);
         Assert.Equal(
             outcome,
             last.Reply!.Refusal == RoomRefusal.None
@@ -71,9 +73,9 @@ public sealed class EraseCommandTests
     {
         var memory = After(room, $"{commands}; leave kim").Memory;
 
-        Assert.Equal(from, RoomAccess.Of(memory.Standing("eve")) is { IsMember: true } access ? access.From : 0);
+        Assert.Equal(from, RoomAccess.Of(memory.StatusOf("eve")) is { IsMember: true } access ? access.From : 0);
         if (room == Direct)
-            Assert.Equal(1, memory.Standing("bob").ReadsFrom);
+            Assert.Equal(1, memory.StatusOf("bob").ReadsFrom);
     }
 
     [Fact]
@@ -81,10 +83,10 @@ public sealed class EraseCommandTests
     {
         var memory = After(Direct, "join bob; say bob").Memory;
 
-        memory.Take(new SayCommand("bob", "new"), new CommandId(new ClientId(8), 1), IRoomHost.Unordered, 0);
-        memory.Take(new EraseCommand("eve") { UpTo = 2 }, new CommandId(new ClientId(8), 2), IRoomHost.Unordered, 0);
+        memory.Handle(new SayCommand("bob", "new"), new CommandId(new ClientId(8), 1), IRoomHost.Unordered, 0);
+        memory.Handle(new EraseCommand("eve") { UpTo = 2 }, new CommandId(new ClientId(8), 2), IRoomHost.Unordered, 0);
 
-        Assert.True(RoomAccess.Of(memory.Standing("eve")) is { IsMember: true, From: 3 });
+        Assert.True(RoomAccess.Of(memory.StatusOf("eve")) is { IsMember: true, From: 3 });
     }
 
     /// <summary>Each command crosses the wire, and meets a room that was restored from its snapshot.</summary>
@@ -94,14 +96,14 @@ public sealed class EraseCommandTests
         var calls = RoomWire.Types.Single(type => type.Type == typeof(RoomCall));
         foreach (var each in commands.Split("; "))
         {
-            var (head, saved) = (memory.Head, RoomWire.Stored(memory.Save(0)));
+            var (head, saved) = (memory.Head, RoomWire.Serialize(memory.Save(0)));
             memory = New();
             memory.Restore(RoomWire.ReadSnapshot(saved.Manifest, saved.Bytes), head);
-            var sent = RoomWire.Stored(
+            var sent = RoomWire.Serialize(
                 new RoomCall(room, 1, Parse(room, each), new CommandId(new ClientId(7), ++id), IRoomHost.Unordered)
             );
             var call = (RoomCall)calls.Read(sent.Manifest, sent.Bytes);
-            turn = memory.Take(call.Command, call.Id, call.After, 0);
+            turn = memory.Handle(call.Command, call.Id, call.After, 0);
         }
 
         return (memory, turn);
@@ -126,7 +128,7 @@ public sealed class EraseCommandTests
             ["complete", [var upTo], var kept] => new EraseCommand("eve")
             {
                 UpTo = upTo - '0',
-                Kept = Enum.Parse<Gains>(kept),
+                Kept = Enum.Parse<GainedRights>(kept),
             },
             ["create", var user] => new CreateCommand(user),
             ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },

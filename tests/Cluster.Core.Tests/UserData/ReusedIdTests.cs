@@ -70,9 +70,9 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         {
             With = akka =>
                 ClusterNode
-                    .Of(akka.WithConferences())
+                    .GetOrAdd(akka.WithConferences())
                     .State.Capabilities.RemoveWhere(capability =>
-                        capability == "actorcluster:erased" && ClusterNode.Of(akka).State.Name == "old"
+                        capability == "actorcluster:erased" && ClusterNode.GetOrAdd(akka).State.Name == "old"
                     ),
         };
         var node = net.Start("new", server.ConnectionString);
@@ -85,7 +85,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         await TestCluster.ServeAsync(node, old);
 
         await node.Get<IOperator>()
-            .ActAsync("ann", "erase", new Asked(new Dictionary<string, string?> { ["user"] = "eve" }));
+            .ActAsync("ann", "erase", new AdminArguments(new Dictionary<string, string?> { ["user"] = "eve" }));
         var erasing = data.EraseAsync("max");
         await TestCluster.UntilAsync(
             "both erasures wait",
@@ -95,7 +95,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         Assert.False(erasing.IsCompleted);
 
         // That is all that 0.2.1 does, and then it says so.
-        await using var line = new StoreLine(node.Node.Store);
+        await using var line = new StoreConnection(node.Node.Store);
         await line.TransactAsync(db =>
             db.RunAsync($"UPDATE {node.Node.Store.Table("ac_erasure")} SET done = 1 WHERE user_name = 'eve'")
         );
@@ -135,7 +135,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
             await new GZipStream(released, CompressionMode.Decompress).CopyToAsync(file);
         var node = net.Start("node1");
         await node.ServesWithAsync();
-        await using var line = new StoreLine(node.Node.Store);
+        await using var line = new StoreConnection(node.Node.Store);
 
         await TestCluster.UntilAsync(
             "zoe's erasure is complete",
@@ -188,7 +188,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
     private static async Task AssertANewcomerIsToldAsync(TestNode eraser, TestNode newcomer)
     {
         var state = eraser.Node;
-        await using var line = new StoreLine(state.Store);
+        await using var line = new StoreConnection(state.Store);
         string? told = null;
         newcomer.Get<IChatHost>().UserErased += user => told = user;
         await SetStateAsync("Starting");
@@ -218,7 +218,7 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         Assert.Null(await data.FindErasureAsync("Eve"));
         await TestCluster.UntilAsync(
             "the audit log has the rejection",
-            async () => (await node.Get<IOperator>().ViewAsync("audit", Asked.Nothing))["audit"]!.AsArray(),
+            async () => (await node.Get<IOperator>().ViewAsync("audit", AdminArguments.Empty))["audit"]!.AsArray(),
             audit => audit.Any(entry => $"{entry!["what"]}: {entry["outcome"]}" == "erase user Eve: refused")
         );
     }

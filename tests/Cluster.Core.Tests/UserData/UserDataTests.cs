@@ -84,7 +84,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
             lobby.Single(entry => entry.Text == "is eve here?").Reactions.Select(r => (r.Emoji, r.Users.Single()))
         );
         Assert.Equal(RoomRefusal.None, (await node.Rooms.DoAsync("lobby", "bob", RoomAct.Close)).Refusal);
-        var audit = $"{await node.Get<IOperator>().ViewAsync("audit", Asked.Nothing)}";
+        var audit = $"{await node.Get<IOperator>().ViewAsync("audit", AdminArguments.Empty)}";
         Assert.All(["export user eve", "erase user eve"], what => Assert.Contains(what, audit));
     }
 
@@ -133,7 +133,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
         await node.Rooms.JoinAsync("lobby", "eve");
         var damaged = await node.Rooms.SayAsync("lobby", "eve", "first");
         await node.Rooms.SayAsync("lobby", "eve", "secret");
-        await using (var line = new StoreLine(node.Node.Store))
+        await using (var line = new StoreConnection(node.Node.Store))
         {
             await line.TransactAsync(db =>
                 db.RunAsync(
@@ -156,7 +156,9 @@ public sealed class UserDataTests(ITestOutputHelper output)
     {
         await using var net = Net();
         await using (
-            var db = await StoreLocation.Of(new StoreOptions { Sqlite = net.Store }).OpenAsync(SessionKind.Prompt)
+            var db = await StoreLocation
+                .Resolve(new StoreOptions { Sqlite = net.Store })
+                .OpenAsync(SessionKind.ShortStatements)
         )
         {
             await db.RunAsync(
@@ -209,7 +211,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
         await conferences.JoinAsync("board", "eve");
         await conferences.SayAsync("board", "eve", "secret in a meeting");
         await conferences.DoAsync("board", "eve", ConferenceAct.End);
-        await using var line = new StoreLine(node.Node.Store);
+        await using var line = new StoreConnection(node.Node.Store);
         var stuck = new StuckEvent(
             1,
             Guid.NewGuid(),
@@ -219,7 +221,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
             1,
             "Cannot parse '=secret()'."
         );
-        await line.TransactAsync(db => new StuckTable(line.Store).SaveAsync(db, "hook", [], [stuck]));
+        await line.TransactAsync(db => new StuckEventTable(line.Store).SaveAsync(db, "hook", [], [stuck]));
     }
 
     private static async Task<bool> IsListedAsync(TestNode node, IndexTables index)
@@ -232,7 +234,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
 
     private static async Task<List<string>> TablesWithHerTextsAsync(StoreAddress store)
     {
-        await using var line = new StoreLine(store);
+        await using var line = new StoreConnection(store);
         List<string> found = [];
         foreach (var table in await line.ReadAsync(db => Migrations.TablesAsync(db, store)))
         {

@@ -7,7 +7,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>People without an account, who come to a conference by a link. Each test has a conference of its own.</summary>
+/// <summary>
+/// People without an account, who come to a conference by a link. Each test has a conference of its own.
+/// </summary>
 public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTests.Server>
 {
     [Fact]
@@ -168,23 +170,23 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         );
         var pass =
             $"Bearer {links.Seal(link)}.0123456789abcdef.{Base64Url.EncodeToString(Encoding.UTF8.GetBytes("Kim"))}";
-        var original = Guests.CredentialsOf(pass, links);
+        var original = Guests.Authenticate(pass, links);
         var random = new Random(25);
 
         for (var i = 0; i < 5_000; i++)
         {
             var at = random.Next(pass.Length);
-            var changed = Guests.CredentialsOf(
+            var changed = Guests.Authenticate(
                 $"{pass[..at]}{(char)random.Next(32, 127)}{pass[(at + random.Next(2))..]}",
                 links
             );
-            Assert.True(changed.User is null ? changed.Fault.Length > 0 : changed.Guest == link);
+            Assert.True(changed.User is null ? changed.Error.Length > 0 : changed.Guest == link);
         }
         Assert.NotEqual(
             original.User,
-            Guests.CredentialsOf(pass.Replace(".0123", ".3210", StringComparison.Ordinal), links).User
+            Guests.Authenticate(pass.Replace(".0123", ".3210", StringComparison.Ordinal), links).User
         );
-        Assert.Contains("admits no guests", Guests.CredentialsOf(pass, links: null).Fault, StringComparison.Ordinal);
+        Assert.Contains("admits no guests", Guests.Authenticate(pass, links: null).Error, StringComparison.Ordinal);
     }
 
     private static async Task<string> AdmitAsync(ClientConference call, ClusterClient guest)

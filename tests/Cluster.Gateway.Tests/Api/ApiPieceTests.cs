@@ -6,7 +6,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>What the access model leaves out of streamed messages: filters, limits, the .NET client and pages of messages.</summary>
+/// <summary>
+/// What the access model leaves out of streamed messages: filters, limits, the .NET client and pages of messages.
+/// </summary>
 public sealed class ApiPieceTests
 {
     [Fact]

@@ -147,7 +147,7 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
             "test"
         );
 
-        var credentials = Credentials.Of(
+        var credentials = Credentials.FromRequest(
             new Microsoft.AspNetCore.Http.DefaultHttpContext { User = new(identity) },
             new() { UserIdClaim = claim }
         );

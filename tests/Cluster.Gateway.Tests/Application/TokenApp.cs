@@ -24,8 +24,8 @@ using Microsoft.Extensions.Options;
 namespace ActorCluster.Gateway.Tests;
 
 /// <summary>
-/// An application as its developer would write it, on two nodes: bearer tokens, a user directory and a filter. Its users are the names that
-/// begin with a capital letter. It starts when the first test asks for it.
+/// An application as its developer would write it, on two nodes: bearer tokens, a user directory and a filter. Its
+/// users are the names that begin with a capital letter. It starts when the first test asks for it.
 /// </summary>
 public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
 {
@@ -58,7 +58,9 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     internal T Get<T>()
         where T : notnull => _nodes[0].Services.GetRequiredService<T>();
 
-    /// <summary>A user belongs to the first test that asks for a token: tests run at once, and one may sign its users out.</summary>
+    /// <summary>
+    /// A user belongs to the first test that asks for a token: tests run at once, and one may sign its users out.
+    /// </summary>
     internal string Token(string user, TimeSpan? lasts = null, params Claim[] more)
     {
         if (TestContext.Current.TestMethod?.MethodName is { } test)

@@ -7,7 +7,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests.Authorization;
 
-/// <summary>Which wishes each request asks about. The user owns the room, and message 2 is theirs and message 4 another's.</summary>
+/// <summary>
+/// Which wishes each request asks about. The user owns the room, and message 2 is theirs and message 4 another's.
+/// </summary>
 public sealed class EffectTests(EffectTests.App app) : IClassFixture<EffectTests.App>
 {
     [Theory]

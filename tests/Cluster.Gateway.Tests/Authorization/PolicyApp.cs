@@ -17,8 +17,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Gateway.Tests.Authorization;
 
 /// <summary>
-/// One node with all transports, which validates its scopes. A user signs in as <c>id</c> or <c>id/role</c>, and the part of the id
-/// before a dot is their claim <c>tenant</c>.
+/// One node with all transports, which validates its scopes. A user signs in as <c>id</c> or <c>id/role</c>, and the
+/// part of the id before a dot is their claim <c>tenant</c>.
 /// </summary>
 public abstract class PolicyApp : IAsyncLifetime
 {

@@ -39,7 +39,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
     {
         var failure = HostException.OfFileStore("folder", "/mnt/chat does not exist.");
 
-        Assert.All([FileRefusal.Of(failure).Message, Failures.Of(failure)!.Message], told =>
+        Assert.All([FileRejection.From(failure).Message, Failures.ToRejection(failure)!.Message], told =>
             Assert.Equal(failure.ForClients, told)
         );
     }
@@ -437,7 +437,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         var body = new Pipe();
         await body.Writer.WriteAsync(new byte[1]);
         var context = new DefaultHttpContext { Request = { Body = body.Reader.AsStream() } };
-        var upload = transfers.TakeAsync(context, new FileUpload("lobby", _ann, "plan.bin", 5_000));
+        var upload = transfers.UploadAsync(context, new FileUpload("lobby", _ann, "plan.bin", 5_000));
 
         clock.Advance(TimeSpan.FromSeconds(59));
         Assert.False(upload.IsCompleted);

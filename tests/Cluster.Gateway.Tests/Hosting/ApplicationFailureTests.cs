@@ -8,7 +8,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary><see cref="ClusterHost"/> lets the application's exceptions pass, although Kestrel and the configuration throw the same types.</summary>
+/// <summary>
+/// <see cref="ClusterHost"/> lets the application's exceptions pass, although Kestrel and the configuration throw the
+/// same types.
+/// </summary>
 public sealed class ApplicationFailureTests : IDisposable
 {
     private readonly TempFolder _folder = new();

@@ -61,7 +61,7 @@ public sealed class StartupCodeTests : IDisposable
     {
         await using var app = TestApp.Builder(_folder, $"--Cluster:Store:Sqlite={value}").Build();
 
-        var warning = Assert.Single(app.Services.GetRequiredService<ClusterNode>().Doubts);
+        var warning = Assert.Single(app.Services.GetRequiredService<ClusterNode>().SettingWarnings);
 
         Assert.Contains($"The data is kept in the file {Path.GetFullPath(file)}", warning);
     }

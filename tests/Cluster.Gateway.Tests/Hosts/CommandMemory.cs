@@ -2,7 +2,9 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 
-/// <summary>What a room remembers of one client's commands: the last 256 that took effect, and how far it has come.</summary>
+/// <summary>
+/// What a room remembers of one client's commands: the last 256 that took effect, and how far it has come.
+/// </summary>
 internal sealed class CommandMemory
 {
     private const int Kept = 256;

@@ -6,7 +6,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 
-/// <summary>What all nodes of a test share: rooms, journal, who is connected, and switches for what may go wrong.</summary>
+/// <summary>
+/// What all nodes of a test share: rooms, journal, who is connected, and switches for what may go wrong.
+/// </summary>
 internal sealed class MemoryCluster
 {
     private readonly ConcurrentDictionary<string, MemoryRoom> _rooms = new(StringComparer.Ordinal);

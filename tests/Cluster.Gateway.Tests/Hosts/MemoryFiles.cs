@@ -18,7 +18,7 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
     /// <summary>What the store gives in place of any file.</summary>
     public Stream? WrongContent { get; set; }
 
-    public long BytesMax => new FileStoreOptions().BytesMax;
+    public long BytesMax => new FileStoreOptions().MaxBytes;
 
     public Task<bool> BeginAsync(RoomFile file, string room, string user) =>
         Do(() =>
@@ -53,7 +53,7 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
                 )
         );
 
-    public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
+    public Task<IReadOnlyList<RoomFile>> FindAttachableAsync(string room, string user, IReadOnlyList<string> ids) =>
         Do(() => Waiting(room, user, ids));
 
     /// <summary>What a room's owner looks up before it decides.</summary>

@@ -34,7 +34,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     /// <summary>So many subscriptions get lost on their way.</summary>
     public int FollowsToLose { get; set; }
 
-    public IReadOnlyDictionary<string, string> FormerNames => cluster.FormerNames;
+    public IReadOnlyDictionary<string, string> ClassicNames => cluster.FormerNames;
 
     public HostState State =>
         !Readiness.IsReady ? HostState.NotServing
@@ -101,7 +101,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
             ? Task.FromException<MembershipStatus>(failure)
             : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
 
-    public void Follow(string key, IEntityListener listener)
+    public void Subscribe(string key, IEntityListener listener)
     {
         if (FollowsToLose > 0)
             FollowsToLose--;
@@ -109,7 +109,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
             cluster.Room(key).Follow(listener);
     }
 
-    public void Unfollow(string key, IEntityListener listener) => cluster.Room(key).Unfollow(listener);
+    public void Unsubscribe(string key, IEntityListener listener) => cluster.Room(key).Unfollow(listener);
 
     public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) =>
         cluster.ReadAsync(room, after, limit);
@@ -166,7 +166,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer) =>
         Task.FromResult(true);
 
-    public void Notice(string user) => cluster.Lists.Notice(user);
+    public void NotifyRoomsChanged(string user) => cluster.Lists.Notice(user);
 
     public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
         throw new NotSupportedException("Tested on a real node.");
@@ -186,14 +186,14 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<bool> SetDisplayNameAsync(string user, string name) =>
         throw new NotSupportedException("Tested on a real node.");
 
-    public Task<bool> MarkReadAsync(ReadMark mark)
+    public Task<bool> MarkReadAsync(ReadPositionUpdate mark)
     {
         if (!cluster.IsStoreAway)
             cluster.Lists.Read(mark);
         return Task.FromResult(!cluster.IsStoreAway);
     }
 
-    public void Type(string room, string user) => cluster.Room(room).Type(user);
+    public void NotifyTyping(string room, string user) => cluster.Room(room).Type(user);
 
     public event Action<string>? RoomsChanged
     {
@@ -201,7 +201,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
         remove => cluster.Lists.Changed -= value;
     }
 
-    public event Action<ReadMark>? MarkedRead
+    public event Action<ReadPositionUpdate>? MarkedRead
     {
         add => cluster.Lists.MarkedRead += value;
         remove => cluster.Lists.MarkedRead -= value;
@@ -211,7 +211,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public void Erased(string user) => UserErased?.Invoke(user);
 
-    public event Action? WentBack
+    public event Action? CommitsLost
     {
         add => cluster.WentBack += value;
         remove => cluster.WentBack -= value;

@@ -13,7 +13,7 @@ internal sealed class MemoryLists
     /// <summary>Told of users whose list somebody else has changed.</summary>
     public event Action<string>? Changed;
 
-    public event Action<ReadMark>? MarkedRead;
+    public event Action<ReadPositionUpdate>? MarkedRead;
 
     public void Notice(string user) => Changed?.Invoke(user);
 
@@ -59,7 +59,7 @@ internal sealed class MemoryLists
                 .Select(e => new RoomMember(e.Key.User, e.Value.Since, e.Value.Role)),
         ];
 
-    public void Read(ReadMark mark)
+    public void Read(ReadPositionUpdate mark)
     {
         var (user, room, seq) = mark;
         if (_entries.TryGetValue((user, room), out var known))

@@ -6,7 +6,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 
-/// <summary>A room by the real rules, with its journal in a list. It decides at once, and answers and tells when the journal has it.</summary>
+/// <summary>
+/// A room by the real rules, with its journal in a list. It decides at once, and answers and tells when the journal has
+/// it.
+/// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class MemoryRoom(string name, MemoryCluster cluster)
 {
@@ -82,7 +85,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         lock (_lock)
         {
             _listeners.Add(listener);
-            listener.Subscribed(Head, _members);
+            listener.OnSubscribed(Head, _members);
         }
     }
 
@@ -99,7 +102,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             if (_room.JoinedSeq(user) == 0)
                 return;
             foreach (var listener in _listeners)
-                listener.Signalled(new RoomTyping("", user));
+                listener.OnSignal(new RoomTyping("", user));
         }
     }
 
@@ -113,7 +116,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             _listeners.Clear();
         }
         foreach (var listener in before)
-            listener.OwnerGone();
+            listener.OnSubscriptionLost();
     }
 
     public IReadOnlyList<RoomItem> Read(long after, int limit)
@@ -151,9 +154,9 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
                     )
                 );
         if (command is ChangeCommand change)
-            command = change with { Original = _journal.Find(i => i.Seq == change.Of)?.Event as SaidEvent };
+            command = change with { Original = _journal.Find(i => i.Seq == change.MessageSeq)?.Event as SaidEvent };
         if (command is SayCommand { Files.Count: > 0 } say)
-            command = say with { Found = cluster.Files.Waiting(name, say.User, say.Files) };
+            command = say with { AttachableFiles = cluster.Files.Waiting(name, say.User, say.Files) };
         var decision = _room.Decide(command, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         if (decision.Event is null)
         {
@@ -184,7 +187,10 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         return () =>
         {
             _journal.Add(item);
-            if (item.Event is ChangedEvent changed && _journal.FindIndex(i => i.Seq == changed.Of) is >= 0 and var at)
+            if (
+                item.Event is ChangedEvent changed
+                && _journal.FindIndex(i => i.Seq == changed.MessageSeq) is >= 0 and var at
+            )
                 _journal[at] = _journal[at] with
                 {
                     Event = changed.Apply((SaidEvent)_journal[at].Event, item.Seq),
@@ -193,7 +199,7 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             if (item.Event is SaidEvent said)
                 cluster.Files.Said(item.Seq, said.Files);
             if (item.Event is DeletedEvent deleted)
-                cluster.Files.Deleted(name, deleted.Of);
+                cluster.Files.Deleted(name, deleted.MessageSeq);
             foreach (var change in changes)
                 cluster.Lists.Note(name, change, item.Event.User);
             _members = reply.Members;

@@ -3,7 +3,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 
-/// <summary>The way from a room to those who follow it: sound, or one that loses, repeats and delays by a seed.</summary>
+/// <summary>
+/// The way from a room to those who follow it: sound, or one that loses, repeats and delays by a seed.
+/// </summary>
 internal sealed class Pushes(int? seed = null)
 {
     private readonly Random? _random = seed is { } known ? new Random(known) : null;
@@ -13,13 +15,13 @@ internal sealed class Pushes(int? seed = null)
     {
         if (_random is null)
         {
-            listener.Committed(items);
+            listener.OnCommitted(items);
             return;
         }
         var now = new List<Action>();
         lock (_late)
         {
-            void Push() => listener.Committed([.. items.Select(MemoryRoom.Copy)]);
+            void Push() => listener.OnCommitted([.. items.Select(MemoryRoom.Copy)]);
             var fate = _random.Next(6);
             if (fate > 1)
                 now.Add(Push);

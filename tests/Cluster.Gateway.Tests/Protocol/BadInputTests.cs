@@ -5,7 +5,9 @@ using static ActorCluster.Gateway.Tests.Frames;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>Whatever one connection sends, it is told what was wrong and how to mend it, and nobody else notices.</summary>
+/// <summary>
+/// Whatever one connection sends, it is told what was wrong and how to mend it, and nobody else notices.
+/// </summary>
 public class BadInputTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     [Fact]

@@ -29,7 +29,7 @@ public class ClientFrameTests
 
     [Fact]
     public void Text_that_is_no_unicode_is_a_bad_frame() =>
-        Assert.IsType<ClientFrame.Bad>(Parse("""{"op":"\udc00"}"""));
+        Assert.IsType<ClientFrame.Malformed>(Parse("""{"op":"\udc00"}"""));
 
     [Theory]
     [InlineData("""{"op":"cmd","id":7,"cmd":"say","room":"\ud800","text":"x"}""")] // A lone surrogate is no text.
@@ -41,8 +41,8 @@ public class ClientFrameTests
     [Fact]
     public void An_unknown_op_is_named_but_not_at_length()
     {
-        var bad = Assert.IsType<ClientFrame.Bad>(Parse($$"""{"op":"{{new string('x', 60_000)}}"}"""));
-        Assert.InRange(bad.Why.Length, 1, 200);
+        var bad = Assert.IsType<ClientFrame.Malformed>(Parse($$"""{"op":"{{new string('x', 60_000)}}"}"""));
+        Assert.InRange(bad.Reason.Length, 1, 200);
     }
 
     [Theory]

@@ -136,7 +136,7 @@ public sealed class EventFormatTests
     [InlineData("\0\n\u0085\u2028", """\u0000\n\u0085\u2028""")]
     public void A_webhook_escapes_only_what_cannot_stand_in_a_line_of_JSON(string text, string sent)
     {
-        var body = WebhookBody.Of(FeedEvent.Of("lobby", new RoomItem(7, new SaidEvent("ann", text), 1_500)));
+        var body = WebhookBody.Build(FeedEvent.Of("lobby", new RoomItem(7, new SaidEvent("ann", text), 1_500)));
 
         Assert.Contains($"\"text\":\"{sent.TrimEnd(' ')}\"", body, StringComparison.Ordinal);
         Assert.Equal(text, (string?)JsonNode.Parse(body)!["data"]!["text"]);
@@ -157,7 +157,7 @@ public sealed class EventFormatTests
         JsonNode.Parse(ServerFrames.Item(new RoomItem(7, happened, 1_500)))!;
 
     private static JsonNode WebhookOf(RoomEvent happened) =>
-        JsonNode.Parse(WebhookBody.Of(FeedEvent.Of(RoomOf(happened), new RoomItem(7, happened, 1_500))))!;
+        JsonNode.Parse(WebhookBody.Build(FeedEvent.Of(RoomOf(happened), new RoomItem(7, happened, 1_500))))!;
 
     private static JsonNode ExportOf(RoomEvent happened)
     {

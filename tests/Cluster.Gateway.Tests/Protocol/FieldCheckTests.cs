@@ -91,6 +91,6 @@ public sealed class FieldCheckTests
         Parse(command, fields) switch
         {
             ClientFrame.Command read => CommandBindings.Find(command)!.Check(read)?.Message,
-            var other => Assert.IsType<ClientFrame.BadCommand>(other).Why,
+            var other => Assert.IsType<ClientFrame.BadCommand>(other).Reason,
         };
 }

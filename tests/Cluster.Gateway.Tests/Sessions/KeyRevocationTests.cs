@@ -14,7 +14,7 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
 {
     private readonly TempFolder _folder = new();
 
-    internal override StoreAddress Store => field ??= StoreLocation.OfFile(_folder.At("cluster.db"));
+    internal override StoreAddress Store => field ??= StoreLocation.ForSqliteFile(_folder.At("cluster.db"));
 
     [Fact]
     public async Task A_whole_node_that_has_just_started_revokes_the_tokens_of_another()
@@ -43,7 +43,7 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
     {
         var answers = Task.CompletedTask;
         var silence = new TaskCompletionSource();
-        var tokens = Node(Store with { Reach = () => answers }).Tokens;
+        var tokens = Node(Store with { BeforeAccess = () => answers }).Tokens;
         tokens.Protect("eve");
         var foreign = new EphemeralDataProtectionProvider().CreateProtector("tokens").Protect("kim");
         answers = silence.Task;
@@ -63,7 +63,7 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
         Func<Task> reach = () => Task.CompletedTask;
         TaskCompletionSource asked = new(),
             answered = new();
-        Node(Store with { Reach = () => reach() }).Tokens.Protect("eve");
+        Node(Store with { BeforeAccess = () => reach() }).Tokens.Protect("eve");
         reach = () =>
         {
             asked.TrySetResult();
@@ -182,7 +182,7 @@ public abstract class KeyRevocationTests : IAsyncLifetime
 
         await db.RunAsync(
             $"INSERT INTO {Table} VALUES(2, @data) ON CONFLICT DO NOTHING",
-            ("data", s_box.Close(revocation))
+            ("data", s_box.Encrypt(revocation))
         );
 
         await Eventually.IsAsync("the token is rejected", () => !Accepts(tokens, token), () => "it is accepted");
@@ -193,7 +193,7 @@ public abstract class KeyRevocationTests : IAsyncLifetime
         );
         Assert.Equal(
             ["1 key", "2 revocation", "3 key", "4 revocation"],
-            rows.Select(row => $"{row.Item1} {XElement.Parse(s_box.Open(row.Item2)!.Value.Text).Name}")
+            rows.Select(row => $"{row.Item1} {XElement.Parse(s_box.Decrypt(row.Item2)!.Value.Text).Name}")
         );
     }
 

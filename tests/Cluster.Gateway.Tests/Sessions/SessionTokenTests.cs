@@ -26,7 +26,7 @@ public class SessionTokenTests
         var token = _tokens.Issue("ada", Client, Now);
         Assert.Equal(
             Client,
-            _tokens.Check(token, "ada", Now + GatewayLimits.TokenEvery + TimeSpan.FromHours(1), out _)
+            _tokens.Check(token, "ada", Now + GatewayLimits.TokenRefreshInterval + TimeSpan.FromHours(1), out _)
         );
     }
 

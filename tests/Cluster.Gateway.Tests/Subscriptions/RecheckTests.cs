@@ -9,7 +9,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>The application's policy decides about subscriptions when they open, and again when the application says so.</summary>
+/// <summary>
+/// The application's policy decides about subscriptions when they open, and again when the application says so.
+/// </summary>
 public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<SubscriptionNode>
 {
     private readonly string _room = Guid.NewGuid().ToString("N");
@@ -296,7 +298,9 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         return result.Connections;
     }
 
-    /// <summary>The policy allows the next read, but only after it has changed its mind and a whole recheck has run.</summary>
+    /// <summary>
+    /// The policy allows the next read, but only after it has changed its mind and a whole recheck has run.
+    /// </summary>
     private Task<int> RecheckDuringNextReadAsync(string key)
     {
         var done = new TaskCompletionSource<int>();

@@ -51,9 +51,9 @@ public class RoomWindowTests
         stream.Committed(Items(13, 14));
         Assert.True(stream.IsBehind);
         Assert.Empty(Read(stream, 10));
-        stream.Filled(Items(11, 12));
+        stream.Append(Items(11, 12));
         Assert.True(stream.IsBehind); // The page ends before what was pushed.
-        stream.Filled(Items(13, 14));
+        stream.Append(Items(13, 14));
         Assert.False(stream.IsBehind);
         Assert.Equal([11, 12, 13, 14], Read(stream, 10));
     }
@@ -65,7 +65,7 @@ public class RoomWindowTests
         stream.Subscribed(10, 3);
         stream.Subscribed(12, 3);
         Assert.True(stream.IsBehind);
-        stream.Filled(Items(11, 12));
+        stream.Append(Items(11, 12));
         Assert.Equal([11, 12], Read(stream, 10));
     }
 
@@ -162,7 +162,7 @@ public class RoomWindowTests
                     at = Advance(at, 1000);
             }
 
-            void Fill(int items) => stream.Filled([.. journal.Skip((int)stream.Last).Take(items).Select(Copy)]);
+            void Fill(int items) => stream.Append([.. journal.Skip((int)stream.Last).Take(items).Select(Copy)]);
 
             (long Start, long After) Advance((long Start, long After) reader, int max)
             {

@@ -70,7 +70,9 @@ public sealed class SubscriptionNode : IAsyncLifetime
         return JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!;
     }
 
-    /// <summary>Subscribes after a sequence number. Events read <c>item 4</c>, <c>skip 9</c> or <c>left Removed</c>.</summary>
+    /// <summary>
+    /// Subscribes after a sequence number. Events read <c>item 4</c>, <c>skip 9</c> or <c>left Removed</c>.
+    /// </summary>
     internal Subscription Subscribe(StreamTransport transport, string user, string kind, string name, long after)
     {
         var limit = new CancellationTokenSource(s_patience);

@@ -52,7 +52,8 @@ public class ChatTests(SharedNode shared) : IClassFixture<SharedNode>
         var joined = new long[Users];
         await Task.WhenAll(users.Select(async (user, i) => joined[i] = (await user.Client.JoinAsync(_room)).Seq));
         var left = Enumerable.Repeat(long.MaxValue, Users).ToArray();
-        // Half of them leave, and some come and go, while others speak: frames are shared, made anew, and ended for one session alone.
+        // Half of them leave, and some come and go, while others speak: frames are shared, made anew, and ended for one
+        // session alone.
         await Task.WhenAll(
             users.Select(
                 (user, i) =>

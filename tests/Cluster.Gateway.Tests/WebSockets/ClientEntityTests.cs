@@ -8,7 +8,9 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>The application's entities over the client protocol, on a real node. Each test has a user and an entity of its own.</summary>
+/// <summary>
+/// The application's entities over the client protocol, on a real node. Each test has a user and an entity of its own.
+/// </summary>
 public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyServer>
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(30);
@@ -221,7 +223,7 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     {
         await using var client = await FollowingAsync();
 
-        server.Node.Get<Commands.ChatHostFeature>().Host.Erased(_user);
+        server.Node.Get<Commands.ChatHostFeature>().Host.RaiseUserErased(_user);
 
         Assert.Equal("NotAllowed", (string?)(await client.NextAsync("unfollowed"))["code"]);
     }

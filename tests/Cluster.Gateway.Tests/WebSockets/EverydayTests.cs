@@ -4,7 +4,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>Finding things, blocking, other devices and daily meetings, through the .NET client and a real node. Each test has users of its own.</summary>
+/// <summary>
+/// Finding things, blocking, other devices and daily meetings, through the .NET client and a real node. Each test has
+/// users of its own.
+/// </summary>
 public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<EverydayTests.Server>
 {
     private static readonly string s_team = RoomAddress.Private("team-0123456789abcdef");

@@ -127,10 +127,10 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
             await client.SendAsync(
                 $"{{\"op\":\"cmd\",\"id\":{id},\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500}}"
             );
-        for (var refused = 0; refused < 400 - GatewayLimits.Unanswered; refused++)
+        for (var refused = 0; refused < 400 - GatewayLimits.PendingCommands; refused++)
             Told(await client.NextAsync("err"), "err", "TooManyUnanswered", "wait for answers");
         node.Cluster.AreReadsHeldUp = false;
-        for (var pages = 0; pages < GatewayLimits.Unanswered; pages++)
+        for (var pages = 0; pages < GatewayLimits.PendingCommands; pages++)
             Assert.Single((await client.NextAsync("ok"))["items"]!.AsArray());
         Assert.Single(
             (await client.AskAsync(402, "\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500"))[

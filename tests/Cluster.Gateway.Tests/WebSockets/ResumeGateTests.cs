@@ -17,7 +17,7 @@ public sealed class ResumeGateTests
         using var closed = new CancellationTokenSource();
         var many = gate.StartAsync(Resumes(1_000), closed.Token);
         var one = gate.StartAsync(Resumes(1), default);
-        Assert.Equal(ResumeGate.AtOnce, _started.Count);
+        Assert.Equal(ResumeGate.ConcurrentMax, _started.Count);
 
         foreach (var resume in _started.Take(2).ToList())
             resume.SetResult();
@@ -25,19 +25,19 @@ public sealed class ResumeGateTests
         await one.WaitAsync(s_limit);
         await closed.CancelAsync();
         await many.WaitAsync(s_limit);
-        Assert.Equal(ResumeGate.AtOnce + 2, _started.Count);
+        Assert.Equal(ResumeGate.ConcurrentMax + 2, _started.Count);
     }
 
     [Fact]
     public async Task Rooms_that_do_not_answer_lose_their_places()
     {
-        var starting = new ResumeGate(_clock).StartAsync(Resumes(ResumeGate.AtOnce + 5), default);
+        var starting = new ResumeGate(_clock).StartAsync(Resumes(ResumeGate.ConcurrentMax + 5), default);
         Assert.False(starting.IsCompleted);
 
-        _clock.Advance(ResumeGate.PlaceKeptFor);
+        _clock.Advance(ResumeGate.SlotTimeout);
 
         await starting.WaitAsync(s_limit);
-        Assert.Equal(ResumeGate.AtOnce + 5, _started.Count);
+        Assert.Equal(ResumeGate.ConcurrentMax + 5, _started.Count);
     }
 
     private IEnumerable<Func<Task>> Resumes(int count) =>

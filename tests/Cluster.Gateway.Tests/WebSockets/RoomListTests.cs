@@ -5,7 +5,9 @@ using ActorCluster.Presence;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>What a user's other connections are told when the user reads, and whose typing a connection is shown.</summary>
+/// <summary>
+/// What a user's other connections are told when the user reads, and whose typing a connection is shown.
+/// </summary>
 public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
 {
     private const string HelloWithReads = """{"op":"hello","v":1,"reads":true}""";
@@ -22,7 +24,7 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
             await AskAsync(reader, $""" "cmd":"read","room":"busy","seq":{seq}""");
 
         Assert.Equal(["rooms"], OpsOf(await SoFarAsync(tab)));
-        shared.Node.Host.Time.Advance(ReadNews.OrderEvery);
+        shared.Node.Host.Time.Advance(ReadPositionsUpdate.ListReloadInterval);
         await tab.NextAsync("rooms");
         Assert.Empty((await SoFarAsync(tab)).Concat(await SoFarAsync(reader)));
     }
@@ -102,7 +104,7 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
             }
 
             // Until marks gather. Then the page closes without waiting for its answer, and its node stops.
-            for (var i = 0; i < ReadMarkWriter.CommitsAtOnce; i++)
+            for (var i = 0; i < ReadMarkWriter.CommitBurst; i++)
                 await AskAsync(phone, """ "cmd":"read","room":"raku","seq":1 """);
             await phone.SendAsync(
                 $$"""{"op":"cmd","id":{{++_id}},"cmd":"read","room":"raku","seq":{{long.MaxValue}}}"""

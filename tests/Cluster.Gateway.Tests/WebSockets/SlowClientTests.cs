@@ -32,7 +32,7 @@ public class SlowClientTests
     {
         await using var node = await TestNode.StartAsync();
         await using var client = await RawClient.GreetAsync(node.Url, "ada");
-        node.Host.Time.Advance(GatewayLimits.TokenEvery);
+        node.Host.Time.Advance(GatewayLimits.TokenRefreshInterval);
         var token = (string)(await client.NextAsync("token"))["token"]!;
         Assert.NotEqual(client.Token, token);
         await using var again = await RawClient.GreetAsync(

@@ -8,7 +8,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>A real node with three kinds of entity: "tally" has a policy, "shut" the default one, and "hidden" none.</summary>
+/// <summary>
+/// A real node with three kinds of entity: "tally" has a policy, "shut" the default one, and "hidden" none.
+/// </summary>
 public sealed class TallyServer : IAsyncLifetime
 {
     internal const int CommandsPerMinute = 120;

@@ -46,7 +46,9 @@ internal sealed class Callers(IPage page)
 
     public Task<int[]> SendingPortsAsync() => CallAsync<int[]>("callers.sendingPorts()");
 
-    /// <summary>Waits until more of a stream arrives. A voice that comes by a new connection counts from zero.</summary>
+    /// <summary>
+    /// Waits until more of a stream arrives. A voice that comes by a new connection counts from zero.
+    /// </summary>
     public async Task GetsAsync(string user, string stream, int more = 5)
     {
         var least = await CountAsync(user, stream);

@@ -4,7 +4,10 @@ using static ActorCluster.Media.Tests.Offices;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>200 users join a conference at both offices, are heard at the other one, and leave. The last line says what is left over.</summary>
+/// <summary>
+/// 200 users join a conference at both offices, are heard at the other one, and leave. The last line says what is left
+/// over.
+/// </summary>
 internal static class Churn
 {
     private const int Visitors = 200,

@@ -7,8 +7,12 @@ using Microsoft.Playwright;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>A head office and a branch: two networks with one link, each with a node, its Janus and a browser.</summary>
-/// <remarks>The head office is the network that <see cref="OwnNetwork"/> made. The branch is made here, and ends with it.</remarks>
+/// <summary>
+/// A head office and a branch: two networks with one link, each with a node, its Janus and a browser.
+/// </summary>
+/// <remarks>
+/// The head office is the network that <see cref="OwnNetwork"/> made. The branch is made here, and ends with it.
+/// </remarks>
 internal sealed class Offices
 {
     public const int Head = 0,
@@ -147,7 +151,7 @@ internal sealed class Offices
             .Match(await File.ReadAllTextAsync(Path.Combine(folder, "janus.jcfg")), "api_secret = \"(.+)\"")
             .Groups[1]
             .Value;
-        await using var janus = await JanusLife.BeginAsync(
+        await using var janus = await JanusInstance.StartAsync(
             new() { Sockets = folder, Secret = secret },
             "",
             NullLogger.Instance,

@@ -5,7 +5,10 @@ using static ActorCluster.Media.Tests.Offices;
 
 namespace ActorCluster.Media.Tests;
 
-/// <summary>One conference at a head office and a branch. Prints a line for each thing that was seen, and at last the figures as JSON.</summary>
+/// <summary>
+/// One conference at a head office and a branch. Prints a line for each thing that was seen, and at last the figures as
+/// JSON.
+/// </summary>
 internal sealed class Zones(Offices offices)
 {
     private static readonly TimeSpan s_measured = TimeSpan.FromSeconds(8);
@@ -17,7 +20,10 @@ internal sealed class Zones(Offices offices)
 
     private Callers AtBranch => offices.People[Branch];
 
-    /// <summary>With <c>--no-relays</c> it only measures the link, for comparison. <c>--short</c> has no measurement and no failure.</summary>
+    /// <summary>
+    /// With <c>--no-relays</c> it only measures the link, for comparison. <c>--short</c> has no measurement and no
+    /// failure.
+    /// </summary>
     public static Task<int> RunAsync(string option) =>
         Offices.RunAsync(hasRelays: option != "--no-relays", async offices =>
         {
@@ -178,7 +184,10 @@ internal sealed class Zones(Offices offices)
         await GapsAsync();
     }
 
-    /// <summary>Once all pictures move: the longest gaps within the head office, within the branch, and across the link both ways.</summary>
+    /// <summary>
+    /// Once all pictures move: the longest gaps within the head office, within the branch, and across the link both
+    /// ways.
+    /// </summary>
     private Task<double[]> GapsAsync() =>
         Task.WhenAll(
             new[]
@@ -195,7 +204,9 @@ internal sealed class Zones(Offices offices)
             })
         );
 
-    /// <summary>Drops the RTCP to the sender's present ports, and lets STUN pass, so that its connection counts as connected.</summary>
+    /// <summary>
+    /// Drops the RTCP to the sender's present ports, and lets STUN pass, so that its connection counts as connected.
+    /// </summary>
     private async Task LoseFeedbackAsync()
     {
         foreach (var port in await AtHead.SendingPortsAsync())

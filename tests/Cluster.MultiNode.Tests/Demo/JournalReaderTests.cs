@@ -61,7 +61,8 @@ public sealed class JournalReaderTests : IDisposable
             ("$message", Message(user, text, command))
         );
 
-    // RoomEvent by hand, so that the bytes on disk are pinned: 1 user, 2 text, 3 time, 4 and 5 client, 6 number of his command.
+    // RoomEvent by hand, so that the bytes on disk are pinned: 1 user, 2 text, 3 time, 4 and 5 client, 6 number of his
+    // command.
     private static byte[] Message(string user, string? text, byte command)
     {
         List<byte> bytes = [0x0A, (byte)Encoding.UTF8.GetByteCount(user), .. Encoding.UTF8.GetBytes(user)];

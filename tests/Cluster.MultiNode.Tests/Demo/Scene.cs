@@ -13,7 +13,9 @@ internal sealed class Scene
     public ObservedRows Observed { get; } = new(TimeProvider.System);
     public RoomJournal Journal { get; } = new();
 
-    /// <summary>Two members that say something in a room of a third; the first leaves and comes back. Nothing is wrong with it.</summary>
+    /// <summary>
+    /// Two members that say something in a room of a third; the first leaves and comes back. Nothing is wrong with it.
+    /// </summary>
     public static Scene Clean(Action<ClientHistory, Scene>? ann = null, bool annSees = true)
     {
         var scene = new Scene();

@@ -2,7 +2,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>What faults act on. <c>Before</c> is the server of another release, if there is one. <c>OnCopy</c> runs on the database "copy".</summary>
+/// <summary>
+/// What faults act on. <c>Before</c> is the server of another release, if there is one. <c>OnCopy</c> runs on the
+/// database "copy".
+/// </summary>
 internal sealed record Arena(
     NemesisNetwork Network,
     IReadOnlyList<SampleNode> Nodes,

@@ -5,7 +5,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>People in a conference who write and raise their hands whatever happens. All that they were told must be in the store, at that place and once.</summary>
+/// <summary>
+/// People in a conference who write and raise their hands whatever happens. All that they were told must be in the
+/// store, at that place and once.
+/// </summary>
 internal sealed class Attendees : IAsyncDisposable
 {
     private const string Name = "all-hands";
@@ -24,7 +27,10 @@ internal sealed class Attendees : IAsyncDisposable
 
     public int Acknowledged => _acknowledged;
 
-    /// <summary>Connects all attendees before the first fault: a client that was never connected gives up after a few seconds, by design.</summary>
+    /// <summary>
+    /// Connects all attendees before the first fault: a client that was never connected gives up after a few seconds,
+    /// by design.
+    /// </summary>
     public static async Task<Attendees> GatherAsync(IReadOnlyList<Uri> hosts, ConcurrentQueue<string> errors)
     {
         var people = new List<(string, ClusterClient)>();
@@ -62,7 +68,7 @@ internal sealed class Attendees : IAsyncDisposable
             using var row = command.ExecuteReader();
             while (row.Read())
             {
-                var stored = RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event;
+                var stored = EventRow.At(row, 1).Decode().Event;
                 rows.Add(row.GetInt64(0), (stored.User, (stored as SaidEvent)?.Text ?? ""));
             }
         }

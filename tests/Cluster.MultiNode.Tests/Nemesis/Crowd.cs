@@ -50,7 +50,10 @@ internal sealed class Crowd : IAsyncDisposable
         return crowd;
     }
 
-    /// <summary>Waits until every user was answered, in each of his rooms, to what he said after a moment, and waits for nothing that is older.</summary>
+    /// <summary>
+    /// Waits until every user was answered, in each of his rooms, to what he said after a moment, and waits for nothing
+    /// that is older.
+    /// </summary>
     /// <param name="since">The moment, as a timestamp.</param>
     /// <param name="limit">How long to wait.</param>
     /// <returns>From the moment to the last user's answer; null if it did not come in time.</returns>
@@ -149,7 +152,9 @@ internal sealed class Crowd : IAsyncDisposable
             await Task.WhenAll(underWay);
         }
 
-        /// <summary>Whether each room has answered to what it said after a moment, and it waits for nothing that is older.</summary>
+        /// <summary>
+        /// Whether each room has answered to what it said after a moment, and it waits for nothing that is older.
+        /// </summary>
         public bool IsServed(long since) =>
             _rooms.All(room => _answered.GetValueOrDefault(room) > since) && _pending.Values.All(sent => sent > since);
 

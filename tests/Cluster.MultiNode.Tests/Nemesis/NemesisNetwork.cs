@@ -11,8 +11,9 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 internal sealed record NodePlace(string Link, Uri Clients, IReadOnlyList<string> Within);
 
 /// <summary>
-/// One network namespace for each node and one for the store, on a bridge in ours, where the clients are, and what can be done to them. Each injection returns what heals it. Links and store use
-/// 10.77.0.0/24. Clients use 127.77.0.0/24, routed over the same bridge: the sample believes a user's name from loopback addresses only.
+/// One network namespace for each node and one for the store, on a bridge in ours, where the clients are, and what can
+/// be done to them. Each injection returns what heals it. Links and store use 10.77.0.0/24. Clients use 127.77.0.0/24,
+/// routed over the same bridge: the sample believes a user's name from loopback addresses only.
 /// </summary>
 internal sealed class NemesisNetwork
 {
@@ -30,7 +31,9 @@ internal sealed class NemesisNetwork
     /// <summary>Kinds of faults that cannot be injected here, with the reason.</summary>
     public IReadOnlyDictionary<string, string> NotInjected => _notInjected;
 
-    /// <summary>The two hosts in the nodes' connection string. The primary has one of them; a standby takes the other.</summary>
+    /// <summary>
+    /// The two hosts in the nodes' connection string. The primary has one of them; a standby takes the other.
+    /// </summary>
     public static IReadOnlyList<string> StoreAddresses { get; } = ["10.77.0.199", "10.77.0.200"];
 
     /// <summary>The command that starts a process where the store is.</summary>

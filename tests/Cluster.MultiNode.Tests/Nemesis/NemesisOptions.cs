@@ -29,19 +29,28 @@ internal sealed record NemesisOptions
     /// <summary>Between two messages of a user.</summary>
     public TimeSpan Pause { get; init; } = TimeSpan.FromMilliseconds(60);
 
-    /// <summary>One of <see cref="Scenarios"/> in place of mixed faults; <see cref="Time"/> is how long the store is away in it.</summary>
+    /// <summary>
+    /// One of <see cref="Scenarios"/> in place of mixed faults; <see cref="Time"/> is how long the store is away in it.
+    /// </summary>
     public string? Scenario { get; init; }
 
-    /// <summary>Auctions run beside the chat, under mixed faults, on <see cref="AuctionServer"/> in place of the sample.</summary>
+    /// <summary>
+    /// Auctions run beside the chat, under mixed faults, on <see cref="AuctionServer"/> in place of the sample.
+    /// </summary>
     public bool HasAuctions { get; init; }
 
     /// <summary>Of the scenario.</summary>
     public int Runs { get; init; } = 1;
 
-    /// <summary>The sample server of another release: among mixed faults every second node begins with it, before a rolling restart all do.</summary>
+    /// <summary>
+    /// The sample server of another release: among mixed faults every second node begins with it, before a rolling
+    /// restart all do.
+    /// </summary>
     public string? Before { get; init; }
 
-    /// <summary>Runs <see cref="Nodes.StockServer"/> with this downing in place of the sample; null for the sample.</summary>
+    /// <summary>
+    /// Runs <see cref="Nodes.StockServer"/> with this downing in place of the sample; null for the sample.
+    /// </summary>
     public string? ExistingCluster { get; init; }
 
     /// <summary>Whether the feed is checked. An earlier release does not know its settings.</summary>
@@ -99,7 +108,8 @@ internal sealed record NemesisOptions
                         ? arguments[i]
                         : throw new FormatException("--existing-cluster takes akka or store."),
 
-                    // Kills and partitions. Nothing in a stock cluster replaces a member that has lost only the database.
+                    // Kills and partitions. Nothing in a stock cluster replaces a member that has lost only the
+                    // database.
                     Only = options.Only.Count > 0 ? options.Only : ["kill", "isolate", "links-drop"],
                 },
                 "--inside" => options with { Inside = Next() },

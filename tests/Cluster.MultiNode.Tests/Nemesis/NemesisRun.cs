@@ -7,13 +7,22 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>One run: nodes, store and users; faults one after another, each healed and overcome before the next; then the checkers.</summary>
+/// <summary>
+/// One run: nodes, store and users; faults one after another, each healed and overcome before the next; then the
+/// checkers.
+/// </summary>
 internal sealed class NemesisRun : IAsyncDisposable
 {
-    /// <summary>After a fault has healed, every command is answered within that time. Akka.NET's own timeouts are longer than ours.</summary>
+    /// <summary>
+    /// After a fault has healed, every command is answered within that time. Akka.NET's own timeouts are longer than
+    /// ours.
+    /// </summary>
     private TimeSpan RecoveryMax => TimeSpan.FromSeconds(_options.ExistingCluster is null ? 15 : 60);
 
-    /// <summary>Until a node that was started or let go serves again. Longer than the above: it is no outage, and runtimes start slowly on a busy machine.</summary>
+    /// <summary>
+    /// Until a node that was started or let go serves again. Longer than the above: it is no outage, and runtimes start
+    /// slowly on a busy machine.
+    /// </summary>
     private TimeSpan ReadyMax => TimeSpan.FromSeconds(_options.ExistingCluster is null ? 45 : 75);
 
     private static readonly TimeSpan GiveUp = TimeSpan.FromSeconds(90);

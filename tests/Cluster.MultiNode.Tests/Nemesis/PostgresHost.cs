@@ -31,7 +31,9 @@ internal sealed class PostgresHost : IAsyncDisposable
 
     public bool IsRunning => _process is { HasExited: false };
 
-    /// <summary>The address that the primary does not have. At first it is the first host of the connection string.</summary>
+    /// <summary>
+    /// The address that the primary does not have. At first it is the first host of the connection string.
+    /// </summary>
     public string OtherAddress => AddressOf(_generation + 1);
 
     /// <summary>As nodes are given it.</summary>
@@ -126,7 +128,10 @@ internal sealed class PostgresHost : IAsyncDisposable
         };
     }
 
-    /// <summary>Promotes a standby and restarts the primary as its standby. The one name leads to that demoted server for a while longer.</summary>
+    /// <summary>
+    /// Promotes a standby and restarts the primary as its standby. The one name leads to that demoted server for a
+    /// while longer.
+    /// </summary>
     /// <returns>What removes the demoted server.</returns>
     public async Task<Func<Task>> SwitchOverAsync(TimeSpan nameLags)
     {

@@ -7,8 +7,8 @@ using ActorCluster.MultiNode.Tests.Nodes;
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
 /// <summary>
-/// Runs the nemesis in namespaces of its own: processes, network and mounts. They end with their first process, which ends with this one, so whatever happens the kernel leaves no node, no interface
-/// and no filter behind.
+/// Runs the nemesis in namespaces of its own: processes, network and mounts. They end with their first process, which
+/// ends with this one, so whatever happens the kernel leaves no node, no interface and no filter behind.
 /// </summary>
 internal static class Sandbox
 {

@@ -4,7 +4,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>One fault that lasts until it is overcome, and how long users wait for that: until each was answered in each of his rooms.</summary>
+/// <summary>
+/// One fault that lasts until it is overcome, and how long users wait for that: until each was answered in each of his
+/// rooms.
+/// </summary>
 internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -12,7 +15,10 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
     private readonly Random _random = new(options.Seed);
     private int _linksCut;
 
-    /// <summary>Each takes the node whose turn it is, and leaves all healed. What must not happen is thrown as <see cref="InvalidOperationException"/>.</summary>
+    /// <summary>
+    /// Each takes the node whose turn it is, and leaves all healed. What must not happen is thrown as
+    /// <see cref="InvalidOperationException"/>.
+    /// </summary>
     public static IReadOnlyDictionary<string, Func<Scenarios, int, Task<TimeSpan>>> All { get; } =
         new Dictionary<string, Func<Scenarios, int, Task<TimeSpan>>>
         {
@@ -31,7 +37,10 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
             ["rolling"] = (s, _) => s.RollingAsync(),
         };
 
-    /// <summary>Waits until the rooms are spread, and plays it: to the oldest node in the first run, the second oldest in the next.</summary>
+    /// <summary>
+    /// Waits until the rooms are spread, and plays it: to the oldest node in the first run, the second oldest in the
+    /// next.
+    /// </summary>
     public async Task<TimeSpan> RunAsync(string name, int run)
     {
         await SpreadAsync();
@@ -103,7 +112,9 @@ internal sealed class Scenarios(Arena arena, Crowd crowd, NemesisOptions options
             );
     }
 
-    /// <summary>An end of the broken link is killed and comes back; of four or more, then the node in the middle.</summary>
+    /// <summary>
+    /// An end of the broken link is killed and comes back; of four or more, then the node in the middle.
+    /// </summary>
     private async Task RestartsAsync(int end)
     {
         await RestartAsync(end);

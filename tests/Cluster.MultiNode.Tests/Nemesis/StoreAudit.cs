@@ -2,7 +2,10 @@ using Npgsql;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>What the store itself saw: its own triggers write down each change of a life, and each event that was touched after it had been written.</summary>
+/// <summary>
+/// What the store itself saw: its own triggers write down each change of a life, and each event that was touched after
+/// it had been written.
+/// </summary>
 internal static class StoreAudit
 {
     private const string Watch = """

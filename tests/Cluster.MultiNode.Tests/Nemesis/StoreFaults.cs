@@ -2,7 +2,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>What operators do to a database. Each returns what heals it; what must not happen is thrown as <see cref="InvalidOperationException"/>.</summary>
+/// <summary>
+/// What operators do to a database. Each returns what heals it; what must not happen is thrown as
+/// <see cref="InvalidOperationException"/>.
+/// </summary>
 internal static class StoreFaults
 {
     public const string Copy = "copy";
@@ -16,7 +19,10 @@ internal static class StoreFaults
         return heal;
     }
 
-    /// <summary>The node has the cluster's secret. It must refuse to start; beside nodes of 54aa57a, which cannot tell it so, it must stay alone.</summary>
+    /// <summary>
+    /// The node has the cluster's secret. It must refuse to start; beside nodes of 54aa57a, which cannot tell it so, it
+    /// must stay alone.
+    /// </summary>
     public static async Task<Func<Task>> NodeOnCopyAsync(Arena arena)
     {
         var (drop, node) = (await arena.Store.CopyAsync(Copy), arena.OnCopy);
@@ -37,7 +43,9 @@ internal static class StoreFaults
         };
     }
 
-    /// <summary>The node must become ready while the maintenance lasts. One of 54aa57a cannot, and starts in this release.</summary>
+    /// <summary>
+    /// The node must become ready while the maintenance lasts. One of 54aa57a cannot, and starts in this release.
+    /// </summary>
     public static async Task<Func<Task>> MaintenanceAtStartAsync(Arena arena, int node)
     {
         await arena.StopAsync(node);

@@ -5,8 +5,13 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>A switchover behind one host name, after which one room's commits are slow and others overtake them.</summary>
-/// <remarks>It checks the search index. The end of the run checks that the journal has all acknowledged messages, and the feed all of those.</remarks>
+/// <summary>
+/// A switchover behind one host name, after which one room's commits are slow and others overtake them.
+/// </summary>
+/// <remarks>
+/// It checks the search index. The end of the run checks that the journal has all acknowledged messages, and the feed
+/// all of those.
+/// </remarks>
 internal sealed class Switchover(PostgresHost database, TimeSpan limit)
 {
     public const string Name = "switchover";
@@ -48,7 +53,10 @@ internal sealed class Switchover(PostgresHost database, TimeSpan limit)
         }
     }
 
-    /// <summary>Skips enough positions for a new segment. It checks at once, since the indexer would later rebuild a segment with a hole.</summary>
+    /// <summary>
+    /// Skips enough positions for a new segment. It checks at once, since the indexer would later rebuild a segment
+    /// with a hole.
+    /// </summary>
     private async Task IndexAllAsync()
     {
         var head = (long)
@@ -64,7 +72,8 @@ internal sealed class Switchover(PostgresHost database, TimeSpan limit)
         await Await.UntilAsync(
             $"the index reaches position {head}",
             limit,
-            async () => (segments = await new IndexTables(store).LiveAsync(reader)).LastOrDefault()?.Last >= head,
+            async () =>
+                (segments = await new IndexTables(store).ReadLiveSegmentsAsync(reader)).LastOrDefault()?.Last >= head,
             () => Task.FromResult($"it reaches {segments.LastOrDefault()?.Last}")
         );
         foreach (var segment in segments)

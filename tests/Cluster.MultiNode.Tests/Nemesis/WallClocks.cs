@@ -3,7 +3,10 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
-/// <summary>A wall clock for each node: a library before the C library adds what a file says. Under faketime(1) the waits of .NET end at once.</summary>
+/// <summary>
+/// A wall clock for each node: a library before the C library adds what a file says. Under faketime(1) the waits of
+/// .NET end at once.
+/// </summary>
 internal sealed class WallClocks(string folder)
 {
     /// <summary>Seconds by which this process is ahead itself, under <c>./test.sh --days-ahead</c>.</summary>

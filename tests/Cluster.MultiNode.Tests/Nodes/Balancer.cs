@@ -6,7 +6,9 @@ using ActorCluster.Demo.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>HAProxy or nginx with the file of deploy/, in which only addresses and the certificate are changed.</summary>
+/// <summary>
+/// HAProxy or nginx with the file of deploy/, in which only addresses and the certificate are changed.
+/// </summary>
 internal sealed class Balancer : IAsyncDisposable
 {
     private readonly NodeProcess _process;

@@ -9,7 +9,10 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>What the fault injection needs of a server other than the sample: rooms, conferences, its controller, and trusted user names.</summary>
+/// <summary>
+/// What the fault injection needs of a server other than the sample: rooms, conferences, its controller, and trusted
+/// user names.
+/// </summary>
 internal static class ChatServer
 {
     /// <param name="arguments">The command line.</param>

@@ -4,7 +4,10 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>The sample server, but for one message that it takes out of its store when it has stopped: whoever looks for lost messages must find it.</summary>
+/// <summary>
+/// The sample server, but for one message that it takes out of its store when it has stopped: whoever looks for lost
+/// messages must find it.
+/// </summary>
 internal static class LossyServer
 {
     public static async Task<int> RunAsync(string[] arguments)

@@ -3,7 +3,9 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>Nodes of one cluster on this machine, in a folder of their own; whatever happens, no process and no file is left.</summary>
+/// <summary>
+/// Nodes of one cluster on this machine, in a folder of their own; whatever happens, no process and no file is left.
+/// </summary>
 internal sealed class SampleCluster : IAsyncDisposable
 {
     public const string Secret = "the secret of the tests";
@@ -32,7 +34,9 @@ internal sealed class SampleCluster : IAsyncDisposable
 
     public SampleNode this[int index] => Nodes[index];
 
-    /// <summary>Another node, not started. Arguments given later win over the usual ones; null leaves one out.</summary>
+    /// <summary>
+    /// Another node, not started. Arguments given later win over the usual ones; null leaves one out.
+    /// </summary>
     public SampleNode Add(string name, params string?[] with)
     {
         var (clients, link) = (TestPorts.Next(), TestPorts.Next());
@@ -58,7 +62,9 @@ internal sealed class SampleCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until every node sees all of them up and owns at least a third of its share of the rooms that are open.</summary>
+    /// <summary>
+    /// Waits until every node sees all of them up and owns at least a third of its share of the rooms that are open.
+    /// </summary>
     public async Task<TimeSpan> SpreadAsync(TimeSpan limit, params SampleNode[] without)
     {
         var nodes = Nodes.Except(without).ToList();
@@ -84,8 +90,10 @@ internal sealed class SampleCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Pauses a node (SIGSTOP) while it writes nothing, or in the middle of a write: one SQLite file has one writer, so a node stopped there stops every writer of the machine. Which of the
-    /// two a blind pause hits is chance.</summary>
+    /// <summary>
+    /// Pauses a node (SIGSTOP) while it writes nothing, or in the middle of a write: one SQLite file has one writer, so
+    /// a node stopped there stops every writer of the machine. Which of the two a blind pause hits is chance.
+    /// </summary>
     public async Task PauseAsync(SampleNode node, bool inWrite = false)
     {
         for (var attempt = 1; ; attempt++)
@@ -118,7 +126,9 @@ internal sealed class SampleCluster : IAsyncDisposable
         Folder.Dispose();
     }
 
-    /// <summary>A write begins and ends with its turn, for which journals wait although SQLite's own lock is free.</summary>
+    /// <summary>
+    /// A write begins and ends with its turn, for which journals wait although SQLite's own lock is free.
+    /// </summary>
     private async Task<bool> GetsTurnAsync()
     {
         var passed = Task.Run(() =>
@@ -130,7 +140,9 @@ internal sealed class SampleCluster : IAsyncDisposable
         return await Task.WhenAny(passed, Task.Delay(TimeSpan.FromSeconds(1))) == passed;
     }
 
-    /// <summary>Another node's write is over in a moment; one that lasts is that of the node that stands still.</summary>
+    /// <summary>
+    /// Another node's write is over in a moment; one that lasts is that of the node that stands still.
+    /// </summary>
     private static bool MayWrite(string store)
     {
         using var connection = new SqliteConnection(

@@ -110,7 +110,9 @@ internal sealed class SampleNode(
     public async Task<long> IncarnationAsync() =>
         await StatusAsync() is { } status ? status.GetProperty("incarnation").GetInt64() : 0;
 
-    /// <remarks>A connection that ends just as it was made comes out of the client as the socket's own exception.</remarks>
+    /// <remarks>
+    /// A connection that ends just as it was made comes out of the client as the socket's own exception.
+    /// </remarks>
     private static bool IsNoAnswer(Exception cause) =>
         cause is HttpRequestException or TaskCanceledException or SocketException;
 
@@ -145,7 +147,10 @@ internal sealed class SampleNode(
 
     public Task KillAsync() => Process.KillAsync();
 
-    /// <summary>SIGSTOP; returns when the kernel has stopped it. Where in its work, nobody knows: see <see cref="SampleCluster.PauseAsync"/>.</summary>
+    /// <summary>
+    /// SIGSTOP; returns when the kernel has stopped it. Where in its work, nobody knows: see
+    /// <see cref="SampleCluster.PauseAsync"/>.
+    /// </summary>
     public Task PauseAsync()
     {
         Needs.Use(Needs.Linux);

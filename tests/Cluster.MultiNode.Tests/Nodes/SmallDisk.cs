@@ -8,7 +8,9 @@ internal sealed class SmallDisk : IAsyncDisposable
     private SmallDisk(string folder) => _folder = folder;
 
     /// <summary>Mounts one over a folder that there is; it must outlive the disk.</summary>
-    /// <exception cref="InvalidOperationException">This process may not mount, and may not ask for it by sudo.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// This process may not mount, and may not ask for it by sudo.
+    /// </exception>
     public static async Task<SmallDisk> MountAsync(string folder, int megabytes)
     {
         await Shell.RunAsync(

@@ -9,7 +9,9 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>An application with Akka.NET's own remoting, seed nodes and SQL journal on PostgreSQL, which has added our features.</summary>
+/// <summary>
+/// An application with Akka.NET's own remoting, seed nodes and SQL journal on PostgreSQL, which has added our features.
+/// </summary>
 internal static class StockServer
 {
     /// <summary><c>akka</c> for Akka.NET's split-brain resolver, <c>store</c> for our downing provider.</summary>
@@ -27,7 +29,8 @@ internal static class StockServer
         var self = settings["Stock:Link"]!;
         var seeds = settings["Stock:Seeds"]!.Split(',');
 
-        // A first seed node that restarts inside a partition would form a second cluster, so it is one only at its first start.
+        // A first seed node that restarts inside a partition would form a second cluster, so it is one only at its
+        // first start.
         var started = Path.Combine(settings["Cluster:Data"]!, "started");
         if (File.Exists(started))
             seeds = [.. seeds.Where(seed => seed != self)];

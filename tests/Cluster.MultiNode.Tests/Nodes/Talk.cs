@@ -6,7 +6,9 @@ using ActorCluster.Demo.Histories;
 
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>Users who talk without a break while something happens to the nodes; each in a room of its own and all in one.</summary>
+/// <summary>
+/// Users who talk without a break while something happens to the nodes; each in a room of its own and all in one.
+/// </summary>
 internal sealed class Talk : IAsyncDisposable
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(10);
@@ -18,7 +20,10 @@ internal sealed class Talk : IAsyncDisposable
     /// <summary>Messages that were acknowledged.</summary>
     public int Acknowledged => _users.Sum(u => u.Acknowledged.Count);
 
-    /// <summary>The message that waited longest for its acknowledgement since the last call: how long, whose, and when it was said.</summary>
+    /// <summary>
+    /// The message that waited longest for its acknowledgement since the last call: how long, whose, and when it was
+    /// said.
+    /// </summary>
     public string TakeLongestWait()
     {
         var longest = _users.Select(u => u.TakeLongest()).MaxBy(l => l.Wait);
@@ -48,7 +53,9 @@ internal sealed class Talk : IAsyncDisposable
     /// <param name="when">What has happened.</param>
     /// <param name="limit">How long at most.</param>
     /// <param name="messages">How many.</param>
-    /// <param name="except">A node whose users need not be: it is frozen, and their client will find that out in its own time.</param>
+    /// <param name="except">
+    /// A node whose users need not be: it is frozen, and their client will find that out in its own time.
+    /// </param>
     public Task<TimeSpan> GoesOnAsync(string when, TimeSpan limit, int messages = 1, SampleNode? except = null)
     {
         var from = _users.Where(u => u.Node != except?.Name).ToDictionary(u => u, u => u.Acknowledged.Count);
@@ -69,7 +76,9 @@ internal sealed class Talk : IAsyncDisposable
         );
     }
 
-    /// <summary>Ends the talk once every command that was begun is answered. To be called before it is judged.</summary>
+    /// <summary>
+    /// Ends the talk once every command that was begun is answered. To be called before it is judged.
+    /// </summary>
     public async Task EndAsync()
     {
         await _enough.CancelAsync();
@@ -78,7 +87,10 @@ internal sealed class Talk : IAsyncDisposable
             await user.DisposeAsync(); // What was delivered stands still from here on.
     }
 
-    /// <summary>Everything that is wrong between what was acknowledged, what was delivered and what the store has; empty if nothing is.</summary>
+    /// <summary>
+    /// Everything that is wrong between what was acknowledged, what was delivered and what the store has; empty if
+    /// nothing is.
+    /// </summary>
     public string Judge(string store) => Judge(JournalReader.Read(store));
 
     /// <summary>The same, of rows that were read already.</summary>

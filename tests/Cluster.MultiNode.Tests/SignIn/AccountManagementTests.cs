@@ -148,13 +148,13 @@ public sealed class AccountManagementTests
     {
         var directory = new AccountDirectory(
             server.Get<SampleStore>(),
-            server.Get<AccountBook>(),
+            server.Get<ProfileRepository>(),
             null!,
             server.Get<SignInOptions>()
         );
         using var bob = await SignedInAsync(server, "register", "bob");
         server.Get<Accounts>().Add(new Account("kim", "no hash", IsAdmin: false));
-        server.Get<AccountBook>().SetDisplayName("kim", "Kim Lee");
+        server.Get<ProfileRepository>().SetDisplayName("kim", "Kim Lee");
         server.TakeChangedProfiles();
 
         await RenameBobAsync("\u041aim  Lee");

@@ -34,7 +34,7 @@ public sealed class AccountNameTests
     [InlineData("a\u0300\u0316\u0317\u0318\u0319\u0320", "")]
     public void Each_name_has_one_spelling_or_is_refused(string given, string name)
     {
-        var read = AccountName.Read(given);
+        var read = AccountName.Parse(given);
         Assert.Equal((name, name.Length == 0), (read.Name, read.Fault is not null));
     }
 
@@ -43,16 +43,16 @@ public sealed class AccountNameTests
     [InlineData("ann!", "'!'.")]
     [InlineData("an\u200Bn", "U+200B")]
     public void A_forbidden_character_is_named_as_people_know_it(string given, string named) =>
-        Assert.Contains(named, AccountName.Read(given).Fault, StringComparison.Ordinal);
+        Assert.Contains(named, AccountName.Parse(given).Fault, StringComparison.Ordinal);
 
     [Fact]
     public void Names_have_64_characters_at_most()
     {
-        Assert.Null(AccountName.Read(new string('x', 64)).Fault);
-        Assert.Null(AccountName.Read(string.Concat(Enumerable.Repeat("e\u0301", 64))).Fault);
+        Assert.Null(AccountName.Parse(new string('x', 64)).Fault);
+        Assert.Null(AccountName.Parse(string.Concat(Enumerable.Repeat("e\u0301", 64))).Fault);
         Assert.Equal(
             "The name has 65 characters; 64 are allowed. Some letters count as two.",
-            AccountName.Read(new string('x', 65)).Fault
+            AccountName.Parse(new string('x', 65)).Fault
         );
     }
 

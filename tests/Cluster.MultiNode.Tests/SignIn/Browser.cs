@@ -4,7 +4,10 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
-/// <summary>Keeps cookies and follows no link by itself. Like Safari, it takes Secure cookies over HTTPS only, and also at localhost.</summary>
+/// <summary>
+/// Keeps cookies and follows no link by itself. Like Safari, it takes Secure cookies over HTTPS only, and also at
+/// localhost.
+/// </summary>
 internal sealed class Browser : IDisposable
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });

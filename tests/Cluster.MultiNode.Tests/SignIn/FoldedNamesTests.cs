@@ -19,7 +19,7 @@ public sealed class FoldedNamesTests
     {
         var store = server.Get<SampleStore>().Address;
         var table = store.Table("sample_profile");
-        await using var line = new StoreLine(store);
+        await using var line = new StoreConnection(store);
         var insert = $"INSERT INTO {table} VALUES(@name, 'أحمد', 'outdated', 0)";
         await line.TransactAsync(db =>
             db.RunAllAsync(

@@ -79,10 +79,10 @@ public sealed class ProxySignInTests : IDisposable
     public void Whoever_asks_stands_behind_all_proxies(string from, string said, string source)
     {
         var proxy = new ProxyOptions();
-        Assert.True(proxy.TakeFrom("10.0.0.0/24"));
+        Assert.True(proxy.TryAddNetworks("10.0.0.0/24"));
         var context = new DefaultHttpContext { Connection = { RemoteIpAddress = IPAddress.Parse(from) } };
         context.Request.Headers["X-Forwarded-For"] = said;
-        Assert.Equal(source, new ProxySignIn(proxy).SourceOf(context));
+        Assert.Equal(source, new ProxySignIn(proxy).GetThrottleKey(context));
     }
 
     [Fact]

@@ -17,5 +17,5 @@ public sealed class ReturnPathTests
     [InlineData("https://elsewhere.example", "/")]
     [InlineData("javascript:alert(1)", "/")]
     public void Only_paths_of_this_server_lead_on(string? wanted, string path) =>
-        Assert.Equal(path, ReturnPath.Of(wanted));
+        Assert.Equal(path, ReturnPath.Sanitize(wanted));
 }

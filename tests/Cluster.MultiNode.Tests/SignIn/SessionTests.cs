@@ -7,7 +7,10 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
-/// <summary>Sessions of the sample's accounts, which are ended on one node or in the database while they are in use on another node.</summary>
+/// <summary>
+/// Sessions of the sample's accounts, which are ended on one node or in the database while they are in use on another
+/// node.
+/// </summary>
 [Collection(nameof(NodeProcesses))]
 public sealed class SessionTests : IAsyncDisposable
 {

@@ -23,7 +23,7 @@ internal sealed class SignInServer : IAsyncDisposable
     public Uri Url => new(_app.Urls.Single());
 
     /// <summary>The one-time code, as in the log.</summary>
-    public string? Code => _app.Services.GetRequiredService<Accounts>().FirstAdminCode();
+    public string? Code => _app.Services.GetRequiredService<Accounts>().GetFirstAdminCode();
 
     /// <param name="folder">Where the database is, if no setting says otherwise.</param>
     /// <param name="settings">Keys and values.</param>
@@ -46,14 +46,14 @@ internal sealed class SignInServer : IAsyncDisposable
         foreach (var (key, value) in settings)
             builder.Configuration[key] = value;
         builder.Services.AddSingleton(time);
-        var store = StoreLocation.Of(
+        var store = StoreLocation.Resolve(
             new StoreOptions
             {
                 Postgres = builder.Configuration["Cluster:Store:Postgres"] ?? "",
                 Sqlite = folder.At("cluster.db"),
             }
         );
-        await StorePreparation.RunAsync(store, SampleStore.Migrations, waits: _ => { });
+        await StorePreparation.RunAsync(store, SampleStore.Migrations, onWait: _ => { });
         builder.Services.AddSignIn(builder.Configuration);
         builder
             .Services.AddSingleton(new SampleStore(store))

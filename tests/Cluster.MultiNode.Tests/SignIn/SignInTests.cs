@@ -263,7 +263,7 @@ public sealed class SignInTests : IDisposable
         time.Advance(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 
-        using (var db = new SampleStore(StoreLocation.OfFile(_folder.At("cluster.db"))).Open())
+        using (var db = new SampleStore(StoreLocation.ForSqliteFile(_folder.At("cluster.db"))).Open())
             Assert.Equal(1, db.Run("DELETE FROM sample_first_admin"));
         time.Advance(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());

@@ -16,19 +16,19 @@ public sealed class ThrottleTests
     {
         for (var i = 0; i < Throttle.NameFailuresMax; i++)
         {
-            Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));
-            _throttle.Fail("here", "ann");
+            Assert.Equal(TimeSpan.Zero, _throttle.GetWait("here", "ann"));
+            _throttle.RecordFailure("here", "ann");
             _clock.Advance(TimeSpan.FromSeconds(5));
         }
-        Assert.Equal(TimeSpan.FromSeconds(35), _throttle.WaitOf("here", "ann"));
+        Assert.Equal(TimeSpan.FromSeconds(35), _throttle.GetWait("here", "ann"));
         Assert.Equal(
             (TimeSpan.Zero, TimeSpan.Zero),
-            (_throttle.WaitOf("here", "bob"), _throttle.WaitOf("there", "ann"))
+            (_throttle.GetWait("here", "bob"), _throttle.GetWait("there", "ann"))
         );
         _clock.Advance(TimeSpan.FromSeconds(35));
-        Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));
-        _throttle.Fail("here", "ann");
-        Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));
+        Assert.Equal(TimeSpan.Zero, _throttle.GetWait("here", "ann"));
+        _throttle.RecordFailure("here", "ann");
+        Assert.Equal(TimeSpan.Zero, _throttle.GetWait("here", "ann"));
     }
 
     [Fact]
@@ -36,12 +36,12 @@ public sealed class ThrottleTests
     {
         for (var i = 0; i < Throttle.SourceFailuresMax; i++)
         {
-            Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here"));
-            _throttle.Fail("here", $"name {i}");
+            Assert.Equal(TimeSpan.Zero, _throttle.GetWait("here"));
+            _throttle.RecordFailure("here", $"name {i}");
         }
         Assert.Equal(
             (Throttle.Window, Throttle.Window, TimeSpan.Zero),
-            (_throttle.WaitOf("here"), _throttle.WaitOf("here", "ann"), _throttle.WaitOf("there", "ann"))
+            (_throttle.GetWait("here"), _throttle.GetWait("here", "ann"), _throttle.GetWait("there", "ann"))
         );
     }
 
@@ -50,18 +50,18 @@ public sealed class ThrottleTests
     {
         foreach (var name in (string[])["first", "second"])
             for (var i = 0; i < Throttle.NameFailuresMax; i++)
-                _throttle.Fail("here", name);
+                _throttle.RecordFailure("here", name);
         for (var i = 3; i < Throttle.CountsMax; i++)
-            _throttle.Fail($"elsewhere {i}"); // With the count of the first source, there is room for all.
+            _throttle.RecordFailure($"elsewhere {i}"); // With the count of the first source, there is room for all.
         Assert.Equal(
             (Throttle.Window, Throttle.Window),
-            (_throttle.WaitOf("here", "first"), _throttle.WaitOf("here", "second"))
+            (_throttle.GetWait("here", "first"), _throttle.GetWait("here", "second"))
         );
-        _throttle.Fail("one more");
-        _throttle.Fail("another one");
+        _throttle.RecordFailure("one more");
+        _throttle.RecordFailure("another one");
         Assert.Equal(
             (TimeSpan.Zero, Throttle.Window),
-            (_throttle.WaitOf("here", "first"), _throttle.WaitOf("here", "second"))
+            (_throttle.GetWait("here", "first"), _throttle.GetWait("here", "second"))
         );
     }
 }

@@ -7,7 +7,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorCluster.SignalR.Tests;
 
-/// <summary>A hub connection over a pipe. It reads only when the test asks, and its methods take no arguments or one string.</summary>
+/// <summary>
+/// A hub connection over a pipe. It reads only when the test asks, and its methods take no arguments or one string.
+/// </summary>
 internal sealed class FakeClient : IInvocationBinder, IDuplexPipe
 {
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

@@ -6,7 +6,10 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.SignalR.Tests;
 
-/// <summary>Backplanes that hand each other their frames, under a clock that moves by a microsecond a reading, or as the test says.</summary>
+/// <summary>
+/// Backplanes that hand each other their frames, under a clock that moves by a microsecond a reading, or as the test
+/// says.
+/// </summary>
 internal sealed class MemoryNet : TimeProvider
 {
     private readonly ConcurrentDictionary<(long From, long To), bool> _cuts = [];

@@ -14,8 +14,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.SignalR.Tests;
 
 /// <summary>
-/// Web servers in a cluster with Akka.NET's default settings. Two have the backplane from the start, and a third member has none.
-/// All that passes between members goes through relays.
+/// Web servers in a cluster with Akka.NET's default settings. Two have the backplane from the start, and a third member
+/// has none. All that passes between members goes through relays.
 /// </summary>
 public sealed class StockCluster : IAsyncLifetime
 {

@@ -115,7 +115,7 @@ public sealed class LinkTests
             var bytes = new byte[length];
             new Random(Written.Count).NextBytes(bytes);
             link.Write(bytes);
-            Written.Add((bytes, link.SettledAsync(now)));
+            Written.Add((bytes, link.WaitUntilAppliedAsync(now)));
         }
     }
 }

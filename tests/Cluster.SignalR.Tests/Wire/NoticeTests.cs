@@ -8,7 +8,7 @@ public sealed class NoticeTests
     [
         new Notice.Connected(7, "c", null),
         new Notice.Disconnected(7, "c"),
-        new Notice.Grouped(7, "c", "\ud800", true),
+        new Notice.GroupChanged(7, "c", "\ud800", true),
         new Notice.Send(new Target(7, TargetKind.Groups, ["g", ""]) { Except = ["c"] }, [s_payload]),
         new Notice.SetGroup("i", 7, "c", "g", false),
         new Notice.Close("i", new Target(7, TargetKind.Users, ["u"]), "why"),

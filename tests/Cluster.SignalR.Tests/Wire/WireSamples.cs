@@ -1,7 +1,9 @@
 namespace ActorCluster.SignalR.Tests;
 
 /// <summary>Frames and notices with every field set, and the names by which backplanes find each other.</summary>
-/// <remarks><c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.</remarks>
+/// <remarks>
+/// <c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.
+/// </remarks>
 internal static class WireSamples
 {
     public static readonly FrameSerializer Serializer = new(null!);
@@ -19,7 +21,7 @@ internal static class WireSamples
         new Notice.Connected(11, "connection", "ann"),
         new Notice.Connected(12, "connection", null),
         new Notice.Disconnected(13, "connection"),
-        new Notice.Grouped(14, "connection", "会議", true),
+        new Notice.GroupChanged(14, "connection", "会議", true),
         .. ((TargetKind[])[TargetKind.All, TargetKind.Groups, TargetKind.Users, TargetKind.Connections]).Select(
             kind => new Notice.Send(new Target(15, kind, ["one", "two"]) { Except = ["three"] }, s_forms)
         ),

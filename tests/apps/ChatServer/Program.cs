@@ -5,7 +5,10 @@ using Akka.Hosting;
 
 namespace ChatServer;
 
-/// <summary>The README's server, for tests with <c>WebApplicationFactory</c>. With <c>--Run=plain</c> it does without <c>ClusterHost</c>.</summary>
+/// <summary>
+/// The README's server, for tests with <c>WebApplicationFactory</c>. With <c>--Run=plain</c> it does without
+/// <c>ClusterHost</c>.
+/// </summary>
 public sealed class Program
 {
     public static async Task<int> Main(string[] args)

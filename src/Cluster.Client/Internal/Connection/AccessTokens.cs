@@ -31,7 +31,7 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
     /// Returns the token for a connection attempt. If the callback fails, the result carries the previous token,
     /// because the server that issues tokens may be the node that has just failed.
     /// </summary>
-    public async Task<TokenResult> ForAttemptAsync(TimeSpan limit, CancellationToken cancel)
+    public async Task<TokenResult> GetForAttemptAsync(TimeSpan limit, CancellationToken cancel)
     {
         var result = await InvokeCallbackAsync(limit, cancel).ConfigureAwait(false);
         if (result.Failure is null)
@@ -59,7 +59,7 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
         {
             try
             {
-                await WaitAsync(DelayOf(expiresAt - Now, failures++), connectionEnded).ConfigureAwait(false);
+                await WaitAsync(GetRenewalDelay(expiresAt - Now, failures++), connectionEnded).ConfigureAwait(false);
                 var token = (await InvokeCallbackAsync(RenewalTimeout, connectionEnded).ConfigureAwait(false)).Value;
                 if (token.Length == 0 || connectionEnded.IsCancellationRequested)
                     continue;
@@ -87,7 +87,7 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
     /// </summary>
     /// <param name="remaining">The token's remaining lifetime.</param>
     /// <param name="failures">The number of consecutive renewals that failed or did not extend the expiry.</param>
-    internal static TimeSpan DelayOf(TimeSpan remaining, int failures) =>
+    internal static TimeSpan GetRenewalDelay(TimeSpan remaining, int failures) =>
         TimeSpan.FromTicks(
             failures == 0
                 ? Math.Max(MinRetryDelay.Ticks, (remaining * RenewAtLifetimeFraction).Ticks)

@@ -36,10 +36,10 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     /// <summary>
     /// The reason why the client aborted the connection, or null if it gave none or has not aborted it.
     /// </summary>
-    public string? GivenUpBecause { get; private set; }
+    public string? AbortReason { get; private set; }
 
     /// <summary>The number of completed socket reads. A change shows that data has arrived.</summary>
-    public int Reads => _readCount;
+    public int ReadCount => _readCount;
 
     /// <summary>The HTTP status with which the server rejected the sign-in; null if it did not.</summary>
     public HttpStatusCode? SignInRejection =>
@@ -59,14 +59,14 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
         else
             Prepare(accessToken);
         options.ConfigureSocket?.Invoke(_socket.Options);
-        using var timeout = Within(limit);
+        using var timeout = CreateTimeoutSource(limit);
         await _socket.ConnectAsync(GatewayAddress.ForSocket(host, options), timeout.Token).ConfigureAwait(false);
     }
 
     /// <summary>
     /// Creates a token source that is cancelled after <paramref name="limit"/>, or when the client stops.
     /// </summary>
-    public CancellationTokenSource Within(TimeSpan limit)
+    public CancellationTokenSource CreateTimeoutSource(TimeSpan limit)
     {
         var source = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         source.CancelAfter(limit);
@@ -131,9 +131,9 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     public void Abort() => _socket.Abort();
 
     /// <summary>Records the reason and aborts the connection, which ends the pending receive.</summary>
-    public void GiveUp(string reason)
+    public void AbortWithReason(string reason)
     {
-        GivenUpBecause = reason;
+        AbortReason = reason;
         Abort();
     }
 

@@ -84,7 +84,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         lock (_gate)
         {
             ThrowIfNotSendable(command.Kind, command.Body);
-            if (!_session.HasPlace(_options.WaitingMax))
+            if (!_session.HasCapacity(_options.WaitingMax))
                 throw new ClusterClientException(
                     ErrorCodes.TooManyWaiting,
                     $"{_options.WaitingMax} commands wait for a connection; "
@@ -98,22 +98,22 @@ internal sealed class ClientDriver : IAsyncDisposable
 
     /// <summary>Subscribes to an entity's events.</summary>
     /// <inheritdoc cref="ThrowIfNotSendable" path="/exception" />
-    public void Follow(FollowedEntity stream)
+    public void Subscribe(EntitySubscription stream)
     {
         lock (_gate)
         {
             ThrowIfNotSendable(CommandKind.Follow, stream.Body());
-            _session.Entities.Follow(stream, _callerEffects);
+            _session.Entities.Subscribe(stream, _callerEffects);
             QueueFramesAndTimers(_callerEffects);
             _callerEffects.Clear();
         }
     }
 
-    public void Unfollow(FollowedEntity stream)
+    public void Unsubscribe(EntitySubscription stream)
     {
         lock (_gate)
         {
-            _session.Entities.Unfollow(stream, _callerEffects);
+            _session.Entities.Unsubscribe(stream, _callerEffects);
             QueueFramesAndTimers(_callerEffects);
             _callerEffects.Clear();
         }
@@ -132,7 +132,7 @@ internal sealed class ClientDriver : IAsyncDisposable
     {
         if (_endError is not null)
             throw new ClusterClientException(_endError.Code, _endError.Message, _endError.InnerException);
-        if (body.Length + ClientFrames.HeadBytesMax > _session.FrameBytesMax)
+        if (body.Length + ClientFrames.HeaderBytesMax > _session.FrameBytesMax)
             throw new ArgumentException(
                 $"The command '{kind}' takes {body.Length} bytes; "
                     + $"the server accepts frames of {_session.FrameBytesMax}. Send less at a time."
@@ -174,7 +174,7 @@ internal sealed class ClientDriver : IAsyncDisposable
             {
                 var reason = await RunConnectionAsync(effects).ConfigureAwait(false);
                 lock (_gate)
-                    _session.Lost(reason, Now, effects);
+                    _session.OnLost(reason, Now, effects);
                 ApplyEffects(effects);
             }
         }
@@ -221,7 +221,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         if (pause > TimeSpan.Zero)
             await Task.Delay(pause, _options.Time, _stop).ConfigureAwait(false);
 
-        var token = await _tokens.ForAttemptAsync(attempt.Limit, _stop).ConfigureAwait(false);
+        var token = await _tokens.GetForAttemptAsync(attempt.Limit, _stop).ConfigureAwait(false);
         if (token.Failure is { } failure && token.Value.Length == 0)
             return failure;
         lock (_gate)
@@ -242,11 +242,11 @@ internal sealed class ClientDriver : IAsyncDisposable
         catch (WebSocketException) when (connection.SignInRejection is { } status)
         {
             lock (_gate)
-                return _session.SignInRejected((int)status, hasCallback: _options.AccessToken is not null);
+                return _session.OnSignInRejected((int)status, hasCallback: _options.AccessToken is not null);
         }
-        catch (Exception) when (connection.GivenUpBecause is not null)
+        catch (Exception) when (connection.AbortReason is not null)
         {
-            return connection.GivenUpBecause;
+            return connection.AbortReason;
         }
         catch (OperationCanceledException) when (!_stop.IsCancellationRequested)
         {
@@ -274,7 +274,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         lock (_gate)
         {
             _connection = connection;
-            _session.Opened(effects);
+            _session.OnOpened(effects);
             QueueFramesAndTimers(effects);
         }
         ApplyEffects(effects);
@@ -288,7 +288,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         CancellationToken connectionEnded
     )
     {
-        var limit = connection.Within(welcomeTimeout);
+        var limit = connection.CreateTimeoutSource(welcomeTimeout);
         try
         {
             while (true)
@@ -298,7 +298,7 @@ internal sealed class ClientDriver : IAsyncDisposable
                 bool welcomed;
                 lock (_gate)
                 {
-                    _session.Received(frame.Span, Now, effects);
+                    _session.OnReceived(frame.Span, Now, effects);
                     QueueFramesAndTimers(effects);
                     welcomed = _session.IsUp;
                 }
@@ -344,7 +344,7 @@ internal sealed class ClientDriver : IAsyncDisposable
                 case ClientEffect.Complete(var command, var reply):
                     command.TrySetResult(reply);
                     break;
-                case ClientEffect.Tell(var change):
+                case ClientEffect.ReportConnectionChange(var change):
                     _events.RaiseConnectionChanged(change);
                     if (change is ConnectionChange.Connected)
                         _welcomed.TrySetResult();
@@ -387,7 +387,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
         lock (_gate)
         {
-            _session.Due(timer, _callerEffects);
+            _session.OnTimer(timer, _callerEffects);
             QueueFramesAndTimers(_callerEffects);
             _callerEffects.Clear(); // A timer produces only Send effects.
         }
@@ -403,7 +403,7 @@ internal sealed class ClientDriver : IAsyncDisposable
             QueueFramesAndTimers(_callerEffects);
             foreach (var effect in _callerEffects)
                 if (effect is ClientEffect.Disconnect(var reason))
-                    connection.GiveUp(reason);
+                    connection.AbortWithReason(reason);
             _callerEffects.Clear();
         }
     }
@@ -424,7 +424,7 @@ internal sealed class ClientDriver : IAsyncDisposable
     private void Finish(ClusterClientException error)
     {
         IReadOnlyList<PendingCommand> unfinished;
-        IReadOnlyList<FollowedEntity> streams;
+        IReadOnlyList<EntitySubscription> streams;
         lock (_gate)
         {
             _endError ??= error;

@@ -30,7 +30,7 @@ internal sealed class SilenceWatch : IDisposable
     // before the server counts as silent.
     private void Check()
     {
-        var reads = _connection.Reads;
+        var reads = _connection.ReadCount;
         if (Interlocked.Exchange(ref _reads, reads) != reads || !_connection.IsReading)
         {
             Volatile.Write(ref _silentChecks, 0);
@@ -40,6 +40,6 @@ internal sealed class SilenceWatch : IDisposable
         if (silentChecks == ChecksPerLimit / 3)
             _ping();
         else if (silentChecks == ChecksPerLimit)
-            _connection.GiveUp($"The server was silent for the SilenceLimit of {_limit}.");
+            _connection.AbortWithReason($"The server was silent for the SilenceLimit of {_limit}.");
     }
 }

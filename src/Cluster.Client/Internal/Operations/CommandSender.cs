@@ -14,8 +14,12 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
     /// A field cannot be serialized, which is thrown synchronously, or the command exceeds the frame size limit, which
     /// fails the task.
     /// </exception>
-    public Task<Answer> SendAsync(CommandKind kind, string room, CommandFields fields, CancellationToken cancel) =>
-        SubmitAndWaitAsync(new PendingCommand(kind, room, ClientFrames.Body(kind, room, fields)), cancel);
+    public Task<CommandReply> SendAsync(
+        CommandKind kind,
+        string room,
+        CommandFields fields,
+        CancellationToken cancel
+    ) => SubmitAndWaitAsync(new PendingCommand(kind, room, ClientFrames.Body(kind, room, fields)), cancel);
 
     /// <summary>
     /// Sends a command to a room and returns the sequence number in the reply. All errors, including an empty room
@@ -30,14 +34,14 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
 
     /// <summary>
     /// Sends a command and returns its result. <typeparamref name="T"/> must match the type that
-    /// <see cref="ServerFrame.FoundBy"/> returns for the kind. All errors fail the task.
+    /// <see cref="ServerFrame.ToResult"/> returns for the kind. All errors fail the task.
     /// </summary>
     public async Task<T> SendForResultAsync<T>(
         CommandKind kind,
         string room,
         CommandFields fields,
         CancellationToken cancel
-    ) => (T)(await SendAsync(kind, room, fields, cancel).ConfigureAwait(false)).Found!;
+    ) => (T)(await SendAsync(kind, room, fields, cancel).ConfigureAwait(false)).Result!;
 
     /// <summary>
     /// Sends a new access token, and returns the time until it expires, or null if it does not expire.
@@ -45,17 +49,17 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
     public Task<TimeSpan?> RenewTokenAsync(string token, CancellationToken cancel) =>
         SendForResultAsync<TimeSpan?>(CommandKind.Renew, "", new() { AccessToken = token }, cancel);
 
-    private async Task<Answer> SubmitAndWaitAsync(PendingCommand command, CancellationToken cancel)
+    private async Task<CommandReply> SubmitAndWaitAsync(PendingCommand command, CancellationToken cancel)
     {
         driver.Submit(command);
-        Answer reply;
+        CommandReply reply;
         try
         {
             reply = await command.Task.WaitAsync(options.CommandTimeout, options.Time, cancel).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
-            command.Abandoned = true;
+            command.IsAbandoned = true;
             throw new TimeoutException(
                 $"No answer to '{command.Kind}' within the CommandTimeout of {options.CommandTimeout}; "
                     + "it may still take effect."
@@ -63,13 +67,13 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
         }
         catch (OperationCanceledException)
         {
-            command.Abandoned = true;
+            command.IsAbandoned = true;
             throw;
         }
         if (reply.Code is not null)
             throw new CommandRefusedException(reply.Code, reply.Message ?? "")
             {
-                Starts = reply.Found as DateTimeOffset?,
+                Starts = reply.Result as DateTimeOffset?,
             };
         return reply;
     }

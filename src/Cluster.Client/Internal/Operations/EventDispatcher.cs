@@ -50,10 +50,10 @@ internal sealed class EventDispatcher(Func<string, ClientConference> getConferen
             case ClientEffect.Typing(var typing):
                 Typing?.Invoke(typing);
                 break;
-            case ClientEffect.Grow(var growth):
+            case ClientEffect.MessageGrew(var growth):
                 MessageGrew?.Invoke(growth);
                 break;
-            case ClientEffect.People(var statuses):
+            case ClientEffect.PresenceChanged(var statuses):
                 PeopleChanged?.Invoke(statuses);
                 break;
             case ClientEffect.ReadElsewhere(var position):

@@ -17,14 +17,14 @@ internal static class ClientFrames
     /// <summary>
     /// The maximum number of bytes that the header (<c>op</c>, <c>id</c> and <c>prev</c>) adds to a command's body.
     /// </summary>
-    public const int HeadBytesMax = 80;
+    public const int HeaderBytesMax = 80;
 
     /// <summary>
     /// Returns the <c>hello</c> frame, which opens or resumes a session. It requests at most
     /// <paramref name="newestMax"/> missed items per room. Conferences are exempt, because their state is built from
     /// all their items.
     /// </summary>
-    public static byte[] Hello(string? token, IEnumerable<FollowedRoom> rooms, int? newestMax, bool wantsReads) =>
+    public static byte[] Hello(string? token, IEnumerable<RoomSubscription> rooms, int? newestMax, bool wantsReads) =>
         Write(json =>
         {
             json.WriteString("op"u8, "hello"u8);
@@ -115,7 +115,7 @@ internal static class ClientFrames
     /// </summary>
     public static byte[] Command(byte[] body, long id, long prev)
     {
-        Span<byte> header = stackalloc byte[HeadBytesMax];
+        Span<byte> header = stackalloc byte[HeaderBytesMax];
         var length = Append(header, 0, "{\"op\":\"cmd\",\"id\":"u8);
         length = Append(header, length, id);
         if (prev > 0)

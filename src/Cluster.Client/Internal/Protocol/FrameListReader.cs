@@ -58,7 +58,7 @@ internal static class FrameListReader
                 else if (json.TryMoveToValue("unread"u8))
                     room = room with { Unread = json.GetInt32() };
                 else if (json.TryMoveToValue("at"u8))
-                    room = room with { At = RoomItemReader.TimeOf(json.GetInt64()) };
+                    room = room with { At = RoomItemReader.FromUnixMs(json.GetInt64()) };
                 else
                     json.Skip();
             }
@@ -106,7 +106,7 @@ internal static class FrameListReader
                 else if (json.TryMoveToValue("text"u8))
                     status = status with { Text = json.GetString() ?? "" };
                 else if (json.TryMoveToValue("seen"u8))
-                    status = status with { LastSeen = RoomItemReader.TimeOf(json.GetInt64()) };
+                    status = status with { LastSeen = RoomItemReader.FromUnixMs(json.GetInt64()) };
                 else
                     json.Skip();
             }

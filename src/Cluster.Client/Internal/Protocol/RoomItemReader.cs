@@ -14,7 +14,7 @@ internal static class RoomItemReader
     /// <summary>
     /// Converts Unix milliseconds to a time. The bounds are the range of <see cref="DateTimeOffset"/>.
     /// </summary>
-    public static DateTimeOffset TimeOf(long at) =>
+    public static DateTimeOffset FromUnixMs(long at) =>
         at is > -62_135_596_800_000 and < 253_402_300_800_000
             ? DateTimeOffset.FromUnixTimeMilliseconds(at)
             : throw new JsonException($"An item's 'at' is {at}, which is not a time in milliseconds since 1970.");
@@ -70,7 +70,7 @@ internal static class RoomItemReader
             else if (json.TryMoveToValue("whom"u8))
                 whom = StringPool.Get(ref json);
             else if (json.TryMoveToValue("media"u8))
-                media = ReadTexts(ref json);
+                media = ReadStrings(ref json);
             else if (json.TryMoveToValue("reply"u8))
                 reply = json.GetInt64();
             else if (json.TryMoveToValue("of"u8))
@@ -96,7 +96,7 @@ internal static class RoomItemReader
             else
                 json.Skip();
         }
-        return new RoomItem(from == 0 ? seq : from, seq, kind, user, text ?? "", TimeOf(at), joined, left, members)
+        return new RoomItem(from == 0 ? seq : from, seq, kind, user, text ?? "", FromUnixMs(at), joined, left, members)
         {
             Deed = act.Length > 0 ? new ConferenceDeed(act, whom, media ?? []) : null,
             Reply = reply,
@@ -114,7 +114,7 @@ internal static class RoomItemReader
         };
     }
 
-    public static List<string> ReadTexts(ref Utf8JsonReader json)
+    public static List<string> ReadStrings(ref Utf8JsonReader json)
     {
         var texts = new List<string>();
         while (json.Read() && json.TokenType == JsonTokenType.String)
@@ -153,7 +153,7 @@ internal static class RoomItemReader
         {
             var emoji = StringPool.Get(ref json);
             json.Read();
-            reactions[emoji] = ReadTexts(ref json);
+            reactions[emoji] = ReadStrings(ref json);
         }
         return reactions;
     }

@@ -44,7 +44,7 @@ internal sealed class ServerFrame
     public long Head { get; private set; }
 
     /// <summary>In a <c>grow</c> frame: the sequence number of the streamed message.</summary>
-    public long Of { get; private set; }
+    public long TargetSeq { get; private set; }
 
     /// <summary>In a <c>grow</c> frame: the new text.</summary>
     public string Text { get; private set; } = "";
@@ -103,7 +103,7 @@ internal sealed class ServerFrame
     /// Builds the result of a command of this kind from the reply. Returns null for a command that returns only a
     /// sequence number.
     /// </summary>
-    public object? FoundBy(CommandKind kind) =>
+    public object? ToResult(CommandKind kind) =>
         kind switch
         {
             CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
@@ -138,7 +138,7 @@ internal sealed class ServerFrame
         };
 
     public EntityEvent ToEntityEvent() =>
-        new(Seq, RoomItemReader.TimeOf(AtUnixMs), User.Length > 0 ? User : null, _name, _data ?? default);
+        new(Seq, RoomItemReader.FromUnixMs(AtUnixMs), User.Length > 0 ? User : null, _name, _data ?? default);
 
     public ReadPosition ToReadPosition() =>
         new()
@@ -208,7 +208,7 @@ internal sealed class ServerFrame
         _rooms = null;
         _found = null;
         _state = null;
-        Id = Seq = Of = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
+        Id = Seq = TargetSeq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
         Starts = null;
         Retry = Resumed = Stale = Replaces = false;
@@ -230,7 +230,7 @@ internal sealed class ServerFrame
         else if (json.TryMoveToValue("items"u8))
             RoomItemReader.Read(ref json, _items);
         else if (json.TryMoveToValue("of"u8))
-            Of = json.GetInt64();
+            TargetSeq = json.GetInt64();
         else if (json.TryMoveToValue("text"u8))
             Text = json.GetString() ?? "";
         else if (json.TryMoveToValue("replace"u8))
@@ -292,7 +292,7 @@ internal sealed class ServerFrame
         else if (json.TryMoveToValue("expiresInMs"u8))
             ExpiresIn = TimeSpan.FromMilliseconds(Math.Clamp(json.GetDouble(), 0, ExpiryMaxMs));
         else if (json.TryMoveToValue("unknown"u8))
-            _unknownUsers = RoomItemReader.ReadTexts(ref json);
+            _unknownUsers = RoomItemReader.ReadStrings(ref json);
         else if (json.TryMoveToValue("profiles"u8))
             _profiles = FrameListReader.ReadProfiles(ref json);
         else if (json.TryMoveToValue("partial"u8))
@@ -300,13 +300,13 @@ internal sealed class ServerFrame
         else if (json.TryMoveToValue("admin"u8))
             _isAdmin = json.GetBoolean();
         else if (json.TryMoveToValue("users"u8))
-            Users = RoomItemReader.ReadTexts(ref json);
+            Users = RoomItemReader.ReadStrings(ref json);
         else if (json.TryMoveToValue("listed"u8))
             _listed = FrameListReader.ReadListedRooms(ref json);
         else if (json.TryMoveToValue("behind"u8))
             _nextPageCursor = json.GetString();
         else if (json.TryMoveToValue("blocked"u8))
-            _blocked = RoomItemReader.ReadTexts(ref json);
+            _blocked = RoomItemReader.ReadStrings(ref json);
         else if (json.TryMoveToValue("title"u8))
             _title = json.GetString() ?? "";
         else if (json.TryMoveToValue("topic"u8))

@@ -10,7 +10,7 @@ internal abstract record ClientEffect
     public sealed record Send(byte[] Frame) : ClientEffect;
 
     /// <summary>Completes a command with the server's reply.</summary>
-    public sealed record Complete(PendingCommand Command, Answer Answer) : ClientEffect;
+    public sealed record Complete(PendingCommand Command, CommandReply Answer) : ClientEffect;
 
     /// <summary>Fails a command whose outcome is unknown, because the server has issued a new client id.</summary>
     public sealed record Reset(PendingCommand Command) : ClientEffect;
@@ -31,7 +31,7 @@ internal abstract record ClientEffect
     public sealed record Typing(RoomTyping Notification) : ClientEffect;
 
     /// <summary>Raises <see cref="ClusterClient.MessageGrew"/>.</summary>
-    public sealed record Grow(MessageGrowth Growth) : ClientEffect;
+    public sealed record MessageGrew(MessageGrowth Growth) : ClientEffect;
 
     /// <summary>Raises <see cref="ClusterClient.RoomsChanged"/>.</summary>
     public sealed record RoomsChanged : ClientEffect;
@@ -40,7 +40,7 @@ internal abstract record ClientEffect
     public sealed record ReadElsewhere(ReadPosition Position) : ClientEffect;
 
     /// <summary>Raises <see cref="ClusterClient.PeopleChanged"/>.</summary>
-    public sealed record People(IReadOnlyList<PersonStatus> Statuses) : ClientEffect;
+    public sealed record PresenceChanged(IReadOnlyList<PersonStatus> Statuses) : ClientEffect;
 
     /// <summary>
     /// Raises <see cref="ClusterClient.RoomEnded"/>, or <see cref="ClientConference.Ended"/> for a conference.
@@ -48,21 +48,21 @@ internal abstract record ClientEffect
     public sealed record EndRoom(RoomEnded Room) : ClientEffect;
 
     /// <summary>Passes an entity's event to its subscriber.</summary>
-    public sealed record DeliverEvent(FollowedEntity Stream, EntityEvent Event) : ClientEffect;
+    public sealed record DeliverEvent(EntitySubscription Stream, EntityEvent Event) : ClientEffect;
 
     /// <summary>Notifies an entity's subscriber that the events after <c>After</c> no longer exist.</summary>
-    public sealed record RewindEntity(FollowedEntity Stream, long After) : ClientEffect;
+    public sealed record RewindEntity(EntitySubscription Stream, long After) : ClientEffect;
 
     /// <summary>Fails an entity subscription that the server has rejected or ended.</summary>
-    public sealed record EndEntity(FollowedEntity Stream, string Code, string Message) : ClientEffect;
+    public sealed record EndEntity(EntitySubscription Stream, string Code, string Message) : ClientEffect;
 
     /// <summary>Raises <see cref="ClusterClient.ConnectionChanged"/>.</summary>
-    public sealed record Tell(ConnectionChange Change) : ClientEffect;
+    public sealed record ReportConnectionChange(ConnectionChange Change) : ClientEffect;
 
-    /// <summary>Calls <see cref="ClientSession.Due"/> after a delay.</summary>
+    /// <summary>Calls <see cref="ClientSession.OnTimer"/> after a delay.</summary>
     public sealed record SetTimer(TimeSpan After, RetryTimer Timer) : ClientEffect;
 
-    /// <summary>Closes the socket, and then calls <see cref="ClientSession.Lost"/> with this reason.</summary>
+    /// <summary>Closes the socket, and then calls <see cref="ClientSession.OnLost"/> with this reason.</summary>
     public sealed record Disconnect(string Reason) : ClientEffect;
 
     /// <summary>Ends the client, because no host accepts it.</summary>
@@ -74,7 +74,7 @@ internal abstract record ClientEffect
 /// </summary>
 /// <param name="Target">
 /// The object to retry: a <see cref="RetryLane"/>, an unordered <see cref="PendingCommand"/>, or a
-/// <see cref="FollowedRoom"/> with a gap.
+/// <see cref="RoomSubscription"/> with a gap.
 /// </param>
 /// <param name="Connection">The value of <see cref="CommandWindow.Connection"/> when the timer was set.</param>
 internal sealed record RetryTimer(object Target, int Connection);
@@ -91,8 +91,8 @@ internal sealed class RetryLane(string room)
     public long ResendFrom { get; set; }
 
     /// <summary>Whether the backoff is still running.</summary>
-    public bool Waiting { get; set; }
+    public bool IsBackingOff { get; set; }
 
     /// <summary>The number of consecutive rejections, which determines the backoff.</summary>
-    public int Refusals { get; set; }
+    public int Rejections { get; set; }
 }

@@ -9,8 +9,8 @@ namespace ActorCluster.Client;
 /// <remarks>
 /// The class is not thread-safe; one <see cref="ClientDriver"/> owns it. Each input method appends the resulting
 /// actions to <c>effects</c>, in order. For each connection the driver calls <see cref="NextHost"/>,
-/// <see cref="Opened"/>, <see cref="Received"/> for every frame, and finally <see cref="Lost"/>. It also calls
-/// <see cref="Tick"/> every second. A failed attempt goes directly from <see cref="NextHost"/> to <see cref="Lost"/>.
+/// <see cref="OnOpened"/>, <see cref="OnReceived"/> for every frame, and finally <see cref="OnLost"/>. It also calls
+/// <see cref="Tick"/> every second. A failed attempt goes directly from <see cref="NextHost"/> to <see cref="OnLost"/>.
 /// </remarks>
 internal sealed class ClientSession
 {
@@ -110,22 +110,22 @@ internal sealed class ClientSession
     }
 
     /// <summary>Sends the <c>hello</c> frame after the socket has opened.</summary>
-    public void Opened(List<ClientEffect> effects)
+    public void OnOpened(List<ClientEffect> effects)
     {
         _phase = Phase.AwaitingWelcome;
-        effects.Add(new ClientEffect.Send(ClientFrames.Hello(_resumeToken, _rooms.Followed, _newestMax, _wantsReads)));
+        effects.Add(new ClientEffect.Send(ClientFrames.Hello(_resumeToken, _rooms.Active, _newestMax, _wantsReads)));
     }
 
     /// <summary>Handles the end of a connection or the failure of a connection attempt.</summary>
-    public void Lost(string reason, TimeSpan now, List<ClientEffect> effects)
+    public void OnLost(string reason, TimeSpan now, List<ClientEffect> effects)
     {
         if (_phase == Phase.Ended)
             return;
         _phase = Phase.Down;
         if (_isConnectionWelcomed && now - _welcomedAt >= StableConnectionTime)
-            _hosts.Settled();
+            _hosts.ResetBackoff();
         effects.Add(
-            new ClientEffect.Tell(
+            new ClientEffect.ReportConnectionChange(
                 _isConnectionWelcomed
                     ? new ConnectionChange.Lost(reason)
                     : new ConnectionChange.AttemptFailed(_hosts.Current!, reason)
@@ -140,8 +140,8 @@ internal sealed class ClientSession
             EndIfUnrecoverable(reason, effects);
     }
 
-    /// <inheritdoc cref="CommandWindow.HasPlace" />
-    public bool HasPlace(int waitingMax) => _commands.HasPlace(waitingMax);
+    /// <inheritdoc cref="CommandWindow.HasCapacity" />
+    public bool HasCapacity(int waitingMax) => _commands.HasCapacity(waitingMax);
 
     /// <inheritdoc cref="CommandWindow.Submit" />
     public void Submit(PendingCommand command, List<ClientEffect> effects) => _commands.Submit(command, effects);
@@ -155,16 +155,16 @@ internal sealed class ClientSession
     }
 
     /// <summary>Retries the target of a timer that has fired.</summary>
-    public void Due(RetryTimer timer, List<ClientEffect> effects)
+    public void OnTimer(RetryTimer timer, List<ClientEffect> effects)
     {
         if (timer.Connection != _commands.Connection || !IsUp)
             return; // The timer's connection has ended. Each welcome resends all unanswered commands.
         if (timer.Target is RetryLane lane)
-            _commands.Due(lane, effects);
+            _commands.Resend(lane, effects);
         else if (timer.Target is PendingCommand command)
-            _commands.Due(command, effects);
-        else if (timer.Target is FollowedRoom room)
-            _rooms.FillAgain(room);
+            _commands.Resend(command, effects);
+        else if (timer.Target is RoomSubscription room)
+            _rooms.RetryFill(room);
         _commands.Advance(effects);
     }
 
@@ -183,13 +183,13 @@ internal sealed class ClientSession
     }
 
     /// <summary>
-    /// Handles a 401 or 403 response to the WebSocket upgrade, and returns the reason to pass to <see cref="Lost"/>.
+    /// Handles a 401 or 403 response to the WebSocket upgrade, and returns the reason to pass to <see cref="OnLost"/>.
     /// </summary>
     /// <remarks>
     /// A client that has no token callback and was connected before keeps trying, because its credentials may be
     /// renewed elsewhere.
     /// </remarks>
-    public string SignInRejected(int status, bool hasCallback)
+    public string OnSignInRejected(int status, bool hasCallback)
     {
         if (UsesEarlierToken)
             return EarlierTokenRejected;
@@ -200,7 +200,7 @@ internal sealed class ClientSession
     }
 
     /// <summary>Handles one frame from the server.</summary>
-    public void Received(ReadOnlySpan<byte> frame, TimeSpan now, List<ClientEffect> effects)
+    public void OnReceived(ReadOnlySpan<byte> frame, TimeSpan now, List<ClientEffect> effects)
     {
         if (_phase is not (Phase.AwaitingWelcome or Phase.Up))
             return;
@@ -235,7 +235,7 @@ internal sealed class ClientSession
 
     private void OnSessionFrame(string op, List<ClientEffect> effects)
     {
-        _commands.Heard();
+        _commands.OnFrameReceived();
         switch (op)
         {
             case "ok":
@@ -245,22 +245,22 @@ internal sealed class ClientSession
                 OnError(effects);
                 break;
             case "items":
-                _rooms.Items(_frame.Room, _frame.TakeItems(), effects);
+                _rooms.OnItems(_frame.Room, _frame.TakeItems(), effects);
                 break;
             case "grow":
-                _rooms.Grow(_frame, effects);
+                _rooms.OnMessageGrew(_frame, effects);
                 break;
             case "skip" or "rewind":
                 OnSkipOrRewind(effects);
                 break;
             case "left":
-                _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects);
+                _rooms.OnEnded(_frame.Room, _frame.Code, _frame.Message, effects);
                 break;
             case "event":
-                Entities.Event(_frame, effects);
+                Entities.OnEvent(_frame, effects);
                 break;
             case "unfollowed":
-                Entities.Ended(_frame, effects);
+                Entities.OnEnded(_frame, effects);
                 break;
             case "typing":
                 effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User)));
@@ -272,7 +272,7 @@ internal sealed class ClientSession
                 effects.Add(new ClientEffect.ReadElsewhere(_frame.ToReadPosition()));
                 break;
             case "presence":
-                effects.Add(new ClientEffect.People(_frame.TakeStatuses()));
+                effects.Add(new ClientEffect.PresenceChanged(_frame.TakeStatuses()));
                 break;
             case "profiles":
                 effects.Add(new ClientEffect.ProfilesChanged(_frame.Users));
@@ -314,11 +314,11 @@ internal sealed class ClientSession
         ExpiresIn = _frame.ExpiresIn;
         UpdateReconnectSpread();
         UpdateHosts();
-        effects.Add(new ClientEffect.Tell(new ConnectionChange.Connected(Node, _frame.Resumed)));
+        effects.Add(new ClientEffect.ReportConnectionChange(new ConnectionChange.Connected(Node, _frame.Resumed)));
         if (isReset)
         {
-            _commands.StartAnew(effects);
-            _rooms.StartAnew();
+            _commands.ResetForNewClientId(effects);
+            _rooms.ResetForNewClientId();
         }
         Entities.Resume();
         _commands.Open(_frame.UnansweredLimit, effects);
@@ -341,7 +341,7 @@ internal sealed class ClientSession
     {
         _lastByeCode = _frame.Code;
         if (_frame.Code == ErrorCodes.NotServing)
-            _hosts.Answered();
+            _hosts.RecordTimelyReply();
         if (_frame.Code == ErrorCodes.NoUser && UsesEarlierToken)
         {
             Disconnect(EarlierTokenRejected, effects);
@@ -350,7 +350,7 @@ internal sealed class ClientSession
         if (_frame.Code == ErrorCodes.BadToken && _resumeToken is not null)
         {
             _resumeToken = null; // The next hello, to the same host, asks for a new client id.
-            _hosts.Stay();
+            _hosts.RetrySameHost();
         }
         else if (
             _frame.Code
@@ -369,7 +369,7 @@ internal sealed class ClientSession
     private void OnGoAway(List<ClientEffect> effects)
     {
         UpdateHosts();
-        effects.Add(new ClientEffect.Tell(new ConnectionChange.GoAway(_frame.Reason)));
+        effects.Add(new ClientEffect.ReportConnectionChange(new ConnectionChange.GoAway(_frame.Reason)));
         Disconnect($"The node asked its clients to move to another node: {_frame.Reason}", effects);
     }
 
@@ -406,35 +406,35 @@ internal sealed class ClientSession
     private void OnOk(List<ClientEffect> effects)
     {
         // No command matches the reply to a keep-alive ping, or a duplicate reply to a resent command.
-        if (_commands.Answered(_frame.Id) is { } command)
+        if (_commands.FindUnanswered(_frame.Id) is { } command)
             CompleteSuccessfully(command, effects);
     }
 
     private void CompleteSuccessfully(PendingCommand command, List<ClientEffect> effects)
     {
-        _commands.Settle(command);
+        _commands.Remove(command);
         if (command.OpensRoom)
-            _rooms.Opened(command.Room, _frame.After ?? _frame.Seq);
+            _rooms.OnJoined(command.Room, _frame.After ?? _frame.Seq);
         else if (command.Kind == CommandKind.Leave)
-            _rooms.Left(command.Room);
+            _rooms.OnLeft(command.Room);
         if (command.OpensRoom)
-            _rooms.Told(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
+            _rooms.RecordItemTime(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
         if (command.Kind == CommandKind.Fill)
         {
-            _rooms.Filled(command, _frame.TakeItems(), _frame.Head, effects);
+            _rooms.OnFillReply(command, _frame.TakeItems(), _frame.Head, effects);
             return;
         }
 
         if (command.Kind == CommandKind.Follow)
         {
-            Entities.Opened(_frame, effects);
+            Entities.OnOpened(_frame, effects);
             return;
         }
 
-        var result = _frame.FoundBy(command.Kind);
+        var result = _frame.ToResult(command.Kind);
         if (result is HistoryPage page)
-            _rooms.Saw(command.Room, page);
-        effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, result)));
+            _rooms.RecordCursorTimeFrom(command.Room, page);
+        effects.Add(new ClientEffect.Complete(command, new CommandReply(null, null, _frame.Seq, result)));
     }
 
     private void OnSkipOrRewind(List<ClientEffect> effects)
@@ -443,14 +443,16 @@ internal sealed class ClientSession
             _rooms.Skip(_frame.Room, _frame.After ?? 0, effects);
         else
             _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects);
-        _rooms.Told(_frame.Room, _frame.After ?? 0, _frame.AtUnixMs);
+        _rooms.RecordItemTime(_frame.Room, _frame.After ?? 0, _frame.AtUnixMs);
     }
 
     private void OnError(List<ClientEffect> effects)
     {
         if (_frame.Id == 0)
-            effects.Add(new ClientEffect.Tell(new ConnectionChange.FrameRefused(_frame.Code, _frame.Message)));
-        if (_commands.Answered(_frame.Id) is not { } command)
+            effects.Add(
+                new ClientEffect.ReportConnectionChange(new ConnectionChange.FrameRefused(_frame.Code, _frame.Message))
+            );
+        if (_commands.FindUnanswered(_frame.Id) is not { } command)
             return;
         if (_frame.Retry)
         {
@@ -459,7 +461,7 @@ internal sealed class ClientSession
         else if (_frame.Code == ErrorCodes.IdUsed)
         {
             // The command did not take effect under this id. It is resent under the next client id.
-            command.Sent = false;
+            command.WasSent = false;
             _resumeToken = null;
             Disconnect("Another client has the token of this one.", effects);
         }
@@ -470,16 +472,19 @@ internal sealed class ClientSession
         }
         else
         {
-            _commands.Settle(command);
+            _commands.Remove(command);
             if (command.OpensRoom)
-                _rooms.NotOpened(command.Room);
+                _rooms.OnJoinRejected(command.Room);
             if (command.Kind == CommandKind.Fill)
-                _rooms.NotFilled(command, _frame.Code, _frame.Message, effects);
+                _rooms.OnFillRejected(command, _frame.Code, _frame.Message, effects);
             else if (command.Kind == CommandKind.Follow)
-                Entities.Ended(_frame, effects);
+                Entities.OnEnded(_frame, effects);
             else
                 effects.Add(
-                    new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message, Found: _frame.Starts))
+                    new ClientEffect.Complete(
+                        command,
+                        new CommandReply(_frame.Code, _frame.Message, Result: _frame.Starts)
+                    )
                 );
         }
     }

@@ -73,10 +73,10 @@ internal sealed class CommandWindow(int unansweredMax)
     /// Restarts the ids after the server has issued a new client id. Writes that may have reached a server fail,
     /// because their outcome is unknown. Reads and unsent commands are queued again and get new ids.
     /// </summary>
-    public void StartAnew(List<ClientEffect> effects)
+    public void ResetForNewClientId(List<ClientEffect> effects)
     {
         var unconfirmed = _unanswered
-            .Where(c => c.Sent && (c.IsOrdered || c.Kind == CommandKind.EntityCommand))
+            .Where(c => c.WasSent && (c.IsOrdered || c.Kind == CommandKind.EntityCommand))
             .ToList();
         effects.AddRange(unconfirmed.Select(c => new ClientEffect.Reset(c)));
         _waiting = new Queue<PendingCommand>(_unanswered.Except(unconfirmed).Concat(_waiting));
@@ -89,12 +89,12 @@ internal sealed class CommandWindow(int unansweredMax)
     /// otherwise limited to <paramref name="waitingMax"/>. A full queue first drops the commands whose callers have
     /// stopped waiting.
     /// </summary>
-    public bool HasPlace(int waitingMax)
+    public bool HasCapacity(int waitingMax)
     {
         if (_isOpen)
             return true;
         if (_waiting.Count >= waitingMax)
-            _waiting = new Queue<PendingCommand>(_waiting.Where(c => !c.Abandoned));
+            _waiting = new Queue<PendingCommand>(_waiting.Where(c => !c.IsAbandoned));
         return _waiting.Count < waitingMax;
     }
 
@@ -111,15 +111,15 @@ internal sealed class CommandWindow(int unansweredMax)
     /// <summary>
     /// Queues a priority request for a room's items after a sequence number, to fill a gap in its stream.
     /// </summary>
-    public PendingCommand Fill(string room, long after) =>
-        First(
+    public PendingCommand EnqueueGapFill(string room, long after) =>
+        EnqueuePriority(
             CommandKind.Fill,
             room,
             ClientFrames.Body(CommandKind.Fill, room, new() { After = after, Limit = GapFillPageSize })
         );
 
     /// <summary>Queues one of the session's own commands ahead of the application's commands.</summary>
-    public PendingCommand First(CommandKind kind, string room, byte[] body)
+    public PendingCommand EnqueuePriority(CommandKind kind, string room, byte[] body)
     {
         var command = new PendingCommand(kind, room, body);
         _priorityQueue.Enqueue(command);
@@ -127,10 +127,10 @@ internal sealed class CommandWindow(int unansweredMax)
     }
 
     /// <summary>Records that the node has sent a frame, and is therefore alive.</summary>
-    public void Heard() => _quietTicks = 0;
+    public void OnFrameReceived() => _quietTicks = 0;
 
     /// <summary>Returns the unanswered command with this id, or null if there is none.</summary>
-    public PendingCommand? Answered(long id)
+    public PendingCommand? FindUnanswered(long id)
     {
         var low = 0;
         var high = _unanswered.Count - 1;
@@ -148,13 +148,13 @@ internal sealed class CommandWindow(int unansweredMax)
     }
 
     /// <summary>Removes a command that has its final reply, and resets the rejection count of its room.</summary>
-    public void Settle(PendingCommand command)
+    public void Remove(PendingCommand command)
     {
         _unanswered.Remove(command);
         if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane))
             return;
-        lane.Refusals = 0;
-        if (!lane.Waiting)
+        lane.Rejections = 0;
+        if (!lane.IsBackingOff)
             _lanes.Remove(command.Room);
     }
 
@@ -166,38 +166,38 @@ internal sealed class CommandWindow(int unansweredMax)
     {
         if (!command.IsOrdered)
         {
-            SetTimer(RetryPause.After(++command.Refusals, afterMs), command, effects);
+            SetTimer(RetryPause.After(++command.Rejections, afterMs), command, effects);
             return;
         }
         if (!_lanes.TryGetValue(command.Room, out var lane))
             _lanes.Add(command.Room, lane = new RetryLane(command.Room));
-        if (lane.Waiting)
+        if (lane.IsBackingOff)
         {
             lane.ResendFrom = Math.Min(lane.ResendFrom, command.Id);
             return;
         }
-        lane.Waiting = true;
+        lane.IsBackingOff = true;
         lane.ResendFrom = command.Id;
-        SetTimer(RetryPause.After(++lane.Refusals, afterMs), lane, effects);
+        SetTimer(RetryPause.After(++lane.Rejections, afterMs), lane, effects);
     }
 
     public void SetTimer(TimeSpan after, object target, List<ClientEffect> effects) =>
         effects.Add(new ClientEffect.SetTimer(after, new RetryTimer(target, Connection)));
 
     /// <summary>Resends a room's commands after its backoff.</summary>
-    public void Due(RetryLane lane, List<ClientEffect> effects)
+    public void Resend(RetryLane lane, List<ClientEffect> effects)
     {
-        lane.Waiting = false;
+        lane.IsBackingOff = false;
         foreach (var command in _unanswered)
             if (command.IsOrdered && command.Id >= lane.ResendFrom && command.Room == lane.Room)
                 SendNow(command, effects);
     }
 
     /// <summary>Resends an unordered command after its backoff, if it is still unanswered.</summary>
-    public void Due(PendingCommand read, List<ClientEffect> effects)
+    public void Resend(PendingCommand command, List<ClientEffect> effects)
     {
-        if (_unanswered.Contains(read))
-            SendNow(read, effects);
+        if (_unanswered.Contains(command))
+            SendNow(command, effects);
     }
 
     /// <summary>
@@ -236,18 +236,18 @@ internal sealed class CommandWindow(int unansweredMax)
             && (_priorityQueue.TryDequeue(out var command) || _waiting.TryDequeue(out command))
         )
         {
-            if (command.Abandoned)
+            if (command.IsAbandoned)
                 continue;
             command.Id = ++_lastId;
             _unanswered.Add(command);
-            if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane) || !lane.Waiting)
+            if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane) || !lane.IsBackingOff)
                 SendNow(command, effects);
         }
     }
 
     private void SendNow(PendingCommand command, List<ClientEffect> effects)
     {
-        command.Sent = true;
+        command.WasSent = true;
         effects.Add(
             new ClientEffect.Send(
                 ClientFrames.Command(command.Body, command.Id, command.IsOrdered ? FindPreviousId(command) : 0)

@@ -4,7 +4,7 @@ namespace ActorCluster.Client;
 /// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. As with a
 /// command, the session never completes its task; that happens outside the session's lock.
 /// </summary>
-internal sealed class FollowedEntity(
+internal sealed class EntitySubscription(
     CommandFields address,
     long after,
     Action<EntityEvent> onEvent,
@@ -47,9 +47,9 @@ internal sealed class FollowedEntity(
 /// <summary>A session's subscriptions to entities (docs/client-protocol.md, "Entities").</summary>
 internal sealed class EntityStreams(CommandWindow commands)
 {
-    private readonly List<FollowedEntity> _streams = [];
+    private readonly List<EntitySubscription> _streams = [];
 
-    public void Follow(FollowedEntity stream, List<ClientEffect> effects)
+    public void Subscribe(EntitySubscription stream, List<ClientEffect> effects)
     {
         _streams.Add(stream);
         if (commands.IsOpen)
@@ -58,9 +58,10 @@ internal sealed class EntityStreams(CommandWindow commands)
     }
 
     /// <summary>
-    /// Ends a subscription. If the server has not accepted it yet, <see cref="Opened"/> ends it when the reply arrives.
+    /// Ends a subscription. If the server has not accepted it yet, <see cref="OnOpened"/> ends it when the reply
+    /// arrives.
     /// </summary>
-    public void Unfollow(FollowedEntity stream, List<ClientEffect> effects)
+    public void Unsubscribe(EntitySubscription stream, List<ClientEffect> effects)
     {
         if (!_streams.Remove(stream) || !stream.IsOpen || !commands.IsOpen)
             return;
@@ -72,15 +73,15 @@ internal sealed class EntityStreams(CommandWindow commands)
     public void Resume() => _streams.ForEach(EnqueueFollow);
 
     /// <summary>Removes all subscriptions and returns them.</summary>
-    public IReadOnlyList<FollowedEntity> Clear()
+    public IReadOnlyList<EntitySubscription> Clear()
     {
-        FollowedEntity[] all = [.. _streams];
+        EntitySubscription[] all = [.. _streams];
         _streams.Clear();
         return all;
     }
 
     /// <summary>Handles the successful reply to a <c>follow</c> command.</summary>
-    public void Opened(ServerFrame ok, List<ClientEffect> effects)
+    public void OnOpened(ServerFrame ok, List<ClientEffect> effects)
     {
         if (Find(ok.Id) is not { } stream)
         {
@@ -98,7 +99,7 @@ internal sealed class EntityStreams(CommandWindow commands)
     /// <summary>
     /// Delivers an event. A sequence number that is not after the cursor first rewinds the subscriber.
     /// </summary>
-    public void Event(ServerFrame frame, List<ClientEffect> effects)
+    public void OnEvent(ServerFrame frame, List<ClientEffect> effects)
     {
         if (Find(frame.Id) is not { } stream)
             return;
@@ -112,7 +113,7 @@ internal sealed class EntityStreams(CommandWindow commands)
     /// Handles a subscription that the server has rejected or ended. It is resubscribed if the server allows a retry,
     /// and fails otherwise.
     /// </summary>
-    public void Ended(ServerFrame frame, List<ClientEffect> effects)
+    public void OnEnded(ServerFrame frame, List<ClientEffect> effects)
     {
         if (Find(frame.Id) is not { } stream)
             return;
@@ -126,14 +127,18 @@ internal sealed class EntityStreams(CommandWindow commands)
         effects.Add(new ClientEffect.EndEntity(stream, frame.Code, frame.Message));
     }
 
-    private FollowedEntity? Find(long id) => _streams.Find(stream => stream.Command?.Id == id);
+    private EntitySubscription? Find(long id) => _streams.Find(stream => stream.Command?.Id == id);
 
-    private void EnqueueFollow(FollowedEntity stream)
+    private void EnqueueFollow(EntitySubscription stream)
     {
         stream.IsOpen = false;
-        stream.Command = commands.First(CommandKind.Follow, "", stream.Body());
+        stream.Command = commands.EnqueuePriority(CommandKind.Follow, "", stream.Body());
     }
 
     private void EnqueueUnfollow(long id) =>
-        commands.First(CommandKind.Unfollow, "", ClientFrames.Body(CommandKind.Unfollow, "", new() { Stream = id }));
+        commands.EnqueuePriority(
+            CommandKind.Unfollow,
+            "",
+            ClientFrames.Body(CommandKind.Unfollow, "", new() { Stream = id })
+        );
 }

@@ -52,19 +52,19 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     /// Makes the next attempt use the same host, without counting the last one. The host rejected something that the
     /// client will not send again.
     /// </summary>
-    public void Stay()
+    public void RetrySameHost()
     {
         _next = Math.Max(0, IndexOf(Current));
         _attempts = Math.Max(0, _attempts - 1);
     }
 
     /// <summary>Resets the backoff after a stable connection, so that the next loss starts a new first round.</summary>
-    public void Settled() => _attempts = _answeredAttempts = 0;
+    public void ResetBackoff() => _attempts = _answeredAttempts = 0;
 
     /// <summary>
     /// Records that the host replied in time that it cannot serve. Such an attempt does not increase the timeout.
     /// </summary>
-    public void Answered() => _answeredAttempts++;
+    public void RecordTimelyReply() => _answeredAttempts++;
 
     /// <summary>
     /// Replaces the list with the server's hosts, followed by the configured hosts. The next attempt uses the host

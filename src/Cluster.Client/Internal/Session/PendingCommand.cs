@@ -65,18 +65,18 @@ internal enum CommandKind
 /// <param name="Code">The error code, or null if the command succeeded.</param>
 /// <param name="Message">The error message, or null if the command succeeded.</param>
 /// <param name="Seq">The sequence number in a successful reply, or 0.</param>
-/// <param name="Found">
-/// After a success, the value from <see cref="ServerFrame.FoundBy"/>. After a rejection, the conference's start time or
-/// null.
+/// <param name="Result">
+/// After a success, the value from <see cref="ServerFrame.ToResult"/>. After a rejection, the conference's start time
+/// or null.
 /// </param>
-internal readonly record struct Answer(string? Code, string? Message = null, long Seq = 0, object? Found = null);
+internal readonly record struct CommandReply(string? Code, string? Message = null, long Seq = 0, object? Result = null);
 
 /// <summary>
 /// A command that is waiting for its reply. It derives from the completion source to save one allocation per message.
 /// The session never completes it; the driver does (<see cref="ClientEffect.Complete"/>).
 /// </summary>
 internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
-    : TaskCompletionSource<Answer>(TaskCreationOptions.RunContinuationsAsynchronously)
+    : TaskCompletionSource<CommandReply>(TaskCreationOptions.RunContinuationsAsynchronously)
 {
     private volatile bool _abandoned;
 
@@ -94,20 +94,20 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     public long Id { get; set; }
 
     /// <summary>True once a frame with this id may have reached a server.</summary>
-    public bool Sent { get; set; }
+    public bool WasSent { get; set; }
 
     /// <summary>
     /// The number of retryable rejections of an unordered command. Ordered commands are counted per room, in
     /// <see cref="RetryLane"/>.
     /// </summary>
-    public int Refusals { get; set; }
+    public int Rejections { get; set; }
 
     public bool IsOrdered => Kind <= CommandKind.Schedule;
 
     public bool OpensRoom => Kind is CommandKind.Create or CommandKind.Join;
 
     /// <summary>Whether the caller has stopped waiting. The command is then dropped if it is still queued.</summary>
-    public bool Abandoned
+    public bool IsAbandoned
     {
         get => _abandoned;
         set => _abandoned = value;

@@ -6,10 +6,10 @@ namespace ActorCluster.Client;
 /// </summary>
 internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 {
-    private readonly SortedDictionary<string, FollowedRoom> _rooms = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, RoomSubscription> _rooms = new(StringComparer.Ordinal);
 
     /// <summary>The active subscriptions, which the <c>hello</c> frame resumes.</summary>
-    public IEnumerable<FollowedRoom> Followed => _rooms.Values.Where(r => r.Following);
+    public IEnumerable<RoomSubscription> Active => _rooms.Values.Where(r => r.IsActive);
 
     public void Interrupt()
     {
@@ -21,32 +21,32 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// Drops the inactive subscriptions after the server has issued a new client id. A join with an unknown outcome
     /// subscribes to nothing. A room with an unconfirmed leave stays subscribed until the server ends its stream.
     /// </summary>
-    public void StartAnew()
+    public void ResetForNewClientId()
     {
-        foreach (var name in _rooms.Where(r => !r.Value.Following).Select(r => r.Key).ToList())
+        foreach (var name in _rooms.Where(r => !r.Value.IsActive).Select(r => r.Key).ToList())
             _rooms.Remove(name);
     }
 
     /// <summary>
     /// Starts a room's stream after <paramref name="after"/>, when a create or join command has succeeded.
     /// </summary>
-    public void Opened(string name, long after)
+    public void OnJoined(string name, long after)
     {
         var room = GetOrAdd(name);
-        room.Follow(after);
+        room.Activate(after);
         FillGap(room);
     }
 
     /// <summary>
     /// Drops a room whose create or join was rejected, unless it is active or another join is pending.
     /// </summary>
-    public void NotOpened(string name)
+    public void OnJoinRejected(string name)
     {
-        if (_rooms.TryGetValue(name, out var room) && !room.Following && !commands.IsOpening(name))
+        if (_rooms.TryGetValue(name, out var room) && !room.IsActive && !commands.IsOpening(name))
             _rooms.Remove(name);
     }
 
-    public void Left(string name)
+    public void OnLeft(string name)
     {
         // A join that was sent after the leave may already have run before a fail-over. Its items were delivered, so
         // the cursor must be kept.
@@ -56,16 +56,16 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
             room.Suspend();
     }
 
-    public void Ended(string name, string code, string message, List<ClientEffect> effects)
+    public void OnEnded(string name, string code, string message, List<ClientEffect> effects)
     {
-        if (!_rooms.Remove(name, out var room) || !room.Following)
+        if (!_rooms.Remove(name, out var room) || !room.IsActive)
             return;
         // If a leave is pending, its reply informs the caller instead.
         if (!commands.IsLeaving(name))
             effects.Add(new ClientEffect.EndRoom(new RoomEnded(name, code, message)));
     }
 
-    public void Items(string name, IReadOnlyList<RoomItem> items, List<ClientEffect> effects)
+    public void OnItems(string name, IReadOnlyList<RoomItem> items, List<ClientEffect> effects)
     {
         if (!_rooms.TryGetValue(name, out var room))
         {
@@ -75,29 +75,29 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
             // Remember the head, so that items that precede the join's reply are fetched after that reply.
             room = GetOrAdd(name);
         }
-        Deliver(room, room.Take(items), effects);
+        Deliver(room, room.Accept(items), effects);
         FillGap(room);
     }
 
     /// <summary>
     /// Appends to or replaces the text of a streamed message. An append is ignored if the earlier text is unknown.
     /// </summary>
-    public void Grow(ServerFrame frame, List<ClientEffect> effects)
+    public void OnMessageGrew(ServerFrame frame, List<ClientEffect> effects)
     {
         if (!_rooms.ContainsKey(frame.Room) && !commands.IsOpening(frame.Room))
             return;
         var drafts = GetOrAdd(frame.Room).Drafts;
-        var textSoFar = frame.Replaces ? "" : drafts.GetValueOrDefault(frame.Of);
+        var textSoFar = frame.Replaces ? "" : drafts.GetValueOrDefault(frame.TargetSeq);
         if (textSoFar is null)
             return;
         var text = textSoFar + frame.Text;
-        drafts[frame.Of] = text;
-        effects.Add(new ClientEffect.Grow(new MessageGrowth(frame.Room, frame.Of, text)));
+        drafts[frame.TargetSeq] = text;
+        effects.Add(new ClientEffect.MessageGrew(new MessageGrowth(frame.Room, frame.TargetSeq, text)));
     }
 
     public void Skip(string name, long after, List<ClientEffect> effects)
     {
-        if (!_rooms.TryGetValue(name, out var room) || !room.Following || after <= room.Cursor)
+        if (!_rooms.TryGetValue(name, out var room) || !room.IsActive || after <= room.Cursor)
             return;
         room.Skip(after);
         effects.Add(new ClientEffect.Skip(new RoomSkipped(name, after)));
@@ -105,33 +105,35 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 
     public void Rewind(string name, long after, List<ClientEffect> effects)
     {
-        if (!_rooms.TryGetValue(name, out var room) || !room.Following || after >= room.Cursor)
+        if (!_rooms.TryGetValue(name, out var room) || !room.IsActive || after >= room.Cursor)
             return;
         room.Rewind(after);
         effects.Add(new ClientEffect.Rewind(new RoomRewound(name, after)));
     }
 
-    public void Told(string name, long seq, long atUnixMs) => _rooms.GetValueOrDefault(name)?.Told(seq, atUnixMs);
+    public void RecordItemTime(string name, long seq, long atUnixMs) =>
+        _rooms.GetValueOrDefault(name)?.RecordItemTime(seq, atUnixMs);
 
     /// <summary>
     /// Records the time of the item at the cursor, if it is on a history page that the application has read.
     /// </summary>
-    public void Saw(string name, HistoryPage page) => _rooms.GetValueOrDefault(name)?.Saw(page.Items);
+    public void RecordCursorTimeFrom(string name, HistoryPage page) =>
+        _rooms.GetValueOrDefault(name)?.RecordCursorTimeFrom(page.Items);
 
     /// <summary>Handles the reply to a gap-filling history request.</summary>
-    public void Filled(PendingCommand fill, IReadOnlyList<RoomItem> items, long head, List<ClientEffect> effects)
+    public void OnFillReply(PendingCommand fill, IReadOnlyList<RoomItem> items, long head, List<ClientEffect> effects)
     {
-        if (!_rooms.TryGetValue(fill.Room, out var room) || room.Fill != fill)
+        if (!_rooms.TryGetValue(fill.Room, out var room) || room.PendingFill != fill)
             return;
-        room.Fill = null;
-        var ready = room.TakeHistory(items, head);
+        room.PendingFill = null;
+        var ready = room.AcceptHistory(items, head);
         if (ready is null)
         {
-            room.FillWaiting = true; // The reply is older than the stream, so the request is repeated.
-            commands.SetTimer(RetryPause.After(++room.FillRefusals, -1), room, effects);
+            room.IsFillBackingOff = true; // The reply is older than the stream, so the request is repeated.
+            commands.SetTimer(RetryPause.After(++room.FillRetries, -1), room, effects);
             return;
         }
-        room.FillRefusals = 0;
+        room.FillRetries = 0;
         Deliver(room, ready, effects);
         FillGap(room);
     }
@@ -139,29 +141,29 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// <summary>
     /// Ends a room's stream because the server rejected the gap fill, usually because the user is no longer a member.
     /// </summary>
-    public void NotFilled(PendingCommand fill, string code, string message, List<ClientEffect> effects)
+    public void OnFillRejected(PendingCommand fill, string code, string message, List<ClientEffect> effects)
     {
-        if (_rooms.TryGetValue(fill.Room, out var room) && room.Fill == fill)
-            Ended(fill.Room, code, message, effects);
+        if (_rooms.TryGetValue(fill.Room, out var room) && room.PendingFill == fill)
+            OnEnded(fill.Room, code, message, effects);
     }
 
-    public void FillAgain(FollowedRoom room)
+    public void RetryFill(RoomSubscription room)
     {
         if (!_rooms.TryGetValue(room.Name, out var known) || known != room)
             return;
-        room.FillWaiting = false;
+        room.IsFillBackingOff = false;
         FillGap(room);
     }
 
-    private void FillGap(FollowedRoom room)
+    private void FillGap(RoomSubscription room)
     {
-        if (room.HasGap && room.Fill is null && !room.FillWaiting)
-            room.Fill = commands.Fill(room.Name, room.Cursor);
+        if (room.HasGap && room.PendingFill is null && !room.IsFillBackingOff)
+            room.PendingFill = commands.EnqueueGapFill(room.Name, room.Cursor);
     }
 
-    private static void Deliver(FollowedRoom room, IReadOnlyList<RoomItem> items, List<ClientEffect> effects)
+    private static void Deliver(RoomSubscription room, IReadOnlyList<RoomItem> items, List<ClientEffect> effects)
     {
-        room.Saw(items);
+        room.RecordCursorTimeFrom(items);
         for (var i = 0; room.Drafts.Count > 0 && i < items.Count; i++)
         {
             if (items[i].Kind is RoomItemKind.Edited or RoomItemKind.Deleted)
@@ -172,10 +174,10 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
             effects.Add(new ClientEffect.Deliver(new RoomItems(room.Name, items)));
     }
 
-    private FollowedRoom GetOrAdd(string name)
+    private RoomSubscription GetOrAdd(string name)
     {
         if (!_rooms.TryGetValue(name, out var room))
-            _rooms.Add(name, room = new FollowedRoom(name, heldItemsMax));
+            _rooms.Add(name, room = new RoomSubscription(name, heldItemsMax));
         return room;
     }
 }

@@ -11,11 +11,11 @@ internal abstract class BackupMethod
     /// <summary>
     /// Checks that this machine can copy the database. Returns the server's major version, or 0 for SQLite.
     /// </summary>
-    public abstract Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel);
+    public abstract Task<int> CheckServerAsync(BulkConnection source, CancellationToken cancel);
 
     /// <summary>Writes a consistent copy to a file, and returns how many rows each of its tables has.</summary>
     public abstract Task<SortedDictionary<string, long>> CopyAsync(
-        WholeStore source,
+        BulkConnection source,
         string file,
         CancellationToken cancel
     );

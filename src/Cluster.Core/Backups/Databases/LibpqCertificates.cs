@@ -23,21 +23,21 @@ internal sealed class LibpqCertificates : IDisposable
 
     /// <summary>Writes the files, and returns the environment variables that name them.</summary>
     /// <exception cref="BackupException">A certificate or key cannot be read.</exception>
-    public List<(string Name, string? Value)> Write(NpgsqlConnectionStringBuilder text)
+    public List<(string Name, string? Value)> Write(NpgsqlConnectionStringBuilder settings)
     {
         List<(string, string?)> variables = [];
         try
         {
             // If a root certificate file is given, libpq also verifies the server in the mode Require.
-            if (text.SslMode is SslMode.VerifyCA or SslMode.VerifyFull || File.Exists(text.RootCertificate))
-                variables.Add(("PGSSLROOTCERT", AuthoritiesFile(text)));
+            if (settings.SslMode is SslMode.VerifyCA or SslMode.VerifyFull || File.Exists(settings.RootCertificate))
+                variables.Add(("PGSSLROOTCERT", AuthoritiesFile(settings)));
             if (
-                text.SslMode is SslMode.Disable
-                || FindFile(text.SslCertificate, "PGSSLCERT", "postgresql.crt") is not { } file
+                settings.SslMode is SslMode.Disable
+                || FindFile(settings.SslCertificate, "PGSSLCERT", "postgresql.crt") is not { } file
             )
                 return variables;
 
-            var (chain, leaf) = LoadClientCertificates(file, text);
+            var (chain, leaf) = LoadClientCertificates(file, settings);
             using var key = (AsymmetricAlgorithm?)leaf.GetRSAPrivateKey()
                 ?? leaf.GetECDsaPrivateKey()
                 ?? throw new BackupException($"{file} has neither an RSA nor an ECDSA key.");

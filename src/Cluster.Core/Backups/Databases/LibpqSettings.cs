@@ -13,11 +13,11 @@ internal static partial class LibpqSettings
     /// <param name="server">
     /// An open connection. If the connection string names several hosts, this connection's host is used.
     /// </param>
-    /// <param name="text">The connection string.</param>
+    /// <param name="settings">The connection string.</param>
     /// <param name="password">The password, or null to look in the environment and the password file.</param>
-    public static IEnumerable<(string Name, string? Value)> Of(
+    public static IEnumerable<(string Name, string? Value)> ToEnvironment(
         NpgsqlConnection server,
-        NpgsqlConnectionStringBuilder text,
+        NpgsqlConnectionStringBuilder settings,
         string? password
     ) =>
         [
@@ -25,16 +25,29 @@ internal static partial class LibpqSettings
             ("PGPORT", $"{server.Port}"),
             ("PGDATABASE", server.Database),
             ("PGUSER", server.UserName),
-            ("PGPASSWORD", password ?? Environment.GetEnvironmentVariable("PGPASSWORD") ?? FromPassfile(server, text)),
-            ("PGOPTIONS", text.Options),
-            ("PGSSLMODE", ToKebabCase(text.SslMode)),
-            ("PGSSLNEGOTIATION", text.ShouldSerialize("SSL Negotiation") ? ToKebabCase(text.SslNegotiation) : null),
-            ("PGCHANNELBINDING", text.ShouldSerialize("Channel Binding") ? ToKebabCase(text.ChannelBinding) : null),
-            ("PGGSSENCMODE", text.ShouldSerialize("GSS Encryption Mode") ? ToKebabCase(text.GssEncryptionMode) : null),
-            ("PGKRBSRVNAME", text.ShouldSerialize("Kerberos Service Name") ? text.KerberosServiceName : null),
+            (
+                "PGPASSWORD",
+                password ?? Environment.GetEnvironmentVariable("PGPASSWORD") ?? FromPassfile(server, settings)
+            ),
+            ("PGOPTIONS", settings.Options),
+            ("PGSSLMODE", ToKebabCase(settings.SslMode)),
+            (
+                "PGSSLNEGOTIATION",
+                settings.ShouldSerialize("SSL Negotiation") ? ToKebabCase(settings.SslNegotiation) : null
+            ),
+            (
+                "PGCHANNELBINDING",
+                settings.ShouldSerialize("Channel Binding") ? ToKebabCase(settings.ChannelBinding) : null
+            ),
+            (
+                "PGGSSENCMODE",
+                settings.ShouldSerialize("GSS Encryption Mode") ? ToKebabCase(settings.GssEncryptionMode) : null
+            ),
+            ("PGKRBSRVNAME", settings.ShouldSerialize("Kerberos Service Name") ? settings.KerberosServiceName : null),
             (
                 "PGREQUIREAUTH",
-                text.RequireAuth?.Replace(" ", "", StringComparison.Ordinal)
+                settings
+                    .RequireAuth?.Replace(" ", "", StringComparison.Ordinal)
                     .ToLowerInvariant()
                     .Replace("scramsha256", "scram-sha-256", StringComparison.Ordinal)
             ),

@@ -15,12 +15,12 @@ internal sealed class PostgresBackupMethod : BackupMethod
     /// </summary>
     private const string LockTimeout = "30s";
 
-    public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) =>
-        PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel);
+    public override Task<int> CheckServerAsync(BulkConnection source, CancellationToken cancel) =>
+        PostgresTools.EnsureServerVersionAsync(source, "pg_dump", cancel);
 
     /// <summary>Dumps the schema, and counts the rows in the same snapshot.</summary>
     public override async Task<SortedDictionary<string, long>> CopyAsync(
-        WholeStore source,
+        BulkConnection source,
         string file,
         CancellationToken cancel
     )
@@ -28,7 +28,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
         await source
             .Db.RunAsync($"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL lock_timeout = '{LockTimeout}'")
             .ConfigureAwait(false);
-        var snapshot = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
+        var snapshot = await source.ReadTextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
         string[] arguments =
         [
             "--format=custom",
@@ -38,13 +38,13 @@ internal sealed class PostgresBackupMethod : BackupMethod
             $"--lock-wait-timeout={LockTimeout}",
         ];
         await PostgresTools
-            .RunAsync(PostgresTools.For(source, "pg_dump"), source, arguments, cancel)
+            .RunAsync(PostgresTools.ResolveProgram(source, "pg_dump"), source, arguments, cancel)
             .ConfigureAwait(false);
-        return await source.RowsAsync().ConfigureAwait(false);
+        return await source.CountRowsAsync().ConfigureAwait(false);
     }
 
     public override Task VerifyAsync(Backup backup, CancellationToken cancel) =>
-        PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.Copy], cancel);
+        PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.DatabaseCopyPath], cancel);
 
     /// <summary>
     /// Parses the output of <c>pg_restore</c>, which prints the table in the text format of <c>COPY</c>: one row on
@@ -58,7 +58,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
     ) =>
         PostgresTools.ReadAsync(
             "pg_restore",
-            ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.Copy],
+            ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.DatabaseCopyPath],
             async output =>
             {
                 using var lines = new StreamReader(output);
@@ -75,7 +75,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
 
     public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
     {
-        using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+        using var target = await BulkConnection.OpenAsync(store).ConfigureAwait(false);
         return await RejectIfTakenAsync(target, backup).ConfigureAwait(false) is { HasTables: true };
     }
 
@@ -86,7 +86,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
         CancellationToken cancel
     )
     {
-        using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+        using var target = await BulkConnection.OpenAsync(store).ConfigureAwait(false);
         var server = ((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major;
         if (server < backup.Manifest.PostgresVersion)
             throw new BackupException(
@@ -95,14 +95,14 @@ internal sealed class PostgresBackupMethod : BackupMethod
             );
         // A backup of 0.2.0 records no version, and may need the newer programs that it was made with.
         if (backup.Manifest.PostgresVersion > 0)
-            await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
+            await PostgresTools.EnsureServerVersionAsync(target, "pg_restore", cancel).ConfigureAwait(false);
         if (!backup.IsPostgres)
-            await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
+            await PostgresRequirements.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
 
         // A node that starts during the restore waits for this lock.
         await target.Db.RunAsync($"SELECT pg_advisory_lock({PostgresEngine.SchemaLock})").ConfigureAwait(false);
         var isDumpLoaded = await RejectIfTakenAsync(target, backup).ConfigureAwait(false) is not null;
-        await PostgresEngine.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
+        await PostgresEngine.CreateSchemaAsync(target.Db, store).ConfigureAwait(false);
 
         // The marker is committed first, because pg_restore commits its own transaction.
         await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
@@ -110,12 +110,19 @@ internal sealed class PostgresBackupMethod : BackupMethod
         await target.Db.RunAsync("COMMIT").ConfigureAwait(false);
         if (backup.IsPostgres && !isDumpLoaded)
         {
-            var program = backup.Manifest.PostgresVersion > 0 ? PostgresTools.For(target, "pg_restore") : "pg_restore";
+            var program =
+                backup.Manifest.PostgresVersion > 0 ? PostgresTools.ResolveProgram(target, "pg_restore") : "pg_restore";
             await PostgresTools
                 .RunAsync(
                     program,
                     target,
-                    ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy],
+                    [
+                        "--single-transaction",
+                        "--no-owner",
+                        "--no-privileges",
+                        $"--schema={store.Schema}",
+                        backup.DatabaseCopyPath,
+                    ],
                     cancel
                 )
                 .ConfigureAwait(false);
@@ -124,12 +131,12 @@ internal sealed class PostgresBackupMethod : BackupMethod
         await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
         var leftOut = backup.IsPostgres
             ? []
-            : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
+            : await SqliteToPostgres.CopyAsync(backup.DatabaseCopyPath, target, schema).ConfigureAwait(false);
 
         // Only the cluster's tables are compared. An application's table may belong to an extension, which is not
         // dumped, or may have been truncated before its rows were counted.
         await target
-            .ExpectAsync(backup.Manifest.Rows.Where(table => SqliteToPostgres.IsOurs(table.Key)))
+            .VerifyRowCountsAsync(backup.Manifest.Rows.Where(table => SqliteToPostgres.IsClusterTable(table.Key)))
             .ConfigureAwait(false);
         await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
         await RestoreMarker.WriteAsync(target, backup, hasTables: true).ConfigureAwait(false);
@@ -139,16 +146,16 @@ internal sealed class PostgresBackupMethod : BackupMethod
 
     /// <summary>Throws if the schema has tables that do not come from an earlier run of this restore.</summary>
     /// <returns>The marker of an earlier run that has left tables, or null if the schema is empty.</returns>
-    private static async Task<RestoreMarker?> RejectIfTakenAsync(WholeStore target, Backup backup)
+    private static async Task<RestoreMarker?> RejectIfTakenAsync(BulkConnection target, Backup backup)
     {
         var store = target.Address;
         var tables = await target.TablesAsync().ConfigureAwait(false);
-        if (tables.All(table => table == StorePreparation.HalfRestored))
+        if (tables.All(table => table == StorePreparation.RestoreMarkerTable))
             return null;
         if (await RestoreMarker.ReadAsync(target).ConfigureAwait(false) is { } marker)
-            return marker.IsOf(backup)
+            return marker.Matches(backup)
                 ? marker
-                : throw marker.OfAnother(store, $"run: DROP SCHEMA {store.Schema} CASCADE");
+                : throw marker.OtherBackupError(store, $"run: DROP SCHEMA {store.Schema} CASCADE");
         var incarnations = tables.Contains("ac_life")
             ? await target
                 .Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}")
@@ -157,7 +164,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
         foreach (var id in incarnations)
         {
             if (await PostgresMembershipTable.IsLockedAsync(target.Db, id, inAnyDatabase: false).ConfigureAwait(false))
-                throw Restore.Runs(store);
+                throw Restore.ClusterRunningError(store);
         }
 
         throw new BackupException(

@@ -14,11 +14,11 @@ internal static class PostgresScope
     /// Returns a note that names the schemas which have tables but belong to no cluster. Returns null if there are
     /// none, and for SQLite.
     /// </summary>
-    public static async Task<string?> OtherSchemasAsync(WholeStore source) =>
+    public static async Task<string?> OtherSchemasAsync(BulkConnection source) =>
         !source.Address.IsPostgres
             ? null
             : await source
-                .Db.AskAsync(
+                .Db.ScalarAsync(
                     """
                     SELECT 'not in the backup: the tables of the schema '
                         || string_agg(schemaname, ', ' ORDER BY schemaname)
@@ -34,10 +34,10 @@ internal static class PostgresScope
     /// Returns whether the server is a standby that has not replayed a commit recently, so that its data may be of any
     /// age.
     /// </summary>
-    public static async Task<bool> IsStaleAsync(WholeStore source) =>
+    public static async Task<bool> IsStaleAsync(BulkConnection source) =>
         source.Address.IsPostgres
         && await source
-            .Db.AskAsync(
+            .Db.ScalarAsync(
                 $"""
                 SELECT pg_is_in_recovery()
                     AND coalesce(pg_last_xact_replay_timestamp() < now() - interval '{StaleAfter}', TRUE)

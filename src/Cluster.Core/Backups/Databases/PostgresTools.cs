@@ -15,11 +15,20 @@ internal static partial class PostgresTools
     /// dumps that neither version of <c>pg_restore</c> can load into that server.
     /// </summary>
     /// <exception cref="BackupException">The program has another major version.</exception>
-    public static async Task<int> ExpectVersionOfAsync(WholeStore store, string program, CancellationToken cancel)
+    public static async Task<int> EnsureServerVersionAsync(
+        BulkConnection store,
+        string program,
+        CancellationToken cancel
+    )
     {
         var server = VersionOf(store);
         using var versionOutput = new MemoryStream();
-        await ReadAsync(For(store, program), ["--version"], output => output.CopyToAsync(versionOutput, cancel), cancel)
+        await ReadAsync(
+                ResolveProgram(store, program),
+                ["--version"],
+                output => output.CopyToAsync(versionOutput, cancel),
+                cancel
+            )
             .ConfigureAwait(false);
         var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(versionOutput.ToArray())).Groups[1].Value;
         return found == server.ToString(CultureInfo.InvariantCulture)
@@ -37,7 +46,7 @@ internal static partial class PostgresTools
     /// </summary>
     /// <param name="store">The database whose server version is needed.</param>
     /// <param name="program">The program's name, which is returned in all other cases.</param>
-    public static string For(WholeStore store, string program)
+    public static string ResolveProgram(BulkConnection store, string program)
     {
         var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "")
             .Split(Path.PathSeparator)
@@ -63,7 +72,12 @@ internal static partial class PostgresTools
     /// </param>
     /// <param name="cancel">Kills the program.</param>
     /// <exception cref="BackupException">The program is not installed, or failed.</exception>
-    public static async Task RunAsync(string program, WholeStore? store, string[] arguments, CancellationToken cancel)
+    public static async Task RunAsync(
+        string program,
+        BulkConnection? store,
+        string[] arguments,
+        CancellationToken cancel
+    )
     {
         var start = new ProcessStartInfo(program, ["--no-password", .. arguments]);
         using var certificates = new LibpqCertificates();
@@ -72,7 +86,9 @@ internal static partial class PostgresTools
             var settings = new NpgsqlConnectionStringBuilder(store.Address.ConnectionString);
             var password = await store.Address.Postgres.Login.PasswordAsync().ConfigureAwait(false);
             foreach (
-                var (name, value) in LibpqSettings.Of(server, settings, password).Concat(certificates.Write(settings))
+                var (name, value) in LibpqSettings
+                    .ToEnvironment(server, settings, password)
+                    .Concat(certificates.Write(settings))
             )
             {
                 if (!string.IsNullOrEmpty(value))
@@ -90,7 +106,7 @@ internal static partial class PostgresTools
     }
 
     /// <summary>Runs a program that needs no server, and passes its output to a reader.</summary>
-    /// <inheritdoc cref="RunAsync(string, WholeStore?, string[], CancellationToken)" path="/exception" />
+    /// <inheritdoc cref="RunAsync(string, BulkConnection?, string[], CancellationToken)" path="/exception" />
     public static Task ReadAsync(
         string program,
         string[] arguments,
@@ -98,7 +114,8 @@ internal static partial class PostgresTools
         CancellationToken cancel
     ) => RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
 
-    private static int VersionOf(WholeStore store) => ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
+    private static int VersionOf(BulkConnection store) =>
+        ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
 
     private static async Task RunAsync(ProcessStartInfo start, Func<Stream, Task> read, CancellationToken cancel)
     {

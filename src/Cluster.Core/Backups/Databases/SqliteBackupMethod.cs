@@ -10,10 +10,10 @@ internal sealed class SqliteBackupMethod : BackupMethod
 {
     private const int SqliteFull = 13;
 
-    public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) => Task.FromResult(0);
+    public override Task<int> CheckServerAsync(BulkConnection source, CancellationToken cancel) => Task.FromResult(0);
 
     public override async Task<SortedDictionary<string, long>> CopyAsync(
-        WholeStore source,
+        BulkConnection source,
         string file,
         CancellationToken cancel
     )
@@ -29,16 +29,16 @@ internal sealed class SqliteBackupMethod : BackupMethod
             );
         }
 
-        using var copy = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
-        return await copy.RowsAsync().ConfigureAwait(false);
+        using var copy = await BulkConnection.OpenFileAsync(file).ConfigureAwait(false);
+        return await copy.CountRowsAsync().ConfigureAwait(false);
     }
 
     public override async Task VerifyAsync(Backup backup, CancellationToken cancel)
     {
-        using var copy = await WholeStore.OfFileAsync(backup.Copy).ConfigureAwait(false);
-        if (await copy.TextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage)
-            throw new BackupException($"{backup.Copy} is damaged: {damage}");
-        await copy.ExpectAsync(backup.Manifest.Rows).ConfigureAwait(false);
+        using var copy = await BulkConnection.OpenFileAsync(backup.DatabaseCopyPath).ConfigureAwait(false);
+        if (await copy.ReadTextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage)
+            throw new BackupException($"{backup.DatabaseCopyPath} is damaged: {damage}");
+        await copy.VerifyRowCountsAsync(backup.Manifest.Rows).ConfigureAwait(false);
     }
 
     public override async Task ReadPiecesAsync(
@@ -48,7 +48,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
         CancellationToken cancel
     )
     {
-        using var copy = await WholeStore.OfFileAsync(backup.Copy).ConfigureAwait(false);
+        using var copy = await BulkConnection.OpenFileAsync(backup.DatabaseCopyPath).ConfigureAwait(false);
         foreach (var file in files)
         {
             await copy
@@ -70,9 +70,9 @@ internal sealed class SqliteBackupMethod : BackupMethod
     {
         var file = FileOf(store);
         if (await ReadMarkerAsync(store).ConfigureAwait(false) is { } marker)
-            return marker.IsOf(backup) ? true : throw marker.OfAnother(store, $"delete {file}*");
+            return marker.Matches(backup) ? true : throw marker.OtherBackupError(store, $"delete {file}*");
         if (SqliteMembershipTable.IsAnyLocked(store))
-            throw Restore.Runs(store);
+            throw Restore.ClusterRunningError(store);
 
         // SQLite would replay a leftover log into the new file.
         if (Array.Find([file, $"{file}-wal", $"{file}-shm", $"{file}-journal"], Path.Exists) is { } existing)
@@ -98,9 +98,9 @@ internal sealed class SqliteBackupMethod : BackupMethod
             if (!OperatingSystem.IsWindows())
                 ownerOnly.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
             await File.Open(temporary, ownerOnly).DisposeAsync().ConfigureAwait(false);
-            await using (var copy = File.OpenRead(backup.Copy))
+            await using (var copy = File.OpenRead(backup.DatabaseCopyPath))
                 await Disk.WriteAsync(temporary, copy, copy.Length, cancel).ConfigureAwait(false);
-            using (var target = await WholeStore.OfFileAsync(temporary, writes: true).ConfigureAwait(false))
+            using (var target = await BulkConnection.OpenFileAsync(temporary, writes: true).ConfigureAwait(false))
             {
                 await using var transaction = await target.Db.BeginAsync().ConfigureAwait(false);
                 await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
@@ -136,7 +136,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
         try
         {
             // Only a writable connection can roll back what a killed run has left in the journal.
-            using var target = await WholeStore
+            using var target = await BulkConnection
                 .OpenAsync(store, writes: File.Exists($"{file}-journal"))
                 .ConfigureAwait(false);
             return await RestoreMarker.ReadAsync(target).ConfigureAwait(false);

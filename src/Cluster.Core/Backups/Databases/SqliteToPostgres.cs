@@ -14,7 +14,7 @@ internal static class SqliteToPostgres
     /// <summary>
     /// Returns whether a table belongs to the cluster or the sample server, and not to the application.
     /// </summary>
-    public static bool IsOurs(string table) =>
+    public static bool IsClusterTable(string table) =>
         table.StartsWith("ac_", StringComparison.Ordinal) || table.StartsWith(SamplePrefix, StringComparison.Ordinal);
 
     /// <summary>
@@ -23,11 +23,11 @@ internal static class SqliteToPostgres
     /// </summary>
     public static async Task<IReadOnlyList<string>> CopyAsync(
         string file,
-        WholeStore target,
+        BulkConnection target,
         IReadOnlyList<Migration> schema
     )
     {
-        using var source = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
+        using var source = await BulkConnection.OpenFileAsync(file).ConfigureAwait(false);
         var tables = await source.TablesAsync().ConfigureAwait(false);
         await Migrations.ApplyAsync(target.Db, target.Address, [.. schema, LeaseTable.Schema]).ConfigureAwait(false);
         // Keep only the source's migration records, so that the first node runs the remaining migrations on the copied
@@ -37,7 +37,7 @@ internal static class SqliteToPostgres
             await target
                 .Db.RunAsync(
                     await source
-                        .TextAsync("SELECT sql FROM sqlite_master WHERE name = @table", ("table", table))
+                        .ReadTextAsync("SELECT sql FROM sqlite_master WHERE name = @table", ("table", table))
                         .ConfigureAwait(false)
                 )
                 .ConfigureAwait(false);
@@ -59,17 +59,17 @@ internal static class SqliteToPostgres
         return leftOut;
     }
 
-    private static async Task CopyAsync(WholeStore source, WholeStore target, string table)
+    private static async Task CopyAsync(BulkConnection source, BulkConnection target, string table)
     {
-        var targetTable = target.Address.Table(WholeStore.Quoted(table));
+        var targetTable = target.Address.Table(BulkConnection.Quoted(table));
 
         // Remove the initial rows that the migrations have inserted.
         await target.Db.RunAsync($"DELETE FROM {targetTable}").ConfigureAwait(false);
-        await using var select = source.Db.Command($"SELECT * FROM {WholeStore.Quoted(table)}");
+        await using var select = source.Db.Command($"SELECT * FROM {BulkConnection.Quoted(table)}");
         using var rows = select.ExecuteReader();
         var columns = string.Join(
             ", ",
-            Enumerable.Range(0, rows.FieldCount).Select(i => WholeStore.Quoted(rows.GetName(i)))
+            Enumerable.Range(0, rows.FieldCount).Select(i => BulkConnection.Quoted(rows.GetName(i)))
         );
         Type[] types;
         using (var probe = target.Db.Command($"SELECT {columns} FROM {targetTable}"))

@@ -29,7 +29,7 @@ internal sealed class BackupFiles(string folder)
     private readonly string _index = Path.Combine(folder, IndexName);
 
     /// <summary>The expected hashes of the files.</summary>
-    public FileHashes Known { get; init; } = FileHashes.None;
+    public FileHashes ExpectedHashes { get; init; } = FileHashes.None;
 
     /// <summary>The id and SHA-256 of each file in the index.</summary>
     public IEnumerable<(string Id, string Sha256)> Entries =>
@@ -38,13 +38,13 @@ internal sealed class BackupFiles(string folder)
     private Dictionary<string, string> IndexedHashes => field ??= Entries.DistinctBy(entry => entry.Id).ToDictionary();
 
     /// <summary>Returns the summary for the manifest, or null if no file is outside the database.</summary>
-    public BackedUpFiles? SummaryOf(FileTally progress) =>
+    public BackedUpFiles? SummaryOf(FileProgress progress) =>
         File.Exists(_index) ? new(Entries.LongCount(), Manifest.HashOf(_index), progress.Skipped) : null;
 
     /// <summary>
     /// Returns the <see cref="Entries"/>, or nothing if the index does not match the hash in the manifest.
     /// </summary>
-    public IEnumerable<(string Id, string Sha256)> EntriesIfSound(BackedUpFiles? expected) =>
+    public IEnumerable<(string Id, string Sha256)> EntriesIfIntact(BackedUpFiles? expected) =>
         File.Exists(_index) && Manifest.HashOf(_index) == expected?.Sha256 ? Entries : [];
 
     public string PathOf(string id) => Path.Combine(folder, FilesFolderName, Path.GetFileName(id));
@@ -54,14 +54,14 @@ internal sealed class BackupFiles(string folder)
     /// </summary>
     public string? HashFor(StoredFile file) =>
         IndexedHashes.TryGetValue(file.Id, out var listed) || File.Exists(PathOf(file.Id))
-            ? Known.Of(file) ?? listed
+            ? ExpectedHashes.ExpectedHash(file) ?? listed
             : null;
 
     /// <summary>Returns why the backup has no intact copy of a file, or null if it has one.</summary>
-    public async Task<string?> ProblemOfAsync(StoredFile file, CancellationToken cancel)
+    public async Task<string?> FindProblemAsync(StoredFile file, CancellationToken cancel)
     {
         if (HashFor(file) is { } hash)
-            return await DamageOfAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false);
+            return await FindDamageAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false);
         return File.Exists(PathOf(file.Id))
             ? $"The backup's list lacks the hash of the file {file.Id}. To trust its copy, run in {folder}: "
                 + $"sha256sum {FilesFolderName}/* > {IndexName}"
@@ -73,14 +73,14 @@ internal sealed class BackupFiles(string folder)
     /// are deleted afterwards, and again after the snapshot, for files that were uploaded in the meantime.
     /// </summary>
     /// <exception cref="BackupException">A file store cannot be read.</exception>
-    public Task CopyAsync(FileContents contents, FileTally progress, CancellationToken cancel) =>
+    public Task CopyAsync(FileContents contents, FileProgress progress, CancellationToken cancel) =>
         GuardAsync(async () =>
         {
             var inventory = new FileInventory(contents);
-            var usage = await inventory.UseAsync().ConfigureAwait(false);
+            var usage = await inventory.ReadUsageAsync().ConfigureAwait(false);
             progress.Begin(
                 "copying files",
-                usage.Where(store => store.Store != DatabaseFileStore.Called).Sum(store => store.Files)
+                usage.Where(store => store.Store != DatabaseFileStore.StoreName).Sum(store => store.Files)
             );
             progress.ForgetSkipped();
             await foreach (var file in inventory.OutsideDatabaseAsync().ConfigureAwait(false))
@@ -126,14 +126,14 @@ internal sealed class BackupFiles(string folder)
     /// <exception cref="BackupException">A file is missing or has changed.</exception>
     public async Task VerifyAsync(BackedUpFiles expected, CancellationToken cancel)
     {
-        if (await DamageOfAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } indexDamage)
+        if (await FindDamageAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } indexDamage)
             throw new BackupException(
                 $"{indexDamage} The backup can still be restored, perhaps without files from before 0.4.0."
             );
-        var damaged = new FileTally();
+        var damaged = new FileProgress();
         foreach (var (id, hash) in Entries)
         {
-            if (await DamageOfAsync(PathOf(id), hash, cancel).ConfigureAwait(false) is { } damage)
+            if (await FindDamageAsync(PathOf(id), hash, cancel).ConfigureAwait(false) is { } damage)
                 damaged.Skip(damage);
         }
 
@@ -178,7 +178,7 @@ internal sealed class BackupFiles(string folder)
         Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancel).ConfigureAwait(false));
 
     /// <summary>Returns why a file is missing, unreadable or changed, or null if it has the given hash.</summary>
-    public static async Task<string?> DamageOfAsync(string file, string hash, CancellationToken cancel)
+    public static async Task<string?> FindDamageAsync(string file, string hash, CancellationToken cancel)
     {
         try
         {
@@ -201,7 +201,7 @@ internal sealed class BackupFiles(string folder)
     private async Task<string> CopyAsync(
         FileContents contents,
         StoredFile file,
-        FileTally progress,
+        FileProgress progress,
         CancellationToken cancel
     )
     {
@@ -209,17 +209,17 @@ internal sealed class BackupFiles(string folder)
         var isCopied = false;
         var hash = "";
         var problem = await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false);
-        if (isCopied && !Known.Accepts(file, hash))
+        if (isCopied && !ExpectedHashes.Accepts(file, hash))
         {
             // Nodes cannot detect damage to a file without a hash, so report it instead of hiding it with a previous
             // copy.
-            progress.Skip(file, file.Damaged);
+            progress.Skip(file, file.DamagedMessage);
             isCopied = false;
         }
         else if (problem is not null)
         {
-            var spares = new SpareCopies(contents) { HashOf = Known.Of };
-            if (await spares.TryReadFormerAsync(file, WriteAsync, cancel).ConfigureAwait(false))
+            var spares = new SpareCopies(contents) { ExpectedHash = ExpectedHashes.ExpectedHash };
+            if (await spares.TryReadPreviousAsync(file, WriteAsync, cancel).ConfigureAwait(false))
                 progress.Note(
                     $"{problem} The backup has its copy from before a move. "
                         + "To repair the store, run: actorcluster files put-back"

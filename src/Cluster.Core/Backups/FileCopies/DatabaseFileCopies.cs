@@ -15,7 +15,9 @@ internal sealed class DatabaseFileCopies(Backup backup)
     /// </summary>
     private const long MaxStagedBytes = 1L << 30;
 
-    /// <summary>Whether <see cref="AmongAsync"/> needed the database copy and found it missing or damaged.</summary>
+    /// <summary>
+    /// Whether <see cref="FindContainedAsync"/> needed the database copy and found it missing or damaged.
+    /// </summary>
     public bool HasChanged { get; private set; }
 
     /// <summary>
@@ -23,7 +25,7 @@ internal sealed class DatabaseFileCopies(Backup backup)
     /// </summary>
     /// <remarks>A file whose content differs from the <paramref name="known"/> hash does not count.</remarks>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
-    public async Task<List<StoredFile>> AmongAsync(
+    public async Task<List<StoredFile>> FindContainedAsync(
         IEnumerable<StoredFile> files,
         FileHashes known,
         CancellationToken cancel
@@ -31,7 +33,7 @@ internal sealed class DatabaseFileCopies(Backup backup)
     {
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0)
             return [];
-        var listed = DatabaseFileList.LinesOf(backup)?.ToDictionary();
+        var listed = DatabaseFileList.ReadLines(backup)?.ToDictionary();
         var byIsUnchecked = files
             .Where(file =>
                 ListedHash(file) is { } hash && (hash == DatabaseFileList.Unchecked || known.Accepts(file, hash))
@@ -39,7 +41,9 @@ internal sealed class DatabaseFileCopies(Backup backup)
             .ToLookup(file => ListedHash(file) == DatabaseFileList.Unchecked);
         if (byIsUnchecked.Count == 0)
             return [];
-        HasChanged = !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false);
+        HasChanged = !await BackupFiles
+            .HasHashAsync(backup.DatabaseCopyPath, backup.Manifest.Sha256, cancel)
+            .ConfigureAwait(false);
         if (HasChanged)
             return [];
         var found = byIsUnchecked.Contains(true)
@@ -92,7 +96,9 @@ internal sealed class DatabaseFileCopies(Backup backup)
             .For(backup.IsPostgres)
             .ReadPiecesAsync(backup, bytes.Keys.ToHashSet(), piece => bytes[piece.File] += piece.Data.Length, cancel)
             .ConfigureAwait(false);
-        var whole = files.Where(file => bytes[file.Id] == file.Bytes).ToLookup(file => known.Of(file) is not null);
+        var whole = files
+            .Where(file => bytes[file.Id] == file.Bytes)
+            .ToLookup(file => known.ExpectedHash(file) is not null);
         List<StoredFile> intact = [.. whole[false]];
         await foreach (var (file, content) in ReadAsync(whole[true], cancel).ConfigureAwait(false))
         {

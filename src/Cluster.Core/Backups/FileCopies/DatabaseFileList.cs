@@ -14,7 +14,7 @@ internal static class DatabaseFileList
     public const string Unchecked = "?";
 
     /// <summary>Reads all lines. Returns null for a backup of 0.3.0 or older, or if the list has changed.</summary>
-    public static IEnumerable<(string Id, string Sha256)>? LinesOf(Backup backup)
+    public static IEnumerable<(string Id, string Sha256)>? ReadLines(Backup backup)
     {
         var path = Path.Combine(backup.Folder, Name);
         return File.Exists(path) && Manifest.HashOf(path) == backup.Manifest.DatabaseFilesSha256
@@ -22,14 +22,14 @@ internal static class DatabaseFileList
             : null;
     }
 
-    /// <summary>Reads the lines of the verified files. Returns null as <see cref="LinesOf"/> does.</summary>
-    public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup) =>
-        LinesOf(backup)?.Where(line => line.Sha256 != Unchecked);
+    /// <summary>Reads the lines of the verified files. Returns null as <see cref="ReadLines"/> does.</summary>
+    public static IEnumerable<(string Id, string Sha256)>? ReadVerified(Backup backup) =>
+        ReadLines(backup)?.Where(line => line.Sha256 != Unchecked);
 
     /// <summary>Returns how the list itself is damaged, or null if it is intact or the backup has none.</summary>
-    public static async Task<string?> DamageOfAsync(Backup backup, CancellationToken cancel) =>
+    public static async Task<string?> FindDamageAsync(Backup backup, CancellationToken cancel) =>
         backup.Manifest.DatabaseFilesSha256 is { } hash
-            ? await BackupFiles.DamageOfAsync(Path.Combine(backup.Folder, Name), hash, cancel).ConfigureAwait(false)
+            ? await BackupFiles.FindDamageAsync(Path.Combine(backup.Folder, Name), hash, cancel).ConfigureAwait(false)
             : null;
 
     /// <summary>
@@ -42,7 +42,7 @@ internal static class DatabaseFileList
     public static async Task<Dictionary<string, string>> FindAsync(
         FileContents contents,
         FileHashes known,
-        FileTally progress,
+        FileProgress progress,
         CancellationToken cancel
     )
     {
@@ -62,7 +62,7 @@ internal static class DatabaseFileList
             else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file)
                 continue; // The file was deleted or moved.
             else if (!file.IsGivenUp)
-                progress.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.Damaged);
+                progress.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.DamagedMessage);
         }
 
         return intact;

@@ -9,7 +9,11 @@ namespace ActorCluster.Backups;
 internal sealed class FileHashes(IEnumerable<Backup> backups)
 {
     private readonly Lazy<Dictionary<string, string>> _hashesFromBackups = new(() =>
-        backups.OrderBy(backup => backup.Manifest.MadeAt).SelectMany(In).DistinctBy(entry => entry.Id).ToDictionary()
+        backups
+            .OrderBy(backup => backup.Manifest.MadeAt)
+            .SelectMany(ReadFrom)
+            .DistinctBy(entry => entry.Id)
+            .ToDictionary()
     );
 
     public static FileHashes None { get; } = new([]);
@@ -18,13 +22,15 @@ internal sealed class FileHashes(IEnumerable<Backup> backups)
     /// Returns the hashes of a backup's files, inside and outside its database. A list that has changed proves nothing
     /// and is ignored.
     /// </summary>
-    public static IEnumerable<(string Id, string Sha256)> In(Backup backup) =>
-        new BackupFiles(backup.Folder).EntriesIfSound(backup.Manifest.Files).Concat(DatabaseFileList.Of(backup) ?? []);
+    public static IEnumerable<(string Id, string Sha256)> ReadFrom(Backup backup) =>
+        new BackupFiles(backup.Folder)
+            .EntriesIfIntact(backup.Manifest.Files)
+            .Concat(DatabaseFileList.ReadVerified(backup) ?? []);
 
     /// <summary>Returns the expected hash of a file, or null if it is unknown.</summary>
-    public string? Of(StoredFile file) =>
+    public string? ExpectedHash(StoredFile file) =>
         file.HasHash ? file.Sha256 : _hashesFromBackups.Value.GetValueOrDefault(file.Id);
 
     /// <summary>Returns true if a hash is the expected one, or if the expected one is unknown.</summary>
-    public bool Accepts(StoredFile file, string sha256) => (Of(file) ?? sha256) == sha256;
+    public bool Accepts(StoredFile file, string sha256) => (ExpectedHash(file) ?? sha256) == sha256;
 }

@@ -40,11 +40,11 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     /// has no backups.
     /// </summary>
     /// <param name="db">A session of the database.</param>
-    /// <param name="isOfNode">True to word the warning for a node, false for the CLI.</param>
-    public async Task<string?> VanishedAsync(StoreSession db, bool isOfNode = true)
+    /// <param name="isForNode">True to word the warning for a node, false for the CLI.</param>
+    public async Task<string?> VanishedWarningAsync(StoreSession db, bool isForNode = true)
     {
-        var name = isOfNode ? "Cluster:Backup:Folder" : _path;
-        var advice = isOfNode ? "mount it again, then restart this node" : "move this one away and mount it";
+        var name = isForNode ? "Cluster:Backup:Folder" : _path;
+        var advice = isForNode ? "mount it again, then restart this node" : "move this one away and mount it";
         var warnings = await db.ReadAsync(
                 row =>
                 {
@@ -65,9 +65,9 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     }
 
     /// <summary>Records in the database that this folder has received a backup.</summary>
-    public async Task NoteAsync(Backup made)
+    public async Task RecordAsync(Backup made)
     {
-        await using var connection = new StoreLine(store);
+        await using var connection = new StoreConnection(store);
         await connection
             .WriteAsync(db =>
                 db.RunAsync(
@@ -85,14 +85,14 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     /// <summary>
     /// Returns a warning if the folder is on the same file system as the SQLite file, and otherwise null.
     /// </summary>
-    public string? OnTheDatabasesDisk() =>
+    public string? SameDiskWarning() =>
         store.File is { } file && MountOf(_path) == MountOf(file)
             ? "Cluster:Backup:Folder is on the database's disk, so both are lost together. "
                 + "Name a folder on another disk, or mount its share."
             : null;
 
     private static string? MountOf(string path) =>
-        Volumes.Of(
+        Volumes.FindMountPoint(
             StoreLocation.RealPathOf(Path.TrimEndingDirectorySeparator(path)),
             Directory.GetLogicalDrives(),
             CurrentSystem.Platform

@@ -5,19 +5,19 @@ namespace ActorCluster.Backups;
 
 /// <summary>The file copies that an older backup has and newer backups lack.</summary>
 /// <param name="OnlyCopies">The number of existing files of which this backup has the newest intact copy.</param>
-/// <param name="Sound">
+/// <param name="Intact">
 /// Among the files whose copies differ between backups, the ids that are intact in this backup.
 /// </param>
 /// <param name="Damaged">Among those files, the ids that are damaged in this backup.</param>
-internal sealed record BackupWorth(int OnlyCopies, IReadOnlySet<string> Sound, IReadOnlySet<string> Damaged);
+internal sealed record BackupAssessment(int OnlyCopies, IReadOnlySet<string> Intact, IReadOnlySet<string> Damaged);
 
 /// <summary>A backup that is kept although it exceeds the configured number.</summary>
 /// <param name="Folder">The backup's folder.</param>
-/// <param name="Why">The reason, as a clause that can follow "because".</param>
+/// <param name="Reason">The reason, as a clause that can follow "because".</param>
 /// <param name="IsOnlyHeld">
 /// Whether it is only kept because a restore is reading it. The next pruning after that restore deletes it.
 /// </param>
-internal sealed record SparedBackup(string Folder, string Why, bool IsOnlyHeld = false);
+internal sealed record SparedBackup(string Folder, string Reason, bool IsOnlyHeld = false);
 
 /// <summary>Deletes the older backups of a database.</summary>
 internal static class BackupPruning
@@ -29,13 +29,13 @@ internal static class BackupPruning
     /// <param name="backups">The backups, the newest first.</param>
     /// <param name="count">The number of backups that are kept in any case.</param>
     /// <returns>For each of the remaining backups, the number of files that it is needed for.</returns>
-    public static List<int> NeedsOf(IEnumerable<BackupWorth> backups, int count)
+    public static List<int> CountNeededFiles(IEnumerable<BackupAssessment> backups, int count)
     {
         HashSet<string> disputed = [];
         List<int> needs = [];
         foreach (var (position, backup) in backups.Index())
         {
-            var needed = backup.OnlyCopies + backup.Sound.Count(disputed.Contains);
+            var needed = backup.OnlyCopies + backup.Intact.Count(disputed.Contains);
             if (position < count || needed > 0)
                 disputed.UnionWith(backup.Damaged);
             if (position >= count)
@@ -47,11 +47,11 @@ internal static class BackupPruning
 
     /// <summary>
     /// Deletes old backups of the same database until <paramref name="count"/> are left, including
-    /// <paramref name="made"/>. It also keeps, and returns, the backups that <see cref="NeedsOf"/> finds to be needed,
-    /// that have lost fewer events than all newer ones, or that a restore is reading.
+    /// <paramref name="made"/>. It also keeps, and returns, the backups that <see cref="CountNeededFiles"/> finds to be
+    /// needed, that have lost fewer events than all newer ones, or that a restore is reading.
     /// </summary>
-    public static async Task<List<SparedBackup>> KeepAsync(
-        BackupShelf directory,
+    public static async Task<List<SparedBackup>> PruneAsync(
+        BackupDirectory directory,
         int count,
         Backup made,
         StoreAddress store
@@ -60,13 +60,13 @@ internal static class BackupPruning
         // A backup with a later time comes from a run that overtook this one, or from a wrong clock. It is neither
         // counted nor deleted. A backup of a stale standby counts as the oldest.
         var others = directory
-            .Of(made.Manifest.Store, made.Manifest.Origin)
+            .ListForDatabase(made.Manifest.Store, made.Manifest.Origin)
             .Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt)
             .OrderBy(old => old.Manifest.IsStale)
             .ToList();
         if (others.Count < count)
             return [];
-        var needs = NeedsOf(await AssessAsync(others, made, store).ConfigureAwait(false), count - 1);
+        var needs = CountNeededFiles(await AssessAsync(others, made, store).ConfigureAwait(false), count - 1);
         var fewestLost = others.Take(count - 1).Append(made).Min(kept => kept.Manifest.LostEvents);
         List<SparedBackup> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
@@ -91,7 +91,7 @@ internal static class BackupPruning
         {
             if (old.IsHeld())
                 return false;
-            BackupShelf.Delete(old);
+            BackupDirectory.Delete(old);
             return true;
         }
         catch (IOException cause)
@@ -101,9 +101,9 @@ internal static class BackupPruning
         }
     }
 
-    private static async Task<List<BackupWorth>> AssessAsync(List<Backup> others, Backup made, StoreAddress store)
+    private static async Task<List<BackupAssessment>> AssessAsync(List<Backup> others, Backup made, StoreAddress store)
     {
-        var saved = FileHashes.In(made).Select(file => file.Id).ToHashSet();
+        var saved = FileHashes.ReadFrom(made).Select(file => file.Id).ToHashSet();
         using var contents = new FileContents(store);
         var files = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
             ? await new FileInventory(contents)
@@ -117,23 +117,27 @@ internal static class BackupPruning
         var known = new FileHashes(others);
         var damaged = others.ConvertAll(old =>
             FileHashes
-                .In(old)
+                .ReadFrom(old)
                 .Where(copy => withoutHash.TryGetValue(copy.Id, out var file) && !known.Accepts(file, copy.Sha256))
                 .Select(copy => copy.Id)
                 .ToHashSet()
         );
         var disputed = damaged.SelectMany(ids => ids).ToHashSet();
-        List<BackupWorth> assessments = [];
+        List<BackupAssessment> assessments = [];
         foreach (var (old, damagedInOld) in others.Zip(damaged))
         {
             var intact = FileHashes
-                .In(old)
+                .ReadFrom(old)
                 .Select(copy => copy.Id)
                 .Where(disputed.Contains)
                 .Except(damagedInOld)
                 .ToHashSet();
             assessments.Add(
-                new BackupWorth(await RemoveSavedAsync(unsaved, old, known).ConfigureAwait(false), intact, damagedInOld)
+                new BackupAssessment(
+                    await RemoveSavedAsync(unsaved, old, known).ConfigureAwait(false),
+                    intact,
+                    damagedInOld
+                )
             );
         }
 
@@ -148,10 +152,10 @@ internal static class BackupPruning
     {
         if (unsaved.Count == 0)
             return 0;
-        var copies = new BackupFiles(backup.Folder) { Known = known };
+        var copies = new BackupFiles(backup.Folder) { ExpectedHashes = known };
         HashSet<StoredFile> intact =
         [
-            .. await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false),
+            .. await new DatabaseFileCopies(backup).FindContainedAsync(unsaved, known, default).ConfigureAwait(false),
         ];
         foreach (var file in unsaved)
         {

@@ -1,8 +1,8 @@
 namespace ActorCluster.Backups;
 
 /// <summary>
-/// Finds the backups in a folder in order to read them. Unlike <see cref="BackupShelf"/>, which is used for pruning, it
-/// also finds renamed and nested backups.
+/// Finds the backups in a folder in order to read them. Unlike <see cref="BackupDirectory"/>, which is used for
+/// pruning, it also finds renamed and nested backups.
 /// </summary>
 internal sealed class BackupSearch
 {
@@ -24,12 +24,12 @@ internal sealed class BackupSearch
 
     private void Search(string folder, int depth)
     {
-        foreach (var path in Directory.GetFileSystemEntries(folder).Where(path => !BackupShelf.IsRemnant(path)))
+        foreach (var path in Directory.GetFileSystemEntries(folder).Where(path => !BackupDirectory.IsRemnant(path)))
         {
             try
             {
-                if (BackupShelf.HasNameOfBackup(path) || File.Exists(Path.Combine(path, Manifest.Name)))
-                    _found.Add(BackupShelf.Open(path));
+                if (BackupDirectory.HasNameOfBackup(path) || File.Exists(Path.Combine(path, Manifest.Name)))
+                    _found.Add(BackupDirectory.Open(path));
                 else if (Directory.Exists(path) && depth < MaxDepth)
                     Search(path, depth + 1);
                 else if (Directory.Exists(path))

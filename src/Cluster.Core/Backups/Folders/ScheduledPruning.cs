@@ -8,7 +8,7 @@ namespace ActorCluster.Backups;
 /// Prunes the folder of the <see cref="BackupController"/>, and reports the backups that have to be kept beyond the
 /// configured number. Not thread-safe.
 /// </summary>
-internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf directory, int keep)
+internal sealed partial class ScheduledPruning(StoreAddress store, BackupDirectory directory, int keep)
 {
     private volatile bool _hasSpared;
 
@@ -22,7 +22,7 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf d
                 + "If such a file is lost or was given up, run: actorcluster files put-back FOLDER"
             : null;
 
-    public void EndWarning() => _hasSpared = false;
+    public void ClearWarning() => _hasSpared = false;
 
     /// <summary>
     /// Prunes before a new backup, because after a manual backup or a restart the disk may have no room for another
@@ -30,13 +30,13 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf d
     /// </summary>
     public async Task MakeRoomAsync(
         Backup newest,
-        int present,
+        int existingCount,
         FileContents? files,
         ILogger log,
         CancellationToken stop
     )
     {
-        if (newest.Folder == _prunedAfter || present <= keep)
+        if (newest.Folder == _prunedAfter || existingCount <= keep)
             return;
         try
         {
@@ -56,12 +56,15 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf d
     /// </summary>
     public async Task PruneAsync(Backup newest, FileContents? files, ILogger log)
     {
-        if (files is not null && await new FileInventory(files).RetirementsAsync().ConfigureAwait(false) is not [])
+        if (
+            files is not null
+            && await new FileInventory(files).RetirementWarningsAsync().ConfigureAwait(false) is not []
+        )
             return;
-        var spared = await BackupPruning.KeepAsync(directory, keep, newest, store).ConfigureAwait(false);
+        var spared = await BackupPruning.PruneAsync(directory, keep, newest, store).ConfigureAwait(false);
         spared.RemoveAll(old => old.IsOnlyHeld);
         foreach (var old in spared)
-            LogBackupKept(log, old.Folder, old.Why);
+            LogBackupKept(log, old.Folder, old.Reason);
         _hasSpared = spared.Count > 0;
         _prunedAfter = newest.Folder;
     }

@@ -8,18 +8,18 @@ namespace ActorCluster.Backups;
 /// </summary>
 internal sealed class UnfinishedBackup : IDisposable
 {
-    public const string Ending = ".unfinished";
+    public const string Suffix = ".unfinished";
 
     private const string LockName = "lock";
 
     private readonly FileStream _lock;
 
     /// <summary>Creates a folder that only its owner can read, because it will hold all messages.</summary>
-    /// <param name="path">The folder's path without <see cref="Ending"/>.</param>
+    /// <param name="path">The folder's path without <see cref="Suffix"/>.</param>
     public UnfinishedBackup(string path)
     {
-        FaultPoints.Pass("create", path + Ending);
-        Folder = PrivateFolder.Create(path + Ending);
+        FaultPoints.Pass("create", path + Suffix);
+        Folder = PrivateFolder.Create(path + Suffix);
         _lock = Lock(Folder, FileMode.OpenOrCreate);
     }
 

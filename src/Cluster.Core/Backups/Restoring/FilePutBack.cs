@@ -14,7 +14,7 @@ namespace ActorCluster.Backups;
 /// <param name="contents">The file contents of the database.</param>
 /// <param name="backups">The backups to search, in this order.</param>
 /// <param name="progress">Counts the recovered files, and counts as skipped those that could not be recovered.</param>
-internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> backups, FileTally progress)
+internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> backups, FileProgress progress)
 {
     /// <summary>The value in <see cref="Replaceable"/> that matches every file id.</summary>
     public const string All = "all";
@@ -36,8 +36,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// </summary>
     public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
-    /// <inheritdoc cref="SpareCopies.Recognised" />
-    public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
+    /// <inheritdoc cref="SpareCopies.IdentifiedKeys" />
+    public IReadOnlyDictionary<string, string> IdentifiedKeys { get; init; } = new Dictionary<string, string>();
 
     private string NoCopyMessage =>
         IsRestore ? "This backup has no sound copy." : "No backup that was searched has a sound copy.";
@@ -58,12 +58,12 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             await RecoverFromFolderAsync(backup, cancel).ConfigureAwait(false);
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0))
             await RecoverFromDatabaseAsync(backup, cancel).ConfigureAwait(false);
-        var spares = new SpareCopies(contents) { HashOf = _known.Of, Recognised = Recognised };
+        var spares = new SpareCopies(contents) { ExpectedHash = _known.ExpectedHash, IdentifiedKeys = IdentifiedKeys };
         await RecoverFromStoresAsync(spares, cancel).ConfigureAwait(false);
         foreach (var (file, reason) in _lost.Values)
         {
-            var problem = $"{reason} {spares.DoubtAbout(file)}".TrimEnd();
-            var isAcceptedLoss = _acceptedLosses.Contains(file.Id) && !Recognised.ContainsKey(file.Id);
+            var problem = $"{reason} {spares.DescribePossibleCopy(file)}".TrimEnd();
+            var isAcceptedLoss = _acceptedLosses.Contains(file.Id) && !IdentifiedKeys.ContainsKey(file.Id);
             if (!isAcceptedLoss || (spares.HasFailed && !IsRestore))
                 progress.Skip(problem);
             else if (!IsRestore)
@@ -93,17 +93,17 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         string? problem;
         if (IsRestore)
             problem = await contents.CheckAsync(file, cancel).ConfigureAwait(false);
-        else if (file.HasHash || _known.Of(file) is null)
-            problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
+        else if (file.HasHash || _known.ExpectedHash(file) is null)
+            problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
         else
             problem = await contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel).ConfigureAwait(false);
 
         if (file.IsAccepted(problem))
             _acceptedLosses.Add(file.Id);
         if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
-            _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopyMessage}");
+            _lost[file.Id] = (file, $"{problem ?? file.DamagedMessage} {NoCopyMessage}");
         else if (isChanged)
-            progress.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
+            progress.Skip($"{file.DamagedMessage} If its download is damaged, add: --replace-changed {file.Id}");
         else if (!IsRestore)
             await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
 
@@ -114,7 +114,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// <summary>Reports the ids that the operator named but that cannot be acted on.</summary>
     private async Task ReportUnusableIdsAsync()
     {
-        foreach (var id in Recognised.Keys.Where(id => !_lost.ContainsKey(id)))
+        foreach (var id in IdentifiedKeys.Keys.Where(id => !_lost.ContainsKey(id)))
             progress.Skip($"The file '{id}' is not lost, or is deleted.");
         foreach (
             var id in Replaceable.Select(id => id.ToLowerInvariant()).Where(id => id != All && !_lost.ContainsKey(id))
@@ -122,17 +122,17 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         {
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
                 progress.Skip($"There is no file '{id}'.");
-            else if (_known.Of(file) is null)
+            else if (_known.ExpectedHash(file) is null)
                 progress.Skip($"No backup that was named has the file {id}. Name the folder with all backups.");
         }
     }
 
     private async Task RecoverFromFolderAsync(Backup backup, CancellationToken cancel)
     {
-        var copies = new BackupFiles(backup.Folder) { Known = _known };
+        var copies = new BackupFiles(backup.Folder) { ExpectedHashes = _known };
         foreach (var file in StillLost.Where(file => copies.HashFor(file) is not null))
         {
-            if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
+            if (await copies.FindProblemAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 _lost[file.Id] = (file, problem);
                 _acceptedLosses.Remove(file.Id); // The operator has not accepted that this copy is bad.
@@ -147,10 +147,10 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private async Task RecoverFromDatabaseAsync(Backup backup, CancellationToken cancel)
     {
         var copies = new DatabaseFileCopies(backup);
-        var inside = await copies.AmongAsync(StillLost, _known, cancel).ConfigureAwait(false);
+        var inside = await copies.FindContainedAsync(StillLost, _known, cancel).ConfigureAwait(false);
         if (copies.HasChanged)
             progress.Note(
-                $"{backup.Copy} may have had a lost file, but is missing or has changed, and is not searched."
+                $"{backup.DatabaseCopyPath} may have had a lost file, but is missing or has changed, and is not searched."
             );
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
@@ -160,7 +160,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         foreach (var file in StillLost)
         {
-            if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } previous)
+            if (await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
                 await RecoverAsync(previous, TargetStoreName(file)).ConfigureAwait(false);
         }
 
@@ -212,17 +212,17 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// like those go to the store for new files.
     /// </summary>
     private string TargetStoreName(StoredFile file) =>
-        file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred.Name : file.Store;
+        file.Store == DatabaseFileStore.StoreName ? contents.Stores.Preferred.Name : file.Store;
 
     /// <summary>Returns the named store, or the database if files must not be put back into that store.</summary>
     private async Task<IFileStore> ResolveTargetAsync(string store)
     {
         if (_targets.TryGetValue(store, out var target))
             return target;
-        target = contents.Stores.Named(store);
+        target = contents.Stores.Get(store);
         if (
             target is GuardedFileStore external
-            && (await external.StandingAsync().ConfigureAwait(false)).WhyNoPutBack is { } reason
+            && (await external.ReadStatusAsync().ConfigureAwait(false)).PutBackRejection is { } reason
         )
         {
             progress.Note(reason);
@@ -236,7 +236,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         _lost.Remove(file.Id);
         await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
-        if (await contents.IsWantedAsync(file.Id).ConfigureAwait(false))
+        if (await contents.IsLiveAsync(file.Id).ConfigureAwait(false))
             progress.Count(file.Bytes);
     }
 }

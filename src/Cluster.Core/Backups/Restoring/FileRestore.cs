@@ -27,16 +27,16 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) > 0;
 
     /// <summary>The error of a store that this restore does not need, or null.</summary>
-    public string? UnneededStoreFault { get; private set; }
+    public string? UnneededStoreError { get; private set; }
 
     /// <summary>The reasons why the original database may not have been retired in some stores.</summary>
-    public List<string> NotInherited { get; } = [];
+    public List<string> AdoptionWarnings { get; } = [];
 
     /// <summary>Whether a configured store failed, so that the original database is not retired there.</summary>
-    public bool HasInheritanceFailed { get; private set; }
+    public bool HasAdoptionFailed { get; private set; }
 
     /// <summary>The names of the application's own stores whose files were copied to <see cref="Target"/>.</summary>
-    public List<string> Unlisted { get; private set; } = [];
+    public List<string> CopiedApplicationStores { get; private set; } = [];
 
     /// <summary>The store that receives the copies, or null if no copies are made.</summary>
     public IFileStore? Target => adopts || backup.Manifest.Files is null ? null : contents.Stores.Preferred;
@@ -51,12 +51,12 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// </exception>
     public async Task PrepareAsync(bool hasTables, CancellationToken cancel)
     {
-        if (!adopts && !hasTables && backup.Manifest.Format < Manifest.WithFileStores)
+        if (!adopts && !hasTables && backup.Manifest.Format < Manifest.FileStoresFormat)
             await EnsureUnusedAsync(cancel).ConfigureAwait(false);
         if (
             !adopts
             && hasTables
-            && backup.Manifest.Format >= Manifest.WithFileStores
+            && backup.Manifest.Format >= Manifest.FileStoresFormat
             && !await contents.Owners.HasForeignAsync().ConfigureAwait(false)
         )
             throw new BackupException("An earlier run has adopted the file stores. Add --adopt again.");
@@ -78,20 +78,22 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// Restores or adopts the files. A file that is neither in the backup nor in an adopted store is counted as
     /// skipped.
     /// </summary>
-    public async Task RunAsync(FileTally progress, CancellationToken cancel)
+    public async Task RunAsync(FileProgress progress, CancellationToken cancel)
     {
         var hasTables = backup.Manifest.Rows.ContainsKey(FileTables.OwnersName);
-        if (backup.Manifest.Format < Manifest.WithFileStores && !(adopts && hasTables))
+        if (backup.Manifest.Format < Manifest.FileStoresFormat && !(adopts && hasTables))
             return;
         if (adopts)
         {
             await EnsureOriginalStoresAsync().ConfigureAwait(false);
             await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-            var (errors, hasFailed) = await contents.Stores.InheritAsync().ConfigureAwait(false);
-            HasInheritanceFailed = hasFailed;
-            NotInherited.AddRange(errors);
-            NotInherited.AddRange(
-                (await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(mismatch => mismatch.AfterAdoption)
+            var (errors, hasFailed) = await contents.Stores.RecordAdoptionAsync().ConfigureAwait(false);
+            HasAdoptionFailed = hasFailed;
+            AdoptionWarnings.AddRange(errors);
+            AdoptionWarnings.AddRange(
+                (await contents.Locations.FindMismatchesAsync().ConfigureAwait(false)).Select(mismatch =>
+                    mismatch.AfterAdoption
+                )
             );
             await new FilePutBack(contents, [backup], progress) { IsRestore = true }
                 .RunAsync(cancel)
@@ -100,21 +102,21 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         else if (Target is { } target)
         {
             await _recordMarker().ConfigureAwait(false);
-            await contents.Places.RecordAsync(target.Name).ConfigureAwait(false);
+            await contents.Locations.RecordAsync(target.Name).ConfigureAwait(false);
             await CopyAsync(target, progress, cancel).ConfigureAwait(false);
             await DetachFromOriginalAsync(target, progress, cancel).ConfigureAwait(false);
             if (progress.Skipped > 0 && target is GuardedFileStore)
-                await contents.Places.RecordLeftFilesAsync().ConfigureAwait(false);
+                await contents.Locations.RecordLeftFilesAsync().ConfigureAwait(false);
         }
 
         await contents.Owners.UnsealAsync().ConfigureAwait(false);
-        var usage = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        var usage = await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false);
         Borrowed = usage.Sum(store => store.Borrowed);
-        UnneededStoreFault ??= usage
+        UnneededStoreError ??= usage
             .Where(store => store.Files == 0)
-            .Select(store => contents.Stores.FaultOf(store.Store))
+            .Select(store => contents.Stores.DescribeIfMissing(store.Store))
             .FirstOrDefault(error => error is not null);
-        HasFilesInDatabase &= usage.Exists(store => store is { Store: DatabaseFileStore.Called, Files: > 0 });
+        HasFilesInDatabase &= usage.Exists(store => store is { Store: DatabaseFileStore.StoreName, Files: > 0 });
     }
 
     private static ValueTask<bool> HasFilesAsync(GuardedFileStore store, CancellationToken cancel) =>
@@ -143,7 +145,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         }
         catch (HostException cause)
         {
-            UnneededStoreFault = cause.Message;
+            UnneededStoreError = cause.Message;
         }
     }
 
@@ -153,12 +155,12 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// </summary>
     private async Task<bool> EnsureSameStoreAsync(IFileStore target)
     {
-        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await contents.Owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         var written = await _tables
             .ReadAsync(
                 $"""
                 SELECT DISTINCT o.store FROM {_tables.Objects} o
-                WHERE {isOwn} AND o.store <> '{DatabaseFileStore.Called}'
+                WHERE {isOwn} AND o.store <> '{DatabaseFileStore.StoreName}'
                 """,
                 row => row.GetString(0),
                 values
@@ -181,18 +183,18 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>Checks that each store with files is configured here and has the original's marker.</summary>
     private async Task EnsureOriginalStoresAsync()
     {
-        var usage = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        var usage = await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false);
         foreach (
             var name in usage
-                .Where(used => used.Files > 0 && used.Store != DatabaseFileStore.Called)
+                .Where(used => used.Files > 0 && used.Store != DatabaseFileStore.StoreName)
                 .Select(used => used.Store)
         )
         {
             if (contents.Stores.IsOutOfReach(name))
-                throw new BackupException($"{contents.Stores.FaultOf(name)} Restore without --adopt.");
+                throw new BackupException($"{contents.Stores.DescribeIfMissing(name)} Restore without --adopt.");
             if (
-                contents.Stores.FaultOf(name) is null
-                && await ((GuardedFileStore)contents.Stores.Named(name)).HasMarkerAsync().ConfigureAwait(false)
+                contents.Stores.DescribeIfMissing(name) is null
+                && await ((GuardedFileStore)contents.Stores.Get(name)).HasMarkerAsync().ConfigureAwait(false)
             )
             {
                 continue;
@@ -209,32 +211,32 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         }
     }
 
-    private async Task CopyAsync(IFileStore target, FileTally progress, CancellationToken cancel)
+    private async Task CopyAsync(IFileStore target, FileProgress progress, CancellationToken cancel)
     {
         var copies = new BackupFiles(backup.Folder);
         var inventory = new FileInventory(contents);
-        var usage = await inventory.UseAsync().ConfigureAwait(false);
+        var usage = await inventory.ReadUsageAsync().ConfigureAwait(false);
         progress.Begin("restoring files", usage.Sum(store => store.Borrowed));
 
         // Objects that an earlier run wrote may have been lost since, so they are verified too.
         var written = await inventory.OwnAsync().ConfigureAwait(false);
         var damaged = written.Where(
-            async (file, stop) => await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null
+            async (file, stop) => await contents.VerifyAsync(file, stop).ConfigureAwait(false) is not null
         );
         var borrowed = await inventory.BorrowedAsync().ConfigureAwait(false);
         await foreach (var file in damaged.Concat(borrowed).WithCancellation(cancel).ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
-            if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
+            if (await copies.FindProblemAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
-                if (!backup.IsThere)
+                if (!backup.Exists)
                     throw new BackupException($"{backup.Folder} has vanished. Mount its share again.");
                 var spares = new SpareCopies(contents)
                 {
-                    HashOf = lost => lost.HasHash ? lost.Sha256 : copies.HashFor(lost),
+                    ExpectedHash = lost => lost.HasHash ? lost.Sha256 : copies.HashFor(lost),
                 };
                 if (
-                    await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } previous
+                    await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous
                     && await spares.TryPutBackAsync(previous, target, cancel).ConfigureAwait(false)
                 )
                 {
@@ -265,9 +267,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// files, unless their store is configured for this restore; such a file then counts as lost instead of borrowed.
     /// Objects in the application's own stores are kept as previous copies, because those stores cannot be listed.
     /// </summary>
-    private async Task DetachFromOriginalAsync(IFileStore target, FileTally progress, CancellationToken cancel)
+    private async Task DetachFromOriginalAsync(IFileStore target, FileProgress progress, CancellationToken cancel)
     {
-        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await contents.Owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         if (progress.Skipped == 0)
         {
             // An earlier run may have detached the files, and ended before it could report the ones that it had
@@ -285,11 +287,11 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         }
 
         var sql = _tables.Store.Sql;
-        var originals = contents.Stores.Others.Where(store => store != target).Select(store => store.Name).ToList();
-        Unlisted = await ApplicationStoresAsync().ConfigureAwait(false);
+        var originals = contents.Stores.External.Where(store => store != target).Select(store => store.Name).ToList();
+        CopiedApplicationStores = await ApplicationStoresAsync().ConfigureAwait(false);
         var isUnlisted = $"({sql.Among("o.store", "unlisted")})";
         var isInOriginalStore = sql.Among("o.store", "stores");
-        (string, object)[] unlistedValues = [.. values, ("unlisted", sql.List(Unlisted))];
+        (string, object)[] unlistedValues = [.. values, ("unlisted", sql.List(CopiedApplicationStores))];
         await _tables
             .WriteAsync([
                 new(
@@ -315,5 +317,5 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             await _tables
                 .ReadAsync($"SELECT DISTINCT store FROM {_tables.Objects}", row => row.GetString(0))
                 .ConfigureAwait(false)
-        ).FindAll(FileStores.IsOfApplication);
+        ).FindAll(FileStores.IsApplicationStore);
 }

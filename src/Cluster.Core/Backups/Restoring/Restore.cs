@@ -22,7 +22,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     /// <summary>Restores the files; null to restore only the database.</summary>
     public FileRestore? Files { get; init; }
 
-    public FileTally Tally { get; init; } = new();
+    public FileProgress Progress { get; init; } = new();
 
     /// <summary>
     /// Whether the tables have been restored. A failure then leaves a database that waits for a second run.
@@ -52,13 +52,13 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
         if (Files is not null)
             await BackupFiles.GuardAsync(() => Files.PrepareAsync(hasTables, cancel)).ConfigureAwait(false);
 
-        Tally.Begin("verifying the backup");
+        Progress.Begin("verifying the backup");
         await backup.VerifyDatabaseAsync(cancel).ConfigureAwait(false);
-        Tally.Begin("restoring the database");
+        Progress.Begin("restoring the database");
         var leftOut = hasTables ? [] : await method.RestoreAsync(backup, store, schema, cancel).ConfigureAwait(false);
         HasBegun = true;
         if (Files is not null)
-            await BackupFiles.GuardAsync(() => Files.RunAsync(Tally, cancel)).ConfigureAwait(false);
+            await BackupFiles.GuardAsync(() => Files.RunAsync(Progress, cancel)).ConfigureAwait(false);
         cancel.ThrowIfCancellationRequested();
         await RestoreMarker.RemoveAsync(store).ConfigureAwait(false);
         return leftOut;
@@ -68,7 +68,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     /// Marks the node incarnations that were running at the time of the backup as downed, so that no node waits for
     /// them. It also releases their controllers and leases, and marks the database as a copy.
     /// </summary>
-    public static async Task EndIncarnationsAsync(WholeStore target)
+    public static async Task EndIncarnationsAsync(BulkConnection target)
     {
         var store = target.Address;
         await target
@@ -101,6 +101,6 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     }
 
     /// <summary>Returns the error for a target on which a cluster is running.</summary>
-    public static BackupException Runs(StoreAddress store) =>
+    public static BackupException ClusterRunningError(StoreAddress store) =>
         new($"A cluster is running on {StoreLocation.Describe(store)}. Stop all its nodes first.");
 }

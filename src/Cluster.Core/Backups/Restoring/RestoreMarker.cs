@@ -11,15 +11,15 @@ namespace ActorCluster.Backups;
 /// <param name="HasTables">Whether the tables are restored, so that only the files remain.</param>
 internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTables)
 {
-    private const string Table = StorePreparation.HalfRestored;
+    private const string Table = StorePreparation.RestoreMarkerTable;
 
-    public bool IsOf(Backup backup) => Sha256 == backup.Manifest.Sha256;
+    public bool Matches(Backup backup) => Sha256 == backup.Manifest.Sha256;
 
     /// <summary>
     /// Reads the marker, or returns null if the database has none. The marker table of 0.3.0 has no row, and matches no
     /// backup.
     /// </summary>
-    public static async Task<RestoreMarker?> ReadAsync(WholeStore target)
+    public static async Task<RestoreMarker?> ReadAsync(BulkConnection target)
     {
         if (!await Migrations.ExistsAsync(target.Db, target.Address, Table).ConfigureAwait(false))
             return null;
@@ -35,7 +35,7 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     /// <summary>
     /// Writes the marker, replacing an earlier one. Call it in a transaction, or on a file that no other process opens.
     /// </summary>
-    public static Task WriteAsync(WholeStore target, Backup backup, bool hasTables)
+    public static Task WriteAsync(BulkConnection target, Backup backup, bool hasTables)
     {
         var table = target.Address.Table(Table);
         return target.Db.RunAllAsync([
@@ -53,14 +53,14 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     /// <summary>Drops the marker, which allows nodes to start on the database.</summary>
     public static async Task RemoveAsync(StoreAddress store)
     {
-        using var target = await WholeStore.OpenAsync(store, writes: true).ConfigureAwait(false);
+        using var target = await BulkConnection.OpenAsync(store, writes: true).ConfigureAwait(false);
         await target.Db.RunAsync($"DROP TABLE {store.Table(Table)}").ConfigureAwait(false);
     }
 
     /// <summary>Returns the error for an attempt to restore a different backup into this unfinished database.</summary>
     /// <param name="store">The database that has this marker.</param>
     /// <param name="removalAdvice">The instruction for removing that database.</param>
-    public BackupException OfAnother(StoreAddress store, string removalAdvice) =>
+    public BackupException OtherBackupError(StoreAddress store, string removalAdvice) =>
         new(
             $"{StoreLocation.Describe(store)} holds an unfinished restore of the backup of {MadeAt}. "
                 + $"Restore that one again, or {removalAdvice}"

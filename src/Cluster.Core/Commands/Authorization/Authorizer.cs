@@ -68,7 +68,7 @@ internal sealed class Authorizer(
     /// Returns the rooms in which the policy allows the caller these effects. With <paramref name="asAdmin"/>, the
     /// caller must also be an administrator of each room.
     /// </summary>
-    public Task<IReadOnlySet<string>> AllowedAsync(
+    public Task<IReadOnlySet<string>> AllowedRoomsAsync(
         Caller caller,
         RoomEffects effects,
         IEnumerable<string> rooms,
@@ -92,7 +92,10 @@ internal sealed class Authorizer(
         {
             if (!effects.HasFlag(effect))
                 continue;
-            if (await policy.WhyNotAsync(caller.Principal!, effect, room, cancel).ConfigureAwait(false) is { } reason)
+            if (
+                await policy.FindRejectionReasonAsync(caller.Principal!, effect, room, cancel).ConfigureAwait(false) is
+                { } reason
+            )
                 return reason;
         }
 

@@ -7,7 +7,12 @@ namespace ActorCluster.Commands;
 internal interface IApplicationPolicy
 {
     /// <summary>Returns the reason why the user may not cause this single effect, or null if it is allowed.</summary>
-    ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomEffects effect, string room, CancellationToken cancel);
+    ValueTask<string?> FindRejectionReasonAsync(
+        ClaimsPrincipal user,
+        RoomEffects effect,
+        string room,
+        CancellationToken cancel
+    );
 
     /// <summary>
     /// Returns whether the user is an administrator of the room. If the room is null, returns whether the user may

@@ -24,7 +24,7 @@ internal sealed class StateEffects(IChatHost host)
 
     /// <summary>Returns the effects that the policy must allow for a request.</summary>
     /// <exception cref="HostException">The room or the database did not reply.</exception>
-    public async ValueTask<RoomEffects> OfAsync(Caller caller, Request request)
+    public async ValueTask<RoomEffects> GetEffectsAsync(Caller caller, Request request)
     {
         if (request is not RoomRequest { Room: { } room, Command: var command })
             return request.Effects;
@@ -58,8 +58,10 @@ internal sealed class StateEffects(IChatHost host)
 
     private async Task<bool> IsOwnMessageAsync(string room, DeleteCommand delete)
     {
-        var items = await host.Store.ReadAsync(room, Math.Max(0, delete.Of - 1), limit: 1).ConfigureAwait(false)
+        var items = await host.Store.ReadAsync(room, Math.Max(0, delete.MessageSeq - 1), limit: 1).ConfigureAwait(false)
             ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
-        return items is [{ Event: SaidEvent message } item] && item.Seq == delete.Of && message.User == delete.User;
+        return items is [{ Event: SaidEvent message } item]
+            && item.Seq == delete.MessageSeq
+            && message.User == delete.User;
     }
 }

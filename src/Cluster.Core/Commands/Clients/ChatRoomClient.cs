@@ -30,13 +30,13 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         string title = "",
         string topic = "",
         CancellationToken cancel = default
-    ) => CommandAsync(room, new CreateCommand(ChatNames.User(user)) { Title = title, Topic = topic }, cancel);
+    ) => CommandAsync(room, new CreateCommand(ChatNames.ValidateUser(user)) { Title = title, Topic = topic }, cancel);
 
     public Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default) =>
-        CommandAsync(room, new JoinCommand(ChatNames.User(user)), cancel);
+        CommandAsync(room, new JoinCommand(ChatNames.ValidateUser(user)), cancel);
 
     public Task<RoomReply> LeaveAsync(string room, string user, CancellationToken cancel = default) =>
-        CommandAsync(room, new LeaveCommand(ChatNames.User(user)), cancel);
+        CommandAsync(room, new LeaveCommand(ChatNames.ValidateUser(user)), cancel);
 
     public Task<RoomReply> SayAsync(
         string room,
@@ -44,7 +44,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         string text,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => Calls.CommandAsync(Calls.KeyOf(room), new SayCommand(ChatNames.User(user), text), once, cancel);
+    ) => Calls.CommandAsync(Calls.KeyOf(room), new SayCommand(ChatNames.ValidateUser(user), text), once, cancel);
 
     public Task<RoomReply> DoAsync(
         string room,
@@ -63,10 +63,10 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
                 nameof(whom)
             );
         var command = new ManageCommand(
-            ChatNames.User(user),
+            ChatNames.ValidateUser(user),
             act,
-            whom is null ? "" : ChatNames.User(whom),
-            ChatNames.Line(text)
+            whom is null ? "" : ChatNames.ValidateUser(whom),
+            ChatNames.ValidateLine(text)
         );
         return CommandAsync(room, command with { IsAdmin = isAdmin }, cancel);
     }
@@ -77,10 +77,10 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         long seq,
         string text,
         CancellationToken cancel = default
-    ) => CommandAsync(room, new EditCommand(ChatNames.User(user), seq, text), cancel);
+    ) => CommandAsync(room, new EditCommand(ChatNames.ValidateUser(user), seq, text), cancel);
 
     public Task<RoomReply> DeleteAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        CommandAsync(room, new DeleteCommand(ChatNames.User(user), seq), cancel);
+        CommandAsync(room, new DeleteCommand(ChatNames.ValidateUser(user), seq), cancel);
 
     public Task<RoomReply> ReactAsync(
         string room,
@@ -89,11 +89,13 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         string emoji,
         bool isOff = false,
         CancellationToken cancel = default
-    ) => CommandAsync(room, new ReactCommand(ChatNames.User(user), seq, emoji, isOff), cancel);
+    ) => CommandAsync(room, new ReactCommand(ChatNames.ValidateUser(user), seq, emoji, isOff), cancel);
 
     public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default)
     {
-        var rooms = await Calls.SendAsync(ChatNames.User(user), new OwnRoomsRequest(), cancel).ConfigureAwait(false);
+        var rooms = await Calls
+            .SendAsync(ChatNames.ValidateUser(user), new OwnRoomsRequest(), cancel)
+            .ConfigureAwait(false);
         return [.. rooms.Rooms.Where(own => RoomKey.KindOf(own.Room) != RoomKind.Conference)];
     }
 
@@ -112,7 +114,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         var request = new SearchRequest(null, new MessageQuery(text), limit);
         for (var pages = 0; pages < PagesMax; pages++)
         {
-            var page = await Calls.SendAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false);
+            var page = await Calls.SendAsync(ChatNames.ValidateUser(user), request, cancel).ConfigureAwait(false);
             found.AddRange(page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item))));
             if (page.Before == 0 || found.Count == limit)
                 break;
@@ -138,7 +140,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
 
     public async Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default) =>
         await Calls
-            .SendAsync(ChatNames.User(user), new ReadUpToRequest(Calls.KeyOf(room), seq), cancel)
+            .SendAsync(ChatNames.ValidateUser(user), new ReadUpToRequest(Calls.KeyOf(room), seq), cancel)
             .ConfigureAwait(false);
 
     public async Task<IReadOnlyList<RoomEntry>> HistoryAsync(
@@ -163,16 +165,16 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public async Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default)
     {
         var membership = await _reads
-            .MembershipAsync(Calls.KeyOf(room), ChatNames.User(user), withState: false, cancel)
+            .MembershipAsync(Calls.KeyOf(room), ChatNames.ValidateUser(user), withState: false, cancel)
             .ConfigureAwait(false);
         return membership.JoinedSeq > 0;
     }
 
     public Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        CommandAsync(room, new PinCommand(ChatNames.User(user), seq), cancel);
+        CommandAsync(room, new PinCommand(ChatNames.ValidateUser(user), seq), cancel);
 
     public Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        CommandAsync(room, new PinCommand(ChatNames.User(user), seq, IsOff: true), cancel);
+        CommandAsync(room, new PinCommand(ChatNames.ValidateUser(user), seq, IsOff: true), cancel);
 
     public async Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default)
     {
@@ -188,7 +190,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         ChatMessage message,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(ChatNames.User(user)), once, cancel);
+    ) => Calls.CommandAsync(Calls.KeyOf(room), message.ToCommand(ChatNames.ValidateUser(user)), once, cancel);
 
     public Task<RoomReply> PostSystemMessageAsync(
         string room,
@@ -208,7 +210,11 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         JsonElement data,
         CancellationToken cancel = default
     ) =>
-        CommandAsync(room, new EditCommand(ChatNames.User(user), seq, text) { Data = CustomData.TextOf(data) }, cancel);
+        CommandAsync(
+            room,
+            new EditCommand(ChatNames.ValidateUser(user), seq, text) { Data = CustomData.TextOf(data) },
+            cancel
+        );
 
     public Task<RoomReply> SetDataAsync(
         string room,
@@ -220,7 +226,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     ) =>
         CommandAsync(
             room,
-            new SetDataCommand(ChatNames.User(user), type, CustomData.TextOf(data)) { IsAdmin = isAdmin },
+            new SetDataCommand(ChatNames.ValidateUser(user), type, CustomData.TextOf(data)) { IsAdmin = isAdmin },
             cancel
         );
 
@@ -279,7 +285,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     }
 
     public Task TypingAsync(string room, string user, CancellationToken cancel = default) =>
-        Calls.SendAsync(ChatNames.User(user), new TypingRequest(Calls.KeyOf(room)), cancel);
+        Calls.SendAsync(ChatNames.ValidateUser(user), new TypingRequest(Calls.KeyOf(room)), cancel);
 
     public Task<MessageFile> UploadAsync(
         string room,
@@ -305,11 +311,11 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     {
         ArgumentNullException.ThrowIfNull(content);
         var request = new UploadRequest(Calls.KeyOf(room), name, length, Files.BytesMax);
-        name = await Calls.SendAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false);
+        name = await Calls.SendAsync(ChatNames.ValidateUser(user), request, cancel).ConfigureAwait(false);
         var uploading = Files.UploadAsync(new FileUpload(request.Room!, user, name, length), content, cancel);
 
         // The wait is not cancellable: this method must not return while the caller's stream is still being read.
-        return await RoomCalls.Told(uploading, isQuestion: true, CancellationToken.None).ConfigureAwait(false);
+        return await RoomCalls.AwaitReplyAsync(uploading, isQuery: true, CancellationToken.None).ConfigureAwait(false);
     }
 
     public Task<Stream?> OpenFileAsync(
@@ -318,14 +324,14 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         long offset = 0,
         CancellationToken cancel = default
     ) =>
-        RoomCalls.Told(
+        RoomCalls.AwaitReplyAsync(
             Files.OpenAsync(Calls.KeyOf(room), fileId, offset, cancel),
-            isQuestion: true,
+            isQuery: true,
             CancellationToken.None
         );
 
     public Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
-        RoomCalls.Told(Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuestion: true, cancel);
+        RoomCalls.AwaitReplyAsync(Files.DownloadAsync(Calls.KeyOf(room), fileId, cancel), isQuery: true, cancel);
 
     public async Task<SearchResult> FindMessagesAsync(
         string user,
@@ -340,7 +346,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
             query.Limit,
             query.Before
         );
-        var page = await Calls.ReadAsUserAsync(ChatNames.User(user), request, cancel).ConfigureAwait(false)
+        var page = await Calls.ReadAsUserAsync(ChatNames.ValidateUser(user), request, cancel).ConfigureAwait(false)
             ?? new MessagePage([]);
         return new SearchResult(
             [.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))],
@@ -357,7 +363,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     )
     {
         var page = await Calls
-            .SendAsync(ChatNames.User(user), new MentionsRequest(limit, before), cancel)
+            .SendAsync(ChatNames.ValidateUser(user), new MentionsRequest(limit, before), cancel)
             .ConfigureAwait(false);
         return new SearchResult(
             [.. page.Found.Select(hit => new FoundMessage(hit.Room, RoomEntry.From(hit.Item)))],
@@ -394,13 +400,13 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     ) =>
         Calls.CommandAsync(
             RoomName.Direct(user, other),
-            new BlockCommand(ChatNames.User(user), isOff),
+            new BlockCommand(ChatNames.ValidateUser(user), isOff),
             once: null,
             cancel
         );
 
     public Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
-        Calls.SendAsync(ChatNames.User(user), new BlockedUsersRequest(), cancel);
+        Calls.SendAsync(ChatNames.ValidateUser(user), new BlockedUsersRequest(), cancel);
 
     public Task<StreamResult> StreamAsync(
         string room,
@@ -409,13 +415,13 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         StreamOptions? options = null,
         CancellationToken cancel = default
     ) =>
-        new MessageWriter(Calls, filters, Calls.KeyOf(room), ChatNames.User(user), options ?? new()).WriteAsync(
+        new MessageWriter(Calls, filters, Calls.KeyOf(room), ChatNames.ValidateUser(user), options ?? new()).WriteAsync(
             pieces,
             cancel
         );
 
     public Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        CommandAsync(room, new EndStreamCommand(ChatNames.User(user), seq, StreamState.Stopped), cancel);
+        CommandAsync(room, new EndStreamCommand(ChatNames.ValidateUser(user), seq, StreamState.Stopped), cancel);
 
     public IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default)
     {
@@ -434,7 +440,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         var request = new HistoryRequest(Calls.KeyOf(room), before, IsBackwards: true, limit) { OnlyMessages = true };
         var page = reader is null
             ? await Calls.SendAsync("", request, cancel).ConfigureAwait(false)
-            : await Calls.ReadAsUserAsync(ChatNames.User(reader), request, cancel).ConfigureAwait(false);
+            : await Calls.ReadAsUserAsync(ChatNames.ValidateUser(reader), request, cancel).ConfigureAwait(false);
         return [.. (page?.Items ?? []).Select(RoomEntry.From)];
     }
 
@@ -460,7 +466,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        await foreach (var item in _reads.FollowAsync(room, after, cancel).ConfigureAwait(false))
+        await foreach (var item in _reads.SubscribeAsync(room, after, cancel).ConfigureAwait(false))
             yield return RoomEntry.From(item);
     }
 }

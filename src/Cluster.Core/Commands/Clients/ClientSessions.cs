@@ -19,7 +19,7 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     /// <remarks>
     /// A request is a string: the user's id, followed by a newline and the session's id if it concerns one session.
     /// </remarks>
-    public static void Serve(ActorSystem system, NodeState node, ImmutableArray<IChatFront> transports)
+    public static void StartActors(ActorSystem system, NodeState node, ImmutableArray<IClientTransport> transports)
     {
         system.ActorOf(Props.Create(() => new DisconnectActor(transports)), DisconnectActorName(node));
         system.ActorOf(Props.Create(() => new RecheckActor(transports)), RecheckActorName(node));
@@ -27,7 +27,7 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     }
 
     public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) =>
-        AskAllMembersAsync(DisconnectActorName(node), ChatNames.User(user), cancel);
+        AskAllMembersAsync(DisconnectActorName(node), ChatNames.ValidateUser(user), cancel);
 
     public Task<DisconnectResult> DisconnectSessionAsync(
         string user,
@@ -36,15 +36,15 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     )
     {
         ArgumentException.ThrowIfNullOrEmpty(session);
-        return AskAllMembersAsync(DisconnectActorName(node), $"{ChatNames.User(user)}\n{session}", cancel);
+        return AskAllMembersAsync(DisconnectActorName(node), $"{ChatNames.ValidateUser(user)}\n{session}", cancel);
     }
 
     public Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
-        AskAllMembersAsync(RecheckActorName(node), ChatNames.User(user), cancel);
+        AskAllMembersAsync(RecheckActorName(node), ChatNames.ValidateUser(user), cancel);
 
     public void NotifyProfileChanged(string user)
     {
-        user = ChatNames.User(user);
+        user = ChatNames.ValidateUser(user);
         if (node.Membership is not { Joined.IsCompleted: true } membership)
             return;
         foreach (var member in membership.Snapshot.Members.Where(node.IsParticipant))
@@ -118,7 +118,7 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
         return null;
     }
 
-    private sealed class RecheckActor(ImmutableArray<IChatFront> transports) : UntypedActor
+    private sealed class RecheckActor(ImmutableArray<IClientTransport> transports) : UntypedActor
     {
         protected override void OnReceive(object message)
         {
@@ -128,7 +128,7 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
         }
     }
 
-    private sealed class DisconnectActor(ImmutableArray<IChatFront> transports) : UntypedActor
+    private sealed class DisconnectActor(ImmutableArray<IClientTransport> transports) : UntypedActor
     {
         protected override void OnReceive(object message)
         {

@@ -23,16 +23,16 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
     ) =>
         CallAsync(
             conference,
-            new ConferenceCommand.Schedule(ChatNames.User(host), plan ?? new ConferencePlan()),
+            new ConferenceCommand.Schedule(ChatNames.ValidateUser(host), plan ?? new ConferencePlan()),
             null,
             cancel
         );
 
     public Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default) =>
-        CallAsync(conference, new JoinCommand(ChatNames.User(user)), null, cancel);
+        CallAsync(conference, new JoinCommand(ChatNames.ValidateUser(user)), null, cancel);
 
     public Task<RoomReply> LeaveAsync(string conference, string user, CancellationToken cancel = default) =>
-        CallAsync(conference, new LeaveCommand(ChatNames.User(user)), null, cancel);
+        CallAsync(conference, new LeaveCommand(ChatNames.ValidateUser(user)), null, cancel);
 
     public Task<RoomReply> SayAsync(
         string conference,
@@ -40,7 +40,7 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
         string text,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => CallAsync(conference, new SayCommand(ChatNames.User(user), text), once, cancel);
+    ) => CallAsync(conference, new SayCommand(ChatNames.ValidateUser(user), text), once, cancel);
 
     public Task<RoomReply> SendAsync(
         string conference,
@@ -48,7 +48,7 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
         ChatMessage message,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => CallAsync(conference, message.ToCommand(ChatNames.User(user)), once, cancel);
+    ) => CallAsync(conference, message.ToCommand(ChatNames.ValidateUser(user)), once, cancel);
 
     public Task<RoomReply> PostSystemMessageAsync(
         string conference,
@@ -67,7 +67,12 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
     ) =>
         CallAsync(
             conference,
-            new ConferenceCommand.Do(ChatNames.User(user), act, whom is null ? "" : ChatNames.User(whom), sends),
+            new ConferenceCommand.Do(
+                ChatNames.ValidateUser(user),
+                act,
+                whom is null ? "" : ChatNames.ValidateUser(whom),
+                sends
+            ),
             null,
             cancel
         );
@@ -77,7 +82,7 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
         var (found, rejection) = await _calls
             .TrySendAsync("", new ConferenceStateRequest(KeyOf(conference)), cancel)
             .ConfigureAwait(false);
-        return rejection is null ? ConferenceView.Of(found.State, found.Status.Head) : null;
+        return rejection is null ? ConferenceView.From(found.State, found.Status.Head) : null;
     }
 
     public IAsyncEnumerable<ConferenceEntry> ListenAsync(
@@ -96,10 +101,10 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
         string host,
         DateTimeOffset? starts,
         CancellationToken cancel = default
-    ) => CallAsync(conference, new ConferenceCommand.Reschedule(ChatNames.User(host), starts), null, cancel);
+    ) => CallAsync(conference, new ConferenceCommand.Reschedule(ChatNames.ValidateUser(host), starts), null, cancel);
 
     public Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default) =>
-        CallAsync(conference, new DeleteCommand(ChatNames.User(user), seq), null, cancel);
+        CallAsync(conference, new DeleteCommand(ChatNames.ValidateUser(user), seq), null, cancel);
 
     public async Task<string> CreateGuestLinkAsync(
         string conference,
@@ -109,14 +114,14 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
     )
     {
         var link = await _calls
-            .SendAsync(ChatNames.User(host), new GuestLinkRequest(KeyOf(conference), expires), cancel)
+            .SendAsync(ChatNames.ValidateUser(host), new GuestLinkRequest(KeyOf(conference), expires), cancel)
             .ConfigureAwait(false);
         return link.Token;
     }
 
     public void Dispose() => _reads.Dispose();
 
-    private static string KeyOf(string conference) => ConferenceKey.Of(ChatNames.Conference(conference));
+    private static string KeyOf(string conference) => ConferenceKey.Of(ChatNames.ValidateConference(conference));
 
     private Task<RoomReply> CallAsync(string conference, RoomCommand command, Guid? once, CancellationToken cancel) =>
         _calls.CommandAsync(KeyOf(conference), command, once, cancel);
@@ -127,7 +132,7 @@ internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters =
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        await foreach (var item in _reads.FollowAsync(room, after, cancel).ConfigureAwait(false))
+        await foreach (var item in _reads.SubscribeAsync(room, after, cancel).ConfigureAwait(false))
             yield return ConferenceEntry.From(item);
     }
 }

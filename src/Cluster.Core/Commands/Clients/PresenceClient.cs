@@ -23,16 +23,16 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
     {
         ArgumentNullException.ThrowIfNull(users);
         foreach (var user in users)
-            ChatNames.User(user);
+            ChatNames.ValidateUser(user);
         return _calls.SendAsync("", new PresenceQuery(users), cancel);
     }
 
     public Task SetAsync(string user, Availability show, string text = "", CancellationToken cancel = default) =>
-        _calls.SendAsync(ChatNames.User(user), new StatusRequest(show, text), cancel, isQuestion: false);
+        _calls.SendAsync(ChatNames.ValidateUser(user), new StatusRequest(show, text), cancel, isQuestion: false);
 
     public IDisposable Hold(string user)
     {
-        host.Presence.Connected(ChatNames.User(user));
+        host.Presence.Connected(ChatNames.ValidateUser(user));
         return new HeldConnection(host, user);
     }
 

@@ -8,7 +8,7 @@ namespace ActorCluster.Commands;
 /// <remarks>
 /// It batches the ids for a second, so that a user who changes their name in a loop cannot keep all clients reloading.
 /// </remarks>
-internal sealed class ProfileNotifier(ImmutableArray<IChatFront> transports) : UntypedActor, IWithTimers
+internal sealed class ProfileNotifier(ImmutableArray<IClientTransport> transports) : UntypedActor, IWithTimers
 {
     public const string Name = "actorcluster-profiles";
 

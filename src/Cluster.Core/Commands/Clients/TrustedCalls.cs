@@ -17,7 +17,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     /// <summary>Returns the key of a chat room for the name that the application uses.</summary>
     /// <exception cref="ArgumentException">No room can have that name.</exception>
     public string KeyOf(string room) =>
-        room is not null && host.FormerNames.TryGetValue(room, out var key) ? key : ChatNames.Room(room!);
+        room is not null && host.ClassicNames.TryGetValue(room, out var key) ? key : ChatNames.ValidateRoom(room!);
 
     /// <summary>Sends a command to a room and returns the room's reply, which may be a rejection.</summary>
     /// <param name="room">The room's key.</param>
@@ -54,14 +54,14 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     {
         var caller = ThrowIfInvalid(new Caller(user) { ReadsAsUser = true }, request);
         var result = await RoomCalls
-            .Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion: true, cancel)
+            .AwaitReplyAsync(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuery: true, cancel)
             .ConfigureAwait(false);
         return result.Rejection?.Code == nameof(RoomRefusal.NotInRoom) ? null : ValueOrThrow(result);
     }
 
     /// <summary>Sends a query, and returns a rejection instead of throwing it.</summary>
     public Task<Result<T>> TrySendAsync<T>(string user, Request<T> request, CancellationToken cancel) =>
-        RoomCalls.Told(_dispatcher.DispatchAsync(new Caller(user), request).AsTask(), isQuestion: true, cancel);
+        RoomCalls.AwaitReplyAsync(_dispatcher.DispatchAsync(new Caller(user), request).AsTask(), isQuery: true, cancel);
 
     private static Caller ThrowIfInvalid(Caller caller, Request request) =>
         request.Validate(caller) switch
@@ -88,7 +88,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
                 .ConfigureAwait(false);
             var reply = result.Rejection is { } rejection ? ToReply(rejection) : result.Value;
             if (reusesId)
-                _ids.Answered(request.Id);
+                _ids.Release(request.Id);
 
             // These two fields are internal, and must not affect the equality of replies in the application's code.
             return reply is { ReadsFrom: 0, Remark: ReplyRemark.None }
@@ -101,7 +101,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
         }
         catch (HostException failure)
         {
-            throw RoomCalls.ForPrograms(failure, isQuestion: false);
+            throw RoomCalls.ToPublicException(failure, isQuery: false);
         }
     }
 
@@ -113,7 +113,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     ) =>
         ValueOrThrow(
             await RoomCalls
-                .Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel)
+                .AwaitReplyAsync(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel)
                 .ConfigureAwait(false)
         );
 

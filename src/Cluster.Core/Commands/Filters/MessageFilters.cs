@@ -43,7 +43,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             await turn.Ready.ConfigureAwait(false);
             reply = rejection is null
                 ? (request with { Command = command }).HandleAsync(context)
-                : request.RejectAsync(context, rejection);
+                : request.RejectUnlessAppliedAsync(context, rejection);
         }
         return await reply.ConfigureAwait(false);
     }
@@ -105,7 +105,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             },
             EditCommand edit => new(room, edit.User, edit.Text)
             {
-                EditOf = edit.Of,
+                EditOf = edit.MessageSeq,
                 Data = CustomData.ValueOf(edit.Data),
             },
             _ => null,
@@ -134,13 +134,13 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             {
                 Text = message.Text,
                 Data = CustomData.TextOf(message.Data),
-                MarkAsSent = command.Fingerprint,
+                FingerprintAsSent = command.Fingerprint,
             }
             : (EditCommand)command with
             {
                 Text = message.Text,
                 Data = CustomData.TextOf(message.Data),
-                MarkAsSent = command.Fingerprint,
+                FingerprintAsSent = command.Fingerprint,
             };
 
     private static async Task<Result<OutgoingMessage>> RunFiltersAsync(
@@ -165,7 +165,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
     {
         var files = await services
             .GetRequiredService<IRoomFiles>()
-            .WaitingAsync(room, say.User, say.Files)
+            .FindAttachableAsync(room, say.User, say.Files)
             .ConfigureAwait(false);
         return new([.. files.Select(MessageFile.Of)]);
     }

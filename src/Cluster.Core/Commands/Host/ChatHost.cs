@@ -36,7 +36,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         Entities = new EntityHost(node, settings, journal, clock ?? TimeProvider.System, meters);
         _calls = Entities.Calls;
         Presence = new PresenceHost(Entities);
-        _store = new RoomStore(node, journal, Presence.Notice);
+        _store = new RoomStore(node, journal, Presence.NotifyRoomsChanged);
         _readPositions = new ReadMarkWriter(_store.WriteAsync, TimeProvider.System);
         _readPositions.Committed += Presence.AnnounceRead;
         Search = new MessageSearch(journal);
@@ -45,29 +45,29 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
             new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf }
         );
         Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
-        Owners = new RoomOwnerSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
+        Owners = new RoomActorSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
         {
             Entities = Entities.Setup,
-            Notice = Presence.Notice,
+            NotifyRoomsChanged = Presence.NotifyRoomsChanged,
         };
     }
 
     public event Action<string>? RoomsChanged
     {
-        add => Presence.Noticed += value;
-        remove => Presence.Noticed -= value;
+        add => Presence.RoomsChanged += value;
+        remove => Presence.RoomsChanged -= value;
     }
 
-    public event Action<ReadMark>? MarkedRead
+    public event Action<ReadPositionUpdate>? MarkedRead
     {
         add => Presence.MarkedRead += value;
         remove => Presence.MarkedRead -= value;
     }
 
-    public event Action? WentBack
+    public event Action? CommitsLost
     {
-        add => Entities.WentBack += value;
-        remove => Entities.WentBack -= value;
+        add => Entities.CommitsLost += value;
+        remove => Entities.CommitsLost -= value;
     }
 
     public event Action<string>? UserErased;
@@ -85,9 +85,9 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public IRoomStore Store => _store;
 
     /// <summary>The dependencies of the room actors that this node hosts.</summary>
-    public RoomOwnerSetup Owners { get; }
+    public RoomActorSetup Owners { get; }
 
-    public IReadOnlyDictionary<string, string> FormerNames { get; set; } = FrozenDictionary<string, string>.Empty;
+    public IReadOnlyDictionary<string, string> ClassicNames { get; set; } = FrozenDictionary<string, string>.Empty;
 
     public HostState State => Entities.Regions.Inbox is null ? HostState.NotServing : _node.State;
 
@@ -110,7 +110,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _store.System = system;
         Entities.Start(
             system,
-            system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.Holder)
+            system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.InboxName)
         );
     }
 
@@ -128,7 +128,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     ) =>
         _calls.CallAsync<RoomReply>(
             new RoomCall(room, _calls.NextNumber(), command, id, after),
-            ofAClient: true,
+            isFromClient: true,
             inline
         );
 
@@ -138,28 +138,28 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public Task<MembershipStatus> OwnStateAsync(string room, string user) =>
         AskAsync(room, user, new StatePart(IsOwn: true));
 
-    public void Follow(string key, IEntityListener listener) => Entities.Follow(key, listener);
+    public void Subscribe(string key, IEntityListener listener) => Entities.Subscribe(key, listener);
 
-    public void Unfollow(string key, IEntityListener listener) => Entities.Unfollow(key, listener);
+    public void Unsubscribe(string key, IEntityListener listener) => Entities.Unsubscribe(key, listener);
 
     /// <inheritdoc cref="EntityRegions.Tell(IEntityMessage)" />
     public void Tell(IEntityMessage message) => Entities.Regions.Tell(message);
 
-    public void Type(string room, string user) => Tell(new RoomTyping(room, user));
+    public void NotifyTyping(string room, string user) => Tell(new RoomTyping(room, user));
 
     public void AskForDraft(string room, long of) => Tell(new DraftWanted(room, of));
 
-    public Task<bool> MarkReadAsync(ReadMark mark) => _readPositions.WriteAsync(mark);
+    public Task<bool> MarkReadAsync(ReadPositionUpdate mark) => _readPositions.WriteAsync(mark);
 
     /// <inheritdoc cref="ReadMarkWriter.FlushAsync" />
     public Task FlushReadMarksAsync() => _readPositions.FlushAsync();
 
-    public void Notice(string user) => Presence.Notice(user);
+    public void NotifyRoomsChanged(string user) => Presence.NotifyRoomsChanged(user);
 
     public string? MemberWithout(string capability) => _node.MemberWithout(capability);
 
     /// <summary>Raises <see cref="UserErased"/>.</summary>
-    public void Erased(string user) => UserErased?.Invoke(user);
+    public void RaiseUserErased(string user) => UserErased?.Invoke(user);
 
     public ValueTask DisposeAsync()
     {

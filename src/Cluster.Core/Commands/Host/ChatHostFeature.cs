@@ -27,7 +27,7 @@ internal sealed class ChatHostFeature(
     private static readonly TimeSpan s_flushTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_draftSweepInterval = TimeSpan.FromSeconds(30);
 
-    private ImmutableArray<IChatFront> _transports = [];
+    private ImmutableArray<IClientTransport> _transports = [];
 
     public ChatHost Host { get; } = host;
 
@@ -36,28 +36,28 @@ internal sealed class ChatHostFeature(
 
     public override void Configure(NodeContext context)
     {
-        _transports = [.. context.Services.GetServices<IChatFront>()];
+        _transports = [.. context.Services.GetServices<IClientTransport>()];
         if (
             !node.OwnsCluster
             && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null
             && context.Services.GetService<IChatHost>() is null
         )
-            context.Log.Doubtful(
+            context.Log.SettingWarning(
                 "IChatRooms, IPresence and IConferences cannot be injected on this node. "
                     + "Call services.AddClusterServices()."
             );
         Host.Presence.OtherNodes = OtherNodes;
         foreach (var (feature, region) in Regions)
         {
-            region.WithoutHosts = () => feature.WithoutHosts;
+            region.NoHostsWarning = () => feature.NoHostsWarning;
             feature.RegionRestarted += () => region.Connect(feature.Region);
         }
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership)
     {
-        ClientSessions.Serve(context.System, node, _transports);
-        membership.StoreLostCommits += Host.Entities.StoreWentBack;
+        ClientSessions.StartActors(context.System, node, _transports);
+        membership.StoreLostCommits += Host.Entities.ReportLostCommits;
     }
 
     public override Task StartRegionsAsync(NodeContext context)
@@ -75,8 +75,8 @@ internal sealed class ChatHostFeature(
                 WakeRoomsWithDraftsAsync()
             )
             {
-                IsHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
-                IsPaused = () => Host.Owners.Journal.IsAway(),
+                ShouldRunHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
+                IsPaused = () => Host.Owners.Journal.IsUnavailable(),
                 Clock = node.Clock,
             }
         );
@@ -115,6 +115,6 @@ internal sealed class ChatHostFeature(
                 .Snapshot.Members.Where(member =>
                     member.Name != node.Name && member.Mode != NodeMode.BackEnd && node.IsParticipant(member)
                 )
-                .Select(member => new ClientNode(member.Address, member.Has(ReadNews.Capability))),
+                .Select(member => new ClientNode(member.Address, member.Has(ReadPositionsUpdate.Capability))),
         ];
 }

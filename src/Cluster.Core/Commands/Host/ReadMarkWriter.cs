@@ -14,7 +14,7 @@ namespace ActorCluster.Commands;
 /// </remarks>
 /// <param name="write">Commits read positions. It returns false if the database is unavailable.</param>
 /// <param name="time">The clock for the pauses between commits.</param>
-internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> write, TimeProvider time)
+internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadPositionUpdate>, Task<bool>> write, TimeProvider time)
 {
     public const int MarksPerCommit = 1_000;
 
@@ -22,18 +22,18 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
     /// This many pending updates for one user and room are a backlog, which flushes the batch early. A client may have
     /// only 128 commands without a reply, so its updates must not pile up.
     /// </summary>
-    public const int RepeatsMax = 32;
+    public const int BacklogSize = 32;
 
     /// <summary>The number of commits in quick succession after which batches are delayed.</summary>
-    public const int CommitsAtOnce = 10;
+    public const int CommitBurst = 10;
 
     /// <summary>
     /// The number of early flushes that backlogs may cause in quick succession. After that, they cause at most one
     /// every <see cref="s_backlogFlushInterval"/>.
     /// </summary>
-    public const int PilesAtOnce = 10;
+    public const int BacklogFlushBurst = 10;
 
-    public static readonly TimeSpan GatherFor = TimeSpan.FromMilliseconds(200);
+    public static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The maximum size of the pending batch, which is reached only while the database hangs.</summary>
     private const int WaitingMax = 100_000;
@@ -41,16 +41,16 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
     private static readonly TimeSpan s_backlogFlushInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _lock = new();
-    private readonly Pace _backlogThrottle = new((PilesAtOnce - 1) * s_backlogFlushInterval);
-    private readonly Pace _commitThrottle = new((CommitsAtOnce - 1) * GatherFor);
+    private readonly Throttle _backlogThrottle = new((BacklogFlushBurst - 1) * s_backlogFlushInterval);
+    private readonly Throttle _commitThrottle = new((CommitBurst - 1) * BatchDelay);
     private Batch? _waiting;
     private Batch? _writing;
 
     /// <summary>Raised with the positions of a commit, before their callers' tasks complete.</summary>
-    public event Action<IReadOnlyList<ReadMark>>? Committed;
+    public event Action<IReadOnlyList<ReadPositionUpdate>>? Committed;
 
     /// <summary>Stores a read position. Returns false if the database is unavailable.</summary>
-    public Task<bool> WriteAsync(ReadMark mark)
+    public Task<bool> WriteAsync(ReadPositionUpdate mark)
     {
         Batch batch;
         bool isFirst;
@@ -68,7 +68,7 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
             entry = (exists && entry.Mark.Seq >= mark.Seq ? entry.Mark : mark, entry.Count + 1);
             if (mark.Origin is null)
                 batch.IsUrgent.TrySetResult();
-            else if (entry.Count >= RepeatsMax)
+            else if (entry.Count >= BacklogSize)
                 FlushForBacklog(batch);
         }
 
@@ -129,7 +129,7 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
         if (_commitThrottle.WaitAt(time.GetElapsedTime(0)) is { Ticks: > 0 } pause && !urgent.IsCompleted)
             await Task.WhenAny(urgent, Task.Delay(pause, time)).ConfigureAwait(false);
         if (!urgent.IsCompleted)
-            _commitThrottle.Charge(GatherFor, time.GetElapsedTime(0));
+            _commitThrottle.Charge(BatchDelay, time.GetElapsedTime(0));
     }
 
     private async Task CommitAsync(Batch batch)
@@ -156,7 +156,7 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
     private sealed class Batch
     {
         /// <summary>The highest position of each user and room, and the number of updates that it replaces.</summary>
-        public Dictionary<(string User, string Room), (ReadMark Mark, int Count)> Marks { get; } = [];
+        public Dictionary<(string User, string Room), (ReadPositionUpdate Mark, int Count)> Marks { get; } = [];
 
         /// <summary>Completes when the batch must be written without further delay.</summary>
         public TaskCompletionSource IsUrgent { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

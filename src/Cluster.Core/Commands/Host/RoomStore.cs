@@ -18,7 +18,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 {
     private readonly CallOrder<(string User, string Room)> _hideOrder = new();
     private volatile ActorSystem? _system;
-    private ListReader? _lists;
+    private RoomListReader? _lists;
 
     /// <summary>
     /// The actor system whose journal commits the writes; null while the node is not a cluster member.
@@ -43,14 +43,14 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) =>
         ReadAsync(async () =>
         {
-            var rooms = await journal.Lists.OfAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
+            var rooms = await journal.Lists.ListAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
             rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
             return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
         });
 
     public Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) =>
         LazyInitializer
-            .EnsureInitialized(ref _lists, () => new ListReader(RoomsOfAsync, TimeProvider.System))
+            .EnsureInitialized(ref _lists, () => new RoomListReader(RoomsOfAsync, TimeProvider.System))
             .ReadAsync(user, part);
 
     public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
@@ -67,7 +67,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         ReadAsync(() => journal.Conversations.BlockedByAsync(user, other));
 
     public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
-        ReadAsync(() => journal.Lists.BlockedInvitations.OfAsync(user, room));
+        ReadAsync(() => journal.Lists.BlockedInvitations.FindAsync(user, room));
 
     public async Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer)
     {
@@ -86,7 +86,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
             return true;
 
         // Web pages join every room that they list, so read first to keep most joins from writing.
-        var hiders = await ReadAsync(() => journal.Conversations.HidersAsync(room, before)).ConfigureAwait(false);
+        var hiders = await ReadAsync(() => journal.Conversations.UsersWhoHidAsync(room, before)).ConfigureAwait(false);
         if (hiders is null)
             return false;
         if (!hiders.Contains(command.User))
@@ -107,11 +107,12 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
 
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
-        ReadAsync(() => journal.Names.OfAsync(users));
+        ReadAsync(() => journal.Names.ReadAsync(users));
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
-    public Task<bool> WriteAsync(IReadOnlyList<ReadMark> marks) => WriteAsync(journal.Rows.Read(marks), marks.Count);
+    public Task<bool> WriteAsync(IReadOnlyList<ReadPositionUpdate> marks) =>
+        WriteAsync(journal.Rows.AdvanceReadPositions(marks), marks.Count);
 
     private async Task<bool> WriteAsync(StoreStatement statement, int rows = 1)
     {

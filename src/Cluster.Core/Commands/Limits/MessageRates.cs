@@ -39,7 +39,7 @@ internal sealed class MessageRates(int perMinute)
     }
 
     /// <summary>Returns the token of a message that was not sent after all.</summary>
-    public void GiveBack(string name)
+    public void Refund(string name)
     {
         lock (_buckets)
         {

@@ -45,13 +45,13 @@ internal sealed class RateLimits(int perUser, int perRoom, TimeProvider time)
         if (userWaitMs > 0)
             return Busy(userWaitMs, $"You have sent {perUser} messages and changes within a minute; the rest waits.");
         if (cost == RateCost.IfStored)
-            _userRates.GiveBack(user);
+            _userRates.Refund(user);
         if (cost != RateCost.Message || room is null)
             return null;
         var roomWaitMs = _roomRates.Take(room, now);
         if (roomWaitMs <= 0)
             return null;
-        _userRates.GiveBack(user);
+        _userRates.Refund(user);
         return Busy(
             roomWaitMs,
             $"{RoomKey.Describe(room, asBeginning: true)} takes {perRoom} messages a minute; the rest waits."

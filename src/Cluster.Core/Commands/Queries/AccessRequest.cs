@@ -16,15 +16,15 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
     public bool AlsoAfterTheEnd { get; init; }
 
     /// <summary>How long to wait for the room's reply before a <see cref="TimeoutException"/> is thrown.</summary>
-    public TimeSpan Patience { get; init; } = Timeout.InfiniteTimeSpan;
+    public TimeSpan ReplyTimeout { get; init; } = Timeout.InfiniteTimeSpan;
 
     public override async Task<Result<RoomAccess>> HandleAsync(RequestContext context)
     {
         var membership = await context
             .Host.MembershipAsync(Room!, context.Caller.User)
-            .WaitAsync(Patience)
+            .WaitAsync(ReplyTimeout)
             .ConfigureAwait(false);
-        return Of(
+        return Check(
             context.Caller,
             Room!,
             AlsoAfterTheEnd && membership.ReadsAfterEnd ? membership with { JoinedSeq = membership.Head } : membership
@@ -40,13 +40,13 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
         if (context.Caller.IsTrusted)
             return null;
         var membership = await context.Host.MembershipAsync(room, context.Caller.User).ConfigureAwait(false);
-        return context.Caller.IsAdmin && membership.Head > 0 ? null : Of(context.Caller, room, membership).Rejection;
+        return context.Caller.IsAdmin && membership.Head > 0 ? null : Check(context.Caller, room, membership).Rejection;
     }
 
     /// <summary>
     /// Returns what the caller may read with the given membership, or a rejection if that is nothing.
     /// </summary>
-    public static Result<RoomAccess> Of(Caller caller, string room, MembershipStatus membership)
+    public static Result<RoomAccess> Check(Caller caller, string room, MembershipStatus membership)
     {
         if (caller is { IsTrusted: true, ReadsAsUser: false })
             return Result.Of(new RoomAccess(Since: 1, From: 1, membership.Head));

@@ -10,7 +10,7 @@ namespace ActorCluster.Commands;
 /// <param name="Limit">The size of the page.</param>
 internal sealed record AllRoomsRequest(string After, long Limit) : Request<DirectoryPage>(Room: null)
 {
-    public override bool FavoursAdmins => true;
+    public override bool DependsOnAdmin => true;
 
     public override Rejection? Validate(Caller caller) =>
         Rejection.UnlessCursor(After, "after") ?? Rejections.UnlessLimit(Limit, 500, "A list of rooms");
@@ -19,11 +19,7 @@ internal sealed record AllRoomsRequest(string After, long Limit) : Request<Direc
     {
         if (context.Caller is { IsTrusted: false, IsAdmin: false })
             return new Rejection(nameof(RoomRefusal.NotAllowed), "Only administrators may list all rooms.");
-        var pager = new RoomScroll(context, context.Host.Store.ListAsync)
-        {
-            Effects = RoomEffects.List,
-            AsAdmin = true,
-        };
+        var pager = new RoomPager(context, context.Host.Store.ListAsync) { Effects = RoomEffects.List, AsAdmin = true };
         return await pager.PageAsync(After, (int)Limit).ConfigureAwait(false);
     }
 }

@@ -29,7 +29,7 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
         if (!context.Caller.IsTrusted && !context.ListsRooms)
             return new Rejection(nameof(RoomRefusal.NotAllowed), "This server does not list its rooms.");
         var text = new SearchText(Text);
-        var pager = new RoomScroll(context, context.Host.Store.ListPublicAsync)
+        var pager = new RoomPager(context, context.Host.Store.ListPublicAsync)
         {
             Effects = RoomEffects.List | RoomEffects.Join,
             Matches = room => room.Members > 0 && text.IsIn($"{room.Room} {room.Title} {room.Topic}"),

@@ -58,7 +58,7 @@ internal readonly record struct HistoryRange(RoomAccess Access, long From, bool 
         foreach (var item in read)
         {
             if (item.Seq <= Last && Access.Covers(item.Seq))
-                items.Add(Access.Shown(item));
+                items.Add(Access.Redact(item));
         }
 
         if (items.Count == 0)

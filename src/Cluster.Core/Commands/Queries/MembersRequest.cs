@@ -13,7 +13,7 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
     /// <summary>Whether to list the invited users instead. Members may see them, because members may invite.</summary>
     public bool Invited { get; init; }
 
-    public override bool FavoursAdmins => true;
+    public override bool DependsOnAdmin => true;
 
     public override Rejection? Validate(Caller caller) =>
         Rejection.UnlessCursor(After, "behind")

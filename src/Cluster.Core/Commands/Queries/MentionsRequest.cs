@@ -21,7 +21,7 @@ internal sealed record MentionsRequest(long Limit, long Before = 0) : Request<Me
     {
         RoomFilter? allowed = context.Authorizer is null
             ? null
-            : rooms => context.AllowedAsync(RoomEffects.Read, rooms);
+            : rooms => context.AllowedRoomsAsync(RoomEffects.Read, rooms);
         var before = Before > 0 ? Before : long.MaxValue;
         var page = await context
             .Host.Store.MentionsOfAsync(context.Caller.User, before, (int)Limit, allowed)

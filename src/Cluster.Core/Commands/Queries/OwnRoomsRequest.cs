@@ -28,7 +28,9 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
             return Rejections.DatabaseUnavailable();
         var page = rooms.Take(OwnRooms.RoomsMax).OrderByDescending(room => room.At).ToList();
         var next = rooms.Count > page.Count ? Skip + page.Count : 0;
-        var listed = await context.AllowedAsync(RoomEffects.List, page.Select(room => room.Room)).ConfigureAwait(false);
+        var listed = await context
+            .AllowedRoomsAsync(RoomEffects.List, page.Select(room => room.Room))
+            .ConfigureAwait(false);
         return Result.Of(new OwnRoomsPage(page.FindAll(room => listed.Contains(room.Room)), next));
     }
 }

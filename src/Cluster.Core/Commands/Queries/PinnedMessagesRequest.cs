@@ -17,7 +17,7 @@ internal sealed record PinnedMessagesRequest(string Room, long Before = 0) : Req
         var membership = await context
             .Host.MembershipAsync(room, context.Caller.User, withState: true)
             .ConfigureAwait(false);
-        var (access, denied) = AccessRequest.Of(context.Caller, room, membership);
+        var (access, denied) = AccessRequest.Check(context.Caller, room, membership);
         if (denied is not null)
             return denied;
 

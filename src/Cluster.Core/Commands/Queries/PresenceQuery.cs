@@ -12,10 +12,10 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
     /// <summary>
     /// The number of further names in the request that matched no user. They count towards the size limit.
     /// </summary>
-    public int Unknown { get; init; }
+    public int UnknownCount { get; init; }
 
     public override Rejection? Validate(Caller caller) =>
-        caller.IsTrusted || Users.Count + Unknown is >= 1 and <= UsersMax
+        caller.IsTrusted || Users.Count + UnknownCount is >= 1 and <= UsersMax
             ? null
             : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
 

@@ -8,7 +8,7 @@ namespace ActorCluster.Commands;
 /// </summary>
 internal sealed record RoomInfoRequest(string Room) : Request<RoomInfo?>(Room)
 {
-    public override bool FavoursAdmins => true;
+    public override bool DependsOnAdmin => true;
 
     public override async Task<Result<RoomInfo?>> HandleAsync(RequestContext context)
     {

@@ -39,7 +39,7 @@ internal sealed record SearchRequest(string? Room, MessageQuery Query, long Limi
         {
             RoomFilter? allowed = context.Authorizer is null
                 ? null
-                : rooms => context.AllowedAsync(SearchEffects, rooms);
+                : rooms => context.AllowedRoomsAsync(SearchEffects, rooms);
             var page = search.InRoomsOfAsync(context.Caller.User, Query, Math.Max(0, Before), (int)Limit, allowed);
             return Result.Of(await page.ConfigureAwait(false));
         }

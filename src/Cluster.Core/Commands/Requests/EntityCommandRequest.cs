@@ -14,6 +14,6 @@ internal sealed record EntityCommandRequest(EntityCalls Calls, string Key, Comma
     public override async Task<Result<JsonResult>> HandleAsync(RequestContext context)
     {
         var call = new JsonCall(Key, Calls.NextNumber(), Id, Command, context.Caller.User);
-        return Result.Of(await Calls.CallAsync<JsonResult>(call, ofAClient: true).ConfigureAwait(false));
+        return Result.Of(await Calls.CallAsync<JsonResult>(call, isFromClient: true).ConfigureAwait(false));
     }
 }

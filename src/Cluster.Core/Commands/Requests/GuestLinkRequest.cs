@@ -14,7 +14,7 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until)
 {
     public override RoomEffects Effects => RoomEffects.Moderate;
 
-    public override bool FavoursAdmins => true;
+    public override bool DependsOnAdmin => true;
 
     public override async Task<Result<(string Token, DateTimeOffset Expires)>> HandleAsync(RequestContext context)
     {
@@ -26,14 +26,14 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until)
                 "until",
                 $"A guest link must expire within the next {GuestLink.LifetimeMax.Days} days."
             );
-        if (RoomRequest.UnlessAllHave(ConferenceWire.Guests, context.Host) is { } unsupported)
+        if (RoomRequest.UnlessSupported(ConferenceWire.GuestsCapability, context.Host) is { } unsupported)
             return unsupported;
 
         var state = (await context.Host.MembershipAsync(Room!, "", withState: true).ConfigureAwait(false)).Conference;
         var caller = context.Caller;
         if (
             state is null
-            || !(caller.IsAdmin || state.People.Any(person => person.IsHost && person.Name == caller.User))
+            || !(caller.IsAdmin || state.Participants.Any(person => person.IsHost && person.Name == caller.User))
         )
             return Rejections.Of(RoomRefusal.NotHost, Room!);
         var link = new GuestLink(ConferenceKey.NameOf(Room!), state.LinkGeneration, expires);

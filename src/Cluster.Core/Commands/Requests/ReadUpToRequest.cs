@@ -5,12 +5,12 @@ namespace ActorCluster.Commands;
 /// <summary>Records that the caller has read a room up to an event. The read position never moves back.</summary>
 internal sealed record ReadUpToRequest(string Room, long Seq) : Request<Nothing>(Room)
 {
-    /// <inheritdoc cref="ReadMark.Origin" />
+    /// <inheritdoc cref="ReadPositionUpdate.Origin" />
     public object? Origin { get; init; }
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        var position = new ReadMark(context.Caller.User, Room!, Seq) { Origin = Origin };
+        var position = new ReadPositionUpdate(context.Caller.User, Room!, Seq) { Origin = Origin };
         var isStored = await context.Host.MarkReadAsync(position).ConfigureAwait(false);
         return isStored ? default(Result<Nothing>) : Rejections.DatabaseUnavailable();
     }

@@ -12,7 +12,7 @@ internal abstract record Request(string? Room)
     public virtual RoomEffects Effects => Room is null ? RoomEffects.None : RoomEffects.Read;
 
     /// <summary>Whether the outcome depends on <see cref="Caller.IsAdmin"/>.</summary>
-    public virtual bool FavoursAdmins => false;
+    public virtual bool DependsOnAdmin => false;
 
     public virtual RateCost Cost => RateCost.None;
 
@@ -55,8 +55,8 @@ internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IM
     /// Returns the rooms in which the policy allows the caller these effects, for a handler that spans several rooms.
     /// </summary>
     /// <exception cref="HostException">The policy has failed.</exception>
-    public async Task<IReadOnlySet<string>> AllowedAsync(RoomEffects effects, IEnumerable<string> rooms) =>
+    public async Task<IReadOnlySet<string>> AllowedRoomsAsync(RoomEffects effects, IEnumerable<string> rooms) =>
         Authorizer is null
             ? rooms.ToHashSet()
-            : await Authorizer.AllowedAsync(Caller, effects, rooms).ConfigureAwait(false);
+            : await Authorizer.AllowedRoomsAsync(Caller, effects, rooms).ConfigureAwait(false);
 }

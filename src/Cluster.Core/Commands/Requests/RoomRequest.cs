@@ -35,7 +35,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override RoomEffects Effects => Command.Effects;
 
-    public override bool FavoursAdmins => Effects != RoomEffects.None && Command is not (SayCommand or EditCommand);
+    public override bool DependsOnAdmin => Effects != RoomEffects.None && Command is not (SayCommand or EditCommand);
 
     /// <summary>The rate limits never delay a leave, or an action that protects a user or a conference.</summary>
     public override RateCost Cost =>
@@ -67,7 +67,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
     {
-        if (RequiredCapability(context) is { } capability && UnlessAllHave(capability, context.Host) is { } unsupported)
+        if (
+            RequiredCapability(context) is { } capability
+            && UnlessSupported(capability, context.Host) is { } unsupported
+        )
             return unsupported;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax)
             return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
@@ -104,7 +107,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             return Rejections.DatabaseUnavailable();
         var reply = await pendingReply.ConfigureAwait(false);
         if (ChangesOwnList(Command, reply) || (reply.Seq > 0 && MayChangeCallersList()))
-            context.Host.Notice(Command.User);
+            context.Host.NotifyRoomsChanged(Command.User);
         return Result.Of(reply);
     }
 
@@ -113,14 +116,14 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// returned. A placeholder command is sent to the room, because only the room knows about earlier attempts, and
     /// because the client's next command waits until the room has seen this id.
     /// </summary>
-    public async Task<Result<RoomReply>> RejectAsync(RequestContext context, Rejection rejection)
+    public async Task<Result<RoomReply>> RejectUnlessAppliedAsync(RequestContext context, Rejection rejection)
     {
         if (rejection.RetryAfterMs is not null)
             return rejection;
         var placeholder = new FilteredCommand(Command.User)
         {
-            MarkAsSent = Command.Fingerprint,
-            HasKey = Command.HasKey,
+            FingerprintAsSent = Command.Fingerprint,
+            HasIdempotencyKey = Command.HasIdempotencyKey,
         };
         var result = await (this with { Command = placeholder }).HandleAsync(context).ConfigureAwait(false);
         return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered }
@@ -134,7 +137,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     private string? RequiredCapability(RequestContext context) =>
         Command switch
         {
-            JoinCommand when context.Caller.Guest is not null => ConferenceWire.Guests,
+            JoinCommand when context.Caller.Guest is not null => ConferenceWire.GuestsCapability,
             DeleteCommand when ConferenceKey.Is(Room!) => ConferenceWire.Capability,
             _ => Command.Capability ?? RoomCodecs.All.Of(Command).Capability,
         };
@@ -200,7 +203,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// <summary>
     /// Returns a rejection unless this node is serving and all cluster members announce a capability.
     /// </summary>
-    public static Rejection? UnlessAllHave(string capability, IRoomHost host)
+    public static Rejection? UnlessSupported(string capability, IRoomHost host)
     {
         if (host.State == HostState.NotServing)
             return new Rejection(nameof(HostFailure.Unavailable), "This node is not ready; ask again.")

@@ -12,7 +12,7 @@ internal sealed record TypingRequest(string Room) : Request<Nothing>(Room)
 
     public override Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        context.Host.Type(Room!, context.Caller.User);
+        context.Host.NotifyTyping(Room!, context.Caller.User);
         return Task.FromResult<Result<Nothing>>(default);
     }
 }

@@ -13,7 +13,7 @@ internal sealed record UploadRequest(string Room, string Name, long Bytes, long 
 
     public override Rejection? Validate(Caller caller)
     {
-        if (FileName.Of(Name) is null)
+        if (FileName.Sanitize(Name) is null)
             return Rejection.Invalid(
                 "name",
                 $"attach needs a name of 1 to {FileName.CharactersMax} characters that can be seen, without a path."
@@ -35,6 +35,6 @@ internal sealed record UploadRequest(string Room, string Name, long Bytes, long 
             return Rejections.Of(RoomRefusal.NotInRoom, Room!);
         if (membership.IsClosed)
             return Rejections.Of(RoomRefusal.Closed, Room!);
-        return Result.Of(FileName.Of(Name)!);
+        return Result.Of(FileName.Sanitize(Name)!);
     }
 }

@@ -34,7 +34,7 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        if (RoomRequest.UnlessAllHave(StreamCodec.Capability, context.Host) is { } unsupported)
+        if (RoomRequest.UnlessSupported(StreamCodec.Capability, context.Host) is { } unsupported)
             return unsupported;
         var (piece, rejection) = await FilterAsync(context).ConfigureAwait(false);
         if (rejection is not null)

@@ -117,7 +117,7 @@ internal sealed class MessageWriter(
         {
             for (var written = ""; ; await Task.Delay(s_sendEvery, cancel).ConfigureAwait(false))
             {
-                await _buffer.ChangedAsync(s_keepAliveInterval, cancel).ConfigureAwait(false);
+                await _buffer.WaitForChangeAsync(s_keepAliveInterval, cancel).ConfigureAwait(false);
                 var hasEnded = _buffer.HasEnded;
                 var text = _buffer.Text();
                 var (filteredText, rejection) =
@@ -132,8 +132,8 @@ internal sealed class MessageWriter(
                 if (rejection is null)
                     written = text;
                 if (rejection is null && hasEnded)
-                    return _buffer.IsCut ? RoomRefusal.TextTooLong : RoomRefusal.None;
-                if (_buffer.Silence > s_sourceSilenceMax)
+                    return _buffer.IsTruncated ? RoomRefusal.TextTooLong : RoomRefusal.None;
+                if (_buffer.IdleTime > s_sourceSilenceMax)
                     throw new TimeoutException(
                         $"The source of a streamed message gave nothing for {s_sourceSilenceMax.TotalMinutes} minutes."
                     );

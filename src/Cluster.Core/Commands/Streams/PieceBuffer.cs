@@ -21,13 +21,13 @@ internal sealed class PieceBuffer
     public bool HasEnded => _hasEnded;
 
     /// <summary>Whether reading has ended because the text exceeded the maximum length.</summary>
-    public bool IsCut { get; private set; }
+    public bool IsTruncated { get; private set; }
 
     /// <summary>The exception that the source has thrown; null for none.</summary>
     public ExceptionDispatchInfo? Failure { get; private set; }
 
     /// <summary>The time since the source's last piece.</summary>
-    public TimeSpan Silence => Stopwatch.GetElapsedTime(Volatile.Read(ref _lastPieceAt));
+    public TimeSpan IdleTime => Stopwatch.GetElapsedTime(Volatile.Read(ref _lastPieceAt));
 
     /// <summary>
     /// Returns the text so far. A high surrogate at the end is held back until its pair arrives, and any other unpaired
@@ -38,11 +38,11 @@ internal sealed class PieceBuffer
         string text;
         lock (_text)
             text = _text.ToString(0, _text.Length - (_text.Length > 0 && char.IsHighSurrogate(_text[^1]) ? 1 : 0));
-        return ChatNames.HasHalfPair(text) ? Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) : text;
+        return ChatNames.HasUnpairedSurrogate(text) ? Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) : text;
     }
 
     /// <summary>Waits until the text grows, the source ends, or the given time has passed.</summary>
-    public async Task ChangedAsync(TimeSpan within, CancellationToken cancel)
+    public async Task WaitForChangeAsync(TimeSpan within, CancellationToken cancel)
     {
         if (_changes.Reader.TryRead(out _))
             return;
@@ -81,11 +81,11 @@ internal sealed class PieceBuffer
         lock (_text)
         {
             var capacity = Draft.CharactersMax - _text.Length;
-            IsCut = piece.Length > capacity;
+            IsTruncated = piece.Length > capacity;
             _text.Append(piece, 0, Math.Min(piece.Length, capacity));
         }
 
         _changes.Writer.TryWrite(true);
-        return !IsCut;
+        return !IsTruncated;
     }
 }

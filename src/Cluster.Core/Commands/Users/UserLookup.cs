@@ -60,7 +60,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
         CancellationToken cancel
     ) =>
         await directory.ResolveAsync(caller.Principal!, name.Trim(), cancel).ConfigureAwait(false) is { } id
-            ? ChatNames.User(id)
+            ? ChatNames.ValidateUser(id)
             : null;
 
     private async Task<T> CallDirectoryAsync<T>(Func<IUserDirectory, CancellationToken, Task<T>> ask)

@@ -17,16 +17,16 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
     private const int IdsMax = 500;
     private const int UrlCharactersMax = 1_000;
 
-    /// <inheritdoc cref="PresenceQuery.Unknown" />
-    public int Unknown { get; init; }
+    /// <inheritdoc cref="PresenceQuery.UnknownCount" />
+    public int UnknownCount { get; init; }
 
-    private bool HasValidIds => Ids.Count + Unknown is >= 1 and <= IdsMax && Ids.All(ChatNames.IsUser);
+    private bool HasValidIds => Ids.Count + UnknownCount is >= 1 and <= IdsMax && Ids.All(ChatNames.IsUser);
 
     public override Rejection? Validate(Caller caller)
     {
         if (Text is null)
             return HasValidIds ? null : Rejection.Invalid("users", $"users needs 1 to {IdsMax} ids, or a text.");
-        if (Ids.Count + Unknown > 0)
+        if (Ids.Count + UnknownCount > 0)
             return Rejection.Invalid("text", "users takes either users or a text.");
         if (Text.Trim().Length is 0 or > 100)
             return Rejection.Invalid("text", "users needs a text of 1 to 100 characters.");
@@ -52,7 +52,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
     private async Task<Result<IReadOnlyList<UserProfile>>> DescribeForGuestAsync(RequestContext context, GuestLink link)
     {
         var conference = ConferenceKey.Of(link.Conference);
-        if ((await context.AllowedAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0)
+        if ((await context.AllowedRoomsAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0)
             return Sanitize([]);
         var membership = await context
             .Host.MembershipAsync(conference, context.Caller.User, withState: true)
@@ -62,7 +62,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         if (membership is { JoinedSeq: > 0, Conference.Plan.IsWebinar: true })
             membership = await context.Host.MembershipAsync(conference, "", withState: true).ConfigureAwait(false);
         var participants = membership
-            .Conference?.People.Where(person => person.Standing == PersonStanding.Here)
+            .Conference?.Participants.Where(person => person.Status == ParticipantStatus.Here)
             .Select(person => person.Name)
             ?? [];
         return Ids.Intersect(participants).ToList() is { Count: > 0 } ids

@@ -35,7 +35,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
 
     /// <summary>The address of the node through which the first participant came.</summary>
     private string? _originAddress;
-    private MediaLeaves? _pendingMove;
+    private MediaRoomEvicted? _pendingMove;
     private bool _isPlacementRunning;
 
     /// <summary>
@@ -44,10 +44,10 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     /// </summary>
     private bool _isPlacementConfirmed;
 
-    public ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media)
+    public ConferenceActor(string room, RoomActorSetup setup, ConferenceMedia? media)
         : this(room, setup, media, new Conference()) { }
 
-    private ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media, Conference conference)
+    private ConferenceActor(string room, RoomActorSetup setup, ConferenceMedia? media, Conference conference)
         : base(room, setup, conference)
     {
         _name = ConferenceKey.NameOf(room);
@@ -72,30 +72,33 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         switch (message)
         {
             case Sweep:
-                var monitored = _conference.Attended.Union(_attendance.StillConnected(_conference.JoinedSeq));
-                foreach (var user in _attendance.Lost(monitored, Now))
-                    Act(new ConferenceCommand.Lose(user));
+                var monitored = _conference.UsersToMonitor.Union(_attendance.StillConnected(_conference.JoinedSeq));
+                foreach (var user in _attendance.FindLost(monitored, Now))
+                    ExecuteOwn(new ConferenceCommand.DropDisconnected(user));
                 break;
-            case MediaLeaves eviction:
+            case MediaRoomEvicted eviction:
                 OnMediaRoomEvicted(eviction);
                 break;
             case ServerWanted wanted:
-                _servers.Want(wanted.User, wanted.Zone, Now);
+                _servers.AddNewcomer(wanted.User, wanted.Zone, Now);
                 break;
             case RelayFailed failed:
-                _servers.Fail(failed);
+                _servers.OnRelayFailed(failed);
                 break;
             case PlacementResult result:
                 OnPlacementResult(result);
 
                 // Participants who wait for a server are assigned at once. All else waits for the next message.
-                if (_conference.Media is { Life: not 0, HasRelays: true } && _conference.People.NeedingServer > 0)
+                if (
+                    _conference.Media is { IncarnationId: not 0, HasRelays: true }
+                    && _conference.Participants.NeedingServer > 0
+                )
                     break;
                 return;
             case AssignmentResult(var request, var assignment):
                 _isPlacementRunning = false;
-                foreach (var command in _servers.Take(request, assignment))
-                    Act(command);
+                foreach (var command in _servers.Apply(request, assignment))
+                    ExecuteOwn(command);
                 break;
             default:
                 RecordAttendance(message, sender);
@@ -112,14 +115,14 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         {
             case EntitySubscribe subscribe:
                 foreach (var user in subscribe.Attending.Concat(subscribe.Watching))
-                    _attendance.Heard(user, Now);
+                    _attendance.RecordSeen(user, Now);
                 foreach (var user in subscribe.Attending)
-                    _attendance.Connected(user, _conference.JoinedSeq(user));
+                    _attendance.RecordConnected(user, _conference.JoinedSeq(user));
                 break;
             case RoomCall call:
-                _attendance.Heard(call.Command.User, Now);
+                _attendance.RecordSeen(call.Command.User, Now);
                 if (call.Command is JoinCommand { IsAttended: true } join)
-                    _attendance.Connected(join.User, _conference.JoinedSeq(join.User));
+                    _attendance.RecordConnected(join.User, _conference.JoinedSeq(join.User));
                 if (_conference.Members == 0)
                 {
                     var origin = sender.Path.Address;
@@ -134,7 +137,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private PlacementRequest Request =>
         new(_name, _conference.Plan.Expected > 0 ? _conference.Plan.Expected : null)
         {
-            CameBy = _originAddress,
+            OriginAddress = _originAddress,
             HasCameras = _conference.Plan.Media.HasFlag(MediaKinds.Camera),
             IsWebinar = _conference.Plan.IsWebinar,
         };
@@ -143,20 +146,20 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     /// Handles a media room that is lost or must leave its node. A conference on several servers moves only that
     /// server's participants, unless an operator moves the whole conference.
     /// </summary>
-    private void OnMediaRoomEvicted(MediaLeaves eviction)
+    private void OnMediaRoomEvicted(MediaRoomEvicted eviction)
     {
         if (_conference.IsSpread && eviction.To.Length == 0)
         {
-            foreach (var command in _servers.Leave(eviction))
-                Act(command);
+            foreach (var command in _servers.OnEvicted(eviction))
+                ExecuteOwn(command);
         }
-        else if (eviction.Life == _conference.Media.Life && eviction.IsLost)
+        else if (eviction.IncarnationId == _conference.Media.IncarnationId && eviction.IsLost)
         {
             // Clear the placement even if the same node is chosen again, so that the clients reconnect.
-            Act(new ConferenceCommand.Place(MediaPlace.None));
+            ExecuteOwn(new ConferenceCommand.Place(MediaPlace.None));
             _nextPlacementAt = Now;
         }
-        else if (eviction.Life == _conference.Media.Life)
+        else if (eviction.IncarnationId == _conference.Media.IncarnationId)
         {
             _pendingMove = eviction;
         }
@@ -170,12 +173,12 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     {
         if (_media is not { } media || _isPlacementRunning)
             return;
-        var incarnationId = _conference.Media.Life;
+        var incarnationId = _conference.Media.IncarnationId;
         var move = _pendingMove;
         _pendingMove = null;
         if (_conference.WantsMedia)
             _mediaLastNeededAt = Now;
-        if (move?.Life == incarnationId)
+        if (move?.IncarnationId == incarnationId)
         {
             StartPlacement(placement => placement.MoveAsync(_name, move.To.Length > 0 ? move.To : null));
         }
@@ -187,7 +190,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         else if (
             Now >= _nextPlacementAt
             && !_conference.IsSpread
-            && (!_isPlacementConfirmed || !media.IsThere(incarnationId))
+            && (!_isPlacementConfirmed || !media.IsMember(incarnationId))
         )
         {
             StartPlacement(placement => placement.PlaceAsync(Request));
@@ -195,12 +198,12 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         else if (
             Now >= _nextPlacementAt
             && _conference.Media.HasRelays
-            && _servers.RequestIfDue(Now, media.IsThere) is { } request
+            && _servers.RequestIfDue(Now, media.IsMember) is { } request
         )
         {
             _isPlacementRunning = true;
             media
-                .Places.AssignAsync(request)
+                .Placement.AssignAsync(request)
                 .PipeTo(
                     Self,
                     Self,
@@ -221,7 +224,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         if (_isPlacementRunning || _media is not { } media)
             return;
         _isPlacementRunning = true;
-        call(media.Places)
+        call(media.Placement)
             .PipeTo(Self, Self, decision => new PlacementResult(decision), _ => new PlacementResult(null));
     }
 
@@ -237,7 +240,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case { Node: { } node } decision:
                 _retryDelay = RetryDelayMin;
-                Act(
+                ExecuteOwn(
                     new ConferenceCommand.Place(
                         new MediaPlace(node, decision.IncarnationId, decision.Reason) { HasRelays = decision.HasRelays }
                     )
@@ -245,9 +248,9 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case { Reason: ReleasedReason }:
                 _servers.Reset();
-                Act(new ConferenceCommand.Place(MediaPlace.None));
+                ExecuteOwn(new ConferenceCommand.Place(MediaPlace.None));
                 break;
-            case var rejected when !_media!.IsThere(_conference.Media.Life):
+            case var rejected when !_media!.IsMember(_conference.Media.IncarnationId):
                 // No node has a media server, or all are full. That may change at any time but seldom does at once, so
                 // back off. (A conference whose server is still alive has only failed to move, and stays there.)
                 _nextPlacementAt = Now + _retryDelay;
@@ -255,8 +258,11 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
 
                 // Store the rejection only once, although its figures change with each attempt. Store none if no node
                 // has a media server at all, because such an application brings its own media.
-                if (_conference.Media.Life != 0 || (_conference.Media == MediaPlace.None && !rejected.LacksServer))
-                    Act(new ConferenceCommand.Place(new MediaPlace("", 0, rejected.Reason)));
+                if (
+                    _conference.Media.IncarnationId != 0
+                    || (_conference.Media == MediaPlace.None && !rejected.LacksServer)
+                )
+                    ExecuteOwn(new ConferenceCommand.Place(new MediaPlace("", 0, rejected.Reason)));
                 break;
         }
     }

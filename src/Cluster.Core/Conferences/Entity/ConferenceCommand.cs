@@ -18,23 +18,24 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         public bool MayReopen { get; init; }
 
         /// <inheritdoc />
-        public override uint Mark => MarkOf("schedule");
+        public override uint ContentFingerprint => ComputeFingerprint("schedule");
 
         public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
-        public override string? Capability => Plan.IsWebinar ? ConferenceWire.Stages : null;
+        public override string? Capability => Plan.IsWebinar ? ConferenceWire.StagesCapability : null;
 
         public override Rejection? Validate(RoomKind kind) =>
-            Plan.Fault() is { } error ? Rejection.Invalid("plan", error) : null;
+            Plan.FindError() is { } error ? Rejection.Invalid("plan", error) : null;
     }
 
     /// <summary>Changes the start time; null opens the conference at once.</summary>
     public sealed record Reschedule(string User, DateTimeOffset? Starts) : ConferenceCommand(User)
     {
-        public override uint Mark => MarkOf("reschedule", number: Starts?.ToUnixTimeMilliseconds() ?? 0);
+        public override uint ContentFingerprint =>
+            ComputeFingerprint("reschedule", number: Starts?.ToUnixTimeMilliseconds() ?? 0);
 
         public override Rejection? Validate(RoomKind kind) =>
-            new ConferencePlan { Starts = Starts }.Fault() is { } error ? Rejection.Invalid("starts", error) : null;
+            new ConferencePlan { Starts = Starts }.FindError() is { } error ? Rejection.Invalid("starts", error) : null;
     }
 
     /// <summary>Performs a <see cref="ConferenceAct"/>.</summary>
@@ -48,7 +49,8 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         : ConferenceCommand(User)
     {
         /// <inheritdoc />
-        public override uint Mark => MarkOf("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
+        public override uint ContentFingerprint =>
+            ComputeFingerprint("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
 
         public override int TextLength => Whom.Length;
 
@@ -67,8 +69,8 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
             Act switch
             {
                 ConferenceAct.Invite => ConferenceWire.Capability,
-                ConferenceAct.RevokeLinks => ConferenceWire.Guests,
-                ConferenceAct.Stage or ConferenceAct.Unstage => ConferenceWire.Stages,
+                ConferenceAct.RevokeLinks => ConferenceWire.GuestsCapability,
+                ConferenceAct.Stage or ConferenceAct.Unstage => ConferenceWire.StagesCapability,
                 _ => null,
             };
 
@@ -91,7 +93,7 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     public sealed record Place(MediaPlace Media) : ConferenceCommand("")
     {
         /// <inheritdoc />
-        public override uint Mark => MarkOf("place");
+        public override uint ContentFingerprint => ComputeFingerprint("place");
     }
 
     /// <summary>
@@ -99,15 +101,15 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     /// </summary>
     public sealed record Assign(string User, string Zone, MediaPlace Server) : ConferenceCommand(User)
     {
-        public override uint Mark => MarkOf("assign");
+        public override uint ContentFingerprint => ComputeFingerprint("assign");
     }
 
     /// <summary>
     /// Removes a user who has no connection on any node. Only the conference's own actor issues this command.
     /// </summary>
-    public sealed record Lose(string User) : ConferenceCommand(User)
+    public sealed record DropDisconnected(string User) : ConferenceCommand(User)
     {
         /// <inheritdoc />
-        public override uint Mark => MarkOf("lose");
+        public override uint ContentFingerprint => ComputeFingerprint("lose");
     }
 }

@@ -21,7 +21,7 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     /// <summary>The user waits to be admitted.</summary>
     public sealed record Waits(string User) : ConferenceEvent(User)
     {
-        /// <inheritdoc cref="Person.IsGuest" />
+        /// <inheritdoc cref="Participant.IsGuest" />
         public bool IsGuest { get; init; }
 
         public override string Kind => "waits";

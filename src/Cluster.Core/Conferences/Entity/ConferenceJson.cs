@@ -21,7 +21,7 @@ internal static class ConferenceJson
 
     public static void WritePlace(Utf8JsonWriter json, MediaPlace place)
     {
-        if (place.Life != 0)
+        if (place.IncarnationId != 0)
             json.WriteString("node", place.Node);
     }
 

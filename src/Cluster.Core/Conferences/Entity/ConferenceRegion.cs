@@ -23,7 +23,7 @@ internal static class ConferenceRegion
         ActorSystem system,
         RegionPlan plan,
         RoomSettings settings,
-        RoomOwnerSetup owners,
+        RoomActorSetup owners,
         IShardAllocationStrategy placement,
         ConferenceMedia? media
     ) =>

@@ -20,10 +20,10 @@ internal sealed class ConferenceWire : IRoomCodec
     public const string Capability = "actorcluster:meetings";
 
     /// <summary>The capability for sending guests through the lobby, and for revoking guest links.</summary>
-    public const string Guests = "actorcluster:guests";
+    public const string GuestsCapability = "actorcluster:guests";
 
     /// <summary>The capability for webinars, and for assigning participants to media servers.</summary>
-    public const string Stages = "actorcluster:stages";
+    public const string StagesCapability = "actorcluster:stages";
 
     public void Register(RoomCodecs codecs)
     {
@@ -151,7 +151,7 @@ internal sealed class ConferenceWire : IRoomCodec
         new()
         {
             Node = media.Node,
-            Life = media.Life,
+            Life = media.IncarnationId,
             Reason = media.Reason,
             HasRelays = media.HasRelays,
         };
@@ -165,7 +165,7 @@ internal sealed class ConferenceWire : IRoomCodec
     {
         var wire = new Wire.State
         {
-            MadeBy = state.MadeBy,
+            MadeBy = state.CreatedBy,
             Plan = ToWire(state.Plan),
             IsStarted = state.IsStarted,
             IsLocked = state.IsLocked,
@@ -176,13 +176,13 @@ internal sealed class ConferenceWire : IRoomCodec
         wire.MeetingFrom = state.MeetingFrom;
         wire.LinkGeneration = state.LinkGeneration;
         wire.Next = state.Next;
-        foreach (var participant in state.People)
+        foreach (var participant in state.Participants)
         {
             wire.People.Add(
                 new Wire.State.Types.Person
                 {
                     Name = participant.Name,
-                    Standing = (int)participant.Standing,
+                    Standing = (int)participant.Status,
                     Since = participant.Since,
                     IsHost = participant.IsHost,
                     IsMuted = participant.IsMuted,
@@ -192,7 +192,7 @@ internal sealed class ConferenceWire : IRoomCodec
                     ReadsFrom = participant.ReadsFrom,
                     Device = participant.Device,
                     IsAdmin = participant.IsAdmin,
-                    ComesMuted = participant.ComesMuted,
+                    ComesMuted = participant.RejoinsMuted,
                     ReadsAfterEnd = participant.ReadsAfterEnd,
                     IsGuest = participant.IsGuest,
                     IsInvited = participant.IsInvited,
@@ -223,10 +223,10 @@ internal sealed class ConferenceWire : IRoomCodec
             Next = wire.Next,
         };
 
-    private static Person From(Wire.State.Types.Person wire) =>
+    private static Participant From(Wire.State.Types.Person wire) =>
         new(
             wire.Name,
-            (PersonStanding)wire.Standing,
+            (ParticipantStatus)wire.Standing,
             wire.Since,
             wire.IsHost,
             wire.IsMuted,
@@ -238,7 +238,7 @@ internal sealed class ConferenceWire : IRoomCodec
             ReadsFrom = wire.ReadsFrom,
             Device = wire.Device,
             IsAdmin = wire.IsAdmin,
-            ComesMuted = wire.ComesMuted,
+            RejoinsMuted = wire.ComesMuted,
             ReadsAfterEnd = wire.ReadsAfterEnd,
             IsGuest = wire.IsGuest,
             IsInvited = wire.IsInvited,

@@ -31,7 +31,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// </summary>
     private static readonly TimeSpan MoveTimeout = TimeSpan.FromSeconds(3);
 
-    private readonly ConcurrentDictionary<string, KeptRoom> _rooms = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, HostedMediaRoom> _rooms = new(StringComparer.Ordinal);
     private readonly CancellationTokenSource _stop = new();
     private readonly IMediaServer _server;
     private readonly IMediaRooms _placement;
@@ -78,7 +78,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
         _reporting = Task.Run(ReportAsync);
     }
 
-    public IEnumerable<KeptRoom> OpenRooms => _rooms.Values.Where(room => room.Opened.IsCompletedSuccessfully);
+    public IEnumerable<HostedMediaRoom> OpenRooms => _rooms.Values.Where(room => room.Opened.IsCompletedSuccessfully);
 
     /// <summary>
     /// Handles another server's relay request. Never throws. It opens no room; only a participant's request does.
@@ -127,24 +127,24 @@ internal sealed class MediaKeeper : IAsyncDisposable
         await _stop.CancelAsync().ConfigureAwait(false);
         await _reporting.ConfigureAwait(false);
         foreach (var (_, room) in _rooms)
-            room.Lose();
+            room.MarkLost();
         _calls.Dispose();
         _stop.Dispose();
     }
 
-    private KeptRoom GetOrOpenRoom(string conference)
+    private HostedMediaRoom GetOrOpenRoom(string conference)
     {
         lock (_rooms)
         {
             if (_rooms.TryGetValue(conference, out var known))
                 return known;
-            var room = _rooms[conference] = new KeptRoom(conference, _server, _calls, _peers);
+            var room = _rooms[conference] = new HostedMediaRoom(conference, _server, _calls, _peers);
             _ = RemoveWhenEndedAsync(conference, room);
             return room;
         }
     }
 
-    private async Task RemoveWhenEndedAsync(string conference, KeptRoom room)
+    private async Task RemoveWhenEndedAsync(string conference, HostedMediaRoom room)
     {
         await room.Ended.ConfigureAwait(false);
         _rooms.TryRemove(KeyValuePair.Create(conference, room));
@@ -153,7 +153,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
         if (_server.Status.IsHealthy)
         {
             // The server still works, so only this room is lost.
-            _tell(new MediaLeaves(ConferenceKey.Of(conference), _incarnationId, IsLost: true));
+            _tell(new MediaRoomEvicted(ConferenceKey.Of(conference), _incarnationId, IsLost: true));
             return;
         }
         Volatile.Write(ref _crashedAt, Stopwatch.GetTimestamp());
@@ -176,7 +176,8 @@ internal sealed class MediaKeeper : IAsyncDisposable
                 var mayKeepPinned =
                     !_isLeaving && state != MediaServerState.None && !(drainDeadline <= DateTimeOffset.UtcNow);
                 var hasRelays =
-                    _server is IRelayServer { HasRelays: true } && _host.MemberWithout(ConferenceWire.Stages) is null;
+                    _server is IRelayServer { HasRelays: true }
+                    && _host.MemberWithout(ConferenceWire.StagesCapability) is null;
                 if (
                     (state, mayKeepPinned, hasRelays) != reported
                     || Stopwatch.GetElapsedTime(reportedAt) >= ReportEvery
@@ -185,7 +186,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
                     var report = CreateReport(state, mayKeepPinned, hasRelays);
                     var isLost = state == MediaServerState.None;
                     foreach (var conference in await _placement.ReportAsync(report).ConfigureAwait(false))
-                        _tell(new MediaLeaves(ConferenceKey.Of(conference), _incarnationId, isLost));
+                        _tell(new MediaRoomEvicted(ConferenceKey.Of(conference), _incarnationId, isLost));
                     reported = (state, mayKeepPinned, hasRelays);
                     reportedAt = Stopwatch.GetTimestamp();
                 }
@@ -196,7 +197,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
                 if (cause is not StoreUnavailableException)
                     _log.ReportFailed(cause);
             }
-            await ((Task)_wake.WaitAsync(Beat.Until(PollInterval), _stop.Token)).ConfigureAwait(
+            await ((Task)_wake.WaitAsync(TimerAlignment.UntilNextTick(PollInterval), _stop.Token)).ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing
             );
         }

@@ -6,27 +6,30 @@ namespace ActorCluster.Conferences;
 /// <summary>The instruments of a node's media server (docs/monitoring.md).</summary>
 internal static class MediaMetrics
 {
-    public static void Show(Meters meters, MediaKeeper keeper, IMediaServer server)
+    public static void Register(Meters meters, MediaKeeper keeper, IMediaServer server)
     {
-        meters.Show("media.up", "server", "1 while this node's media server can be used, else 0.", () =>
+        meters.ObserveCount("media.up", "server", "1 while this node's media server can be used, else 0.", () =>
             server.Status.IsHealthy ? 1 : 0
         );
-        meters.Show("media.conferences", "conference", "Conferences that use this node's media server.", () =>
+        meters.ObserveCount("media.conferences", "conference", "Conferences that use this node's media server.", () =>
             keeper.OpenRooms.Count()
         );
-        meters.Show("media.participants", "participant", "Participants who use this node's media server.", () =>
+        meters.ObserveCount("media.participants", "participant", "Participants who use this node's media server.", () =>
             keeper.OpenRooms.Sum(room => room.Participants)
         );
-        meters.Show(
+        meters.ObserveCount(
             "media.connections",
             "connection",
             "Connections to this node's media server, up to two a participant.",
             () => server.Status.Connections
         );
-        meters.Show("media.relays", "stream", "Streams that this node's media server receives from others.", () =>
-            keeper.OpenRooms.Sum(room => room.Relays)
+        meters.ObserveCount(
+            "media.relays",
+            "stream",
+            "Streams that this node's media server receives from others.",
+            () => keeper.OpenRooms.Sum(room => room.Relays)
         );
-        meters.ShowGauge("media.load", "1", "Load of this node's media server; 1 is its machine's capacity.", () =>
+        meters.ObserveGauge("media.load", "1", "Load of this node's media server; 1 is its machine's capacity.", () =>
             server.Status is { LoadMax: > 0 } status ? (double)status.Load / status.LoadMax : null
         );
     }

@@ -16,7 +16,7 @@ internal sealed class RoomConnections(
     string name,
     long incarnationId,
     IMediaServer server,
-    ConferenceCopy conference,
+    ConferenceReplica conference,
     RelayDemand? relays
 )
 {
@@ -36,14 +36,14 @@ internal sealed class RoomConnections(
     /// <exception cref="MediaException">The request failed.</exception>
     public async Task<MediaReply> CallAsync(MediaCall call)
     {
-        _served[call.Person] = true;
-        var reply = await ExecuteAsync(call.Person, call.Request).ConfigureAwait(false);
+        _served[call.User] = true;
+        var reply = await ExecuteAsync(call.User, call.Request).ConfigureAwait(false);
 
         // The user may have been removed or taken off the stage while the request ran, and the request would undo that.
-        var participant = conference.Read(state => state.Of(call.Person));
-        if (participant.Standing != PersonStanding.Here)
+        var participant = conference.Read(state => state.GetOrBlank(call.User));
+        if (participant.Status != ParticipantStatus.Here)
         {
-            await RemoveAsync(call.Person).ConfigureAwait(false);
+            await RemoveAsync(call.User).ConfigureAwait(false);
 
             // A closed replica gets no more events, so it may not know a user who has just joined.
             throw conference.IsClosed
@@ -54,7 +54,7 @@ internal sealed class RoomConnections(
                 : new MediaException(MediaFailure.Refused, $"You are not in conference {name} any more.");
         }
 
-        return call.Request is MediaRequest.Publish && await StopUnlessOnStageAsync(call.Person).ConfigureAwait(false)
+        return call.Request is MediaRequest.Publish && await StopUnlessOnStageAsync(call.User).ConfigureAwait(false)
             ? MediaReply.NotOnStage
             : reply;
     }
@@ -80,7 +80,7 @@ internal sealed class RoomConnections(
     /// </summary>
     public async Task<bool> StopUnlessOnStageAsync(string user)
     {
-        if (conference.Read(state => Webinar.MaySend(state.Plan, state.Of(user))))
+        if (conference.Read(state => Webinar.MaySend(state.Plan, state.GetOrBlank(user))))
             return false;
         if (Serves(user))
             await MediaAttempt.TryAsync(() => server.StopAsync(name, user)).ConfigureAwait(false);
@@ -93,7 +93,7 @@ internal sealed class RoomConnections(
         {
             case MediaRequest.Publish publish:
                 var answer = await server.PublishAsync(name, user, publish.Offer, publish.Kinds).ConfigureAwait(false);
-                if (conference.Read(state => state.Of(user).IsMuted))
+                if (conference.Read(state => state.GetOrBlank(user).IsMuted))
                     await MuteAsync(user, isMuted: true).ConfigureAwait(false);
                 return new MediaReply(answer);
             case MediaRequest.Subscribe subscribe:
@@ -134,7 +134,7 @@ internal sealed class RoomConnections(
     private Dictionary<MediaStream, long> OriginsOf(IEnumerable<MediaStream> streams, Conference state) =>
         streams
             .Distinct()
-            .Select(stream => (Stream: stream, Origin: state.ServerOf(stream.Person)?.Life ?? 0))
+            .Select(stream => (Stream: stream, Origin: state.ServerOf(stream.Person)?.IncarnationId ?? 0))
             .Where(sent => sent.Origin != 0)
             .ToDictionary(sent => sent.Stream, sent => sent.Origin == incarnationId ? 0 : sent.Origin);
 }

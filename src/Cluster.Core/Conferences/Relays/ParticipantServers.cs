@@ -41,35 +41,37 @@ internal sealed class ParticipantServers(string name, Conference conference)
     private bool _isSettled;
 
     /// <summary>Records that a participant has begun to use audio or video, and needs a server.</summary>
-    public void Want(string user, string zone, TimeSpan now)
+    public void AddNewcomer(string user, string zone, TimeSpan now)
     {
-        if (conference.Find(user) is not { Standing: PersonStanding.Here, Zone: null })
+        if (conference.Find(user) is not { Status: ParticipantStatus.Here, Zone: null })
             return;
         _newcomers[user] = (zone, now);
         _isUrgent = true;
     }
 
     /// <summary>Excludes one of the two servers between which relays have failed, but never the home server.</summary>
-    public void Fail(RelayFailed failed)
+    public void OnRelayFailed(RelayFailed failed)
     {
         if (!conference.Uses(failed.Origin) || !conference.Uses(failed.Receiver))
             return;
-        _isUrgent |= _failed.Add(failed.Receiver == conference.Media.Life ? failed.Origin : failed.Receiver);
+        _isUrgent |= _failed.Add(failed.Receiver == conference.Media.IncarnationId ? failed.Origin : failed.Receiver);
     }
 
     /// <summary>
     /// Records that a server is lost or draining. For a lost server, returns the commands that unassign its
     /// participants at once, so that they reconnect even if they get the same server again.
     /// </summary>
-    public IReadOnlyList<ConferenceCommand> Leave(MediaLeaves eviction)
+    public IReadOnlyList<ConferenceCommand> OnEvicted(MediaRoomEvicted eviction)
     {
-        if (!conference.Uses(eviction.Life))
+        if (!conference.Uses(eviction.IncarnationId))
             return [];
-        (eviction.IsLost ? _lost : _leaving).Add(eviction.Life);
+        (eviction.IsLost ? _lost : _leaving).Add(eviction.IncarnationId);
         _isUrgent = true;
         if (!eviction.IsLost)
             return [];
-        var stranded = conference.People.All.Where(participant => participant.Server?.Life == eviction.Life);
+        var stranded = conference.Participants.All.Where(participant =>
+            participant.Server?.IncarnationId == eviction.IncarnationId
+        );
         return
         [
             .. stranded.Select(participant => new ConferenceCommand.Assign(
@@ -88,7 +90,7 @@ internal sealed class ParticipantServers(string name, Conference conference)
     /// <param name="isMember">Whether a node incarnation is still a member.</param>
     public AssignmentRequest? RequestIfDue(TimeSpan now, Func<long, bool> isMember)
     {
-        var participants = conference.People;
+        var participants = conference.Participants;
         var elapsed = now - _requestedAt;
         var isDue =
             _isUrgent
@@ -101,12 +103,12 @@ internal sealed class ParticipantServers(string name, Conference conference)
         foreach (var (user, _) in _newcomers.Where(newcomer => now - newcomer.Value.Since >= s_newcomerPeriod).ToList())
             _newcomers.Remove(user);
         var attendees = participants
-            .All.Where(participant => participant.Standing == PersonStanding.Here)
+            .All.Where(participant => participant.Status == ParticipantStatus.Here)
             .OrderBy(participant => participant.Since)
             .Select(AttendeeOf);
-        var request = new AssignmentRequest(name, conference.Media.Life, [.. attendees.OfType<Attendee>()])
+        var request = new AssignmentRequest(name, conference.Media.IncarnationId, [.. attendees.OfType<Attendee>()])
         {
-            Unusable = [.. _lost, .. _failed.Where(incarnationId => incarnationId != conference.Media.Life)],
+            Unusable = [.. _lost, .. _failed.Where(incarnationId => incarnationId != conference.Media.IncarnationId)],
             Leaving = [.. _leaving],
             IsPinned = conference.IsPinned,
         };
@@ -118,18 +120,20 @@ internal sealed class ParticipantServers(string name, Conference conference)
         return request;
 
         bool LacksServer() =>
-            participants.NeedingServer > 0 || !isMember(conference.Media.Life) || !participants.Servers.All(isMember);
+            participants.NeedingServer > 0
+            || !isMember(conference.Media.IncarnationId)
+            || !participants.Servers.All(isMember);
     }
 
     /// <summary>Returns the commands that apply an assignment. Most of them change nothing.</summary>
-    public IEnumerable<ConferenceCommand> Take(AssignmentRequest request, Assignment assignment)
+    public IEnumerable<ConferenceCommand> Apply(AssignmentRequest request, Assignment assignment)
     {
         _isSettled = assignment.IsSettled;
         if (assignment.Home is not { } home)
             return [new ConferenceCommand.Place(MediaPlace.None)];
         return
         [
-            .. request.People.Select(participant => new ConferenceCommand.Assign(
+            .. request.Attendees.Select(participant => new ConferenceCommand.Assign(
                 participant.Name,
                 participant.Zone,
                 assignment.Servers.GetValueOrDefault(participant.Name) is { } node
@@ -147,7 +151,7 @@ internal sealed class ParticipantServers(string name, Conference conference)
     /// <summary>
     /// Describes a participant for placement. Returns null if the participant uses no audio or video.
     /// </summary>
-    private Attendee? AttendeeOf(Person participant)
+    private Attendee? AttendeeOf(Participant participant)
     {
         var isNew = _newcomers.TryGetValue(participant.Name, out var newcomer);
         if ((participant.Zone ?? newcomer.Zone) is not { } zone)
@@ -160,6 +164,6 @@ internal sealed class ParticipantServers(string name, Conference conference)
                 Sends = plan.Media & (MediaKinds.Audio | MediaKinds.Camera),
             }
             : participant;
-        return new Attendee(participant.Name, zone, sending.UseIn(plan), participant.Server?.Life ?? 0);
+        return new Attendee(participant.Name, zone, sending.UseIn(plan), participant.Server?.IncarnationId ?? 0);
     }
 }

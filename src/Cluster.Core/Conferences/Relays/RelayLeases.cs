@@ -29,7 +29,7 @@ internal sealed class RelayLeases(string room, IRelayServer server, TimeProvider
         await server.ForwardAsync(room, call.Receiver, call.Targets).ConfigureAwait(false);
         if (call.Targets.Count == 0)
             _renewedAt.TryRemove(call.Receiver, out _);
-        await MediaAttempt.TryAsync(() => server.RefreshAsync(room, call.KeyFrames)).ConfigureAwait(false);
+        await MediaAttempt.TryAsync(() => server.RequestKeyFramesAsync(room, call.KeyFrames)).ConfigureAwait(false);
         var wanted = call.Wanted.ToHashSet();
         return new RelayReply([.. server.SourcesIn(room).Where(source => wanted.Contains(source.Stream))]);
     }

@@ -13,7 +13,7 @@ internal sealed class Attendance
     private readonly Dictionary<string, long> _connected = new(StringComparer.Ordinal);
     private Dictionary<string, TimeSpan> _lastSeenAt = new(StringComparer.Ordinal);
 
-    public void Heard(string user, TimeSpan now) => _lastSeenAt[user] = now;
+    public void RecordSeen(string user, TimeSpan now) => _lastSeenAt[user] = now;
 
     /// <summary>
     /// Records that a participant has a connection. From then on they leave when they have none, however they joined.
@@ -21,14 +21,15 @@ internal sealed class Attendance
     /// <remarks>
     /// This is not stored, because nodes report their connections every 2 s, also to a conference that has moved.
     /// </remarks>
-    public void Connected(string user, long joinedSeq)
+    public void RecordConnected(string user, long joinedSeq)
     {
         if (joinedSeq > 0)
             _connected[user] = joinedSeq;
     }
 
     /// <summary>
-    /// Returns the participants who were <see cref="Connected"/> since their current join, and forgets earlier joins.
+    /// Returns the participants who were <see cref="RecordConnected"/> since their current join, and forgets earlier
+    /// joins.
     /// </summary>
     public IEnumerable<string> StillConnected(Func<string, long> joinedSeqOf)
     {
@@ -45,7 +46,7 @@ internal sealed class Attendance
     /// Returns the given users who were not seen for <see cref="LostAfter"/>, and forgets all users who are not given.
     /// A user who is given for the first time counts as seen now.
     /// </summary>
-    public IReadOnlyList<string> Lost(IEnumerable<string> users, TimeSpan now)
+    public IReadOnlyList<string> FindLost(IEnumerable<string> users, TimeSpan now)
     {
         _lastSeenAt = users.ToDictionary(
             user => user,

@@ -15,7 +15,7 @@ namespace ActorCluster.Conferences;
 internal sealed class Conference : IRoomRules
 {
     /// <summary>The maximum number of participants who are present.</summary>
-    public const int PeopleMax = 1_000;
+    public const int ParticipantsMax = 1_000;
 
     /// <summary>The maximum number of users who wait to be admitted.</summary>
     public const int WaitingMax = 1_000;
@@ -25,7 +25,7 @@ internal sealed class Conference : IRoomRules
     /// </summary>
     public const int KnownMax = 5_000;
 
-    private readonly ConferencePeople _participants = new();
+    private readonly ParticipantSet _participants = new();
     private ConferencePlan _plan = new();
     private string? _createdBy;
     private bool _hasEnded;
@@ -34,12 +34,12 @@ internal sealed class Conference : IRoomRules
     private long _linkGeneration;
     private MediaPlace _media = MediaPlace.None;
 
-    public int Members => _participants.Here;
+    public int Members => _participants.PresentCount;
 
     public ConferencePlan Plan => _plan;
 
     /// <summary>The users whom the conference knows. Other classes must only read them.</summary>
-    public ConferencePeople People => _participants;
+    public ParticipantSet Participants => _participants;
 
     /// <summary>Whether the conference has been created.</summary>
     public bool Exists => _createdBy is not null;
@@ -59,7 +59,7 @@ internal sealed class Conference : IRoomRules
     public MediaPlace Media => _media;
 
     /// <summary>Whether any participant uses a media server other than the home server.</summary>
-    public bool IsSpread => _participants.Servers.Any(incarnationId => incarnationId != _media.Life);
+    public bool IsSpread => _participants.Servers.Any(incarnationId => incarnationId != _media.IncarnationId);
 
     /// <summary>Whether the conference has ended. A host may schedule it again.</summary>
     public bool HasEnded => _hasEnded;
@@ -75,33 +75,34 @@ internal sealed class Conference : IRoomRules
     /// <summary>
     /// The users who are dropped once they are no longer seen: those who joined over a connection, and those who wait.
     /// </summary>
-    public IEnumerable<string> Attended =>
+    public IEnumerable<string> UsersToMonitor =>
         _participants
             .All.Where(p =>
-                p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }
+                p is { Status: ParticipantStatus.Here, IsAttended: true } or { Status: ParticipantStatus.Waiting }
             )
             .Select(p => p.Name);
 
     /// <summary>Returns a user's record, or null if the conference does not know the user.</summary>
-    public Person? Find(string user) => _participants.Find(user);
+    public Participant? Find(string user) => _participants.Find(user);
 
     /// <summary>Returns a user's record, or a blank record if the conference does not know the user.</summary>
-    public Person Of(string user) => _participants.Find(user) ?? new Person(user);
+    public Participant GetOrBlank(string user) => _participants.Find(user) ?? new Participant(user);
 
     public bool IsCreator(string user) => user == _createdBy;
 
     /// <summary>Returns whether the conference exists and the command's user is a host or an administrator.</summary>
-    public bool Leads(RoomCommand command) => _createdBy is not null && (command.IsAdmin || Of(command.User).IsHost);
+    public bool HasHostRights(RoomCommand command) =>
+        _createdBy is not null && (command.IsAdmin || GetOrBlank(command.User).IsHost);
 
     /// <inheritdoc cref="ConferenceState.ServerOf" />
     public MediaPlace? ServerOf(string user) => _media.For(Find(user));
 
     /// <summary>Returns whether the conference needs a room on the media server of a node incarnation.</summary>
     public bool Uses(long incarnationId) =>
-        incarnationId == _media.Life || _participants.Servers.Contains(incarnationId);
+        incarnationId == _media.IncarnationId || _participants.Servers.Contains(incarnationId);
 
     public long JoinedSeq(string user) =>
-        Of(user) is { Standing: PersonStanding.Here } participant ? participant.Since : 0;
+        GetOrBlank(user) is { Status: ParticipantStatus.Here } participant ? participant.Since : 0;
 
     /// <summary>Returns the sequence number of the first event that a user may read.</summary>
     /// <remarks>
@@ -110,23 +111,25 @@ internal sealed class Conference : IRoomRules
     public long ReadsFrom(string user) =>
         Math.Max(
             _meetingFrom,
-            Of(user) switch
+            GetOrBlank(user) switch
             {
                 { ReadsFrom: > 0 } admitted => admitted.ReadsFrom,
                 var participant => _plan.HasLobby && user != _createdBy ? Math.Max(1, participant.Since) : 1,
             }
         );
 
-    public bool ReadsAfterEnd(string user) => _hasEnded && Of(user).ReadsAfterEnd;
+    public bool ReadsAfterEnd(string user) => _hasEnded && GetOrBlank(user).ReadsAfterEnd;
 
     public RoomDecision Decide(RoomCommand command, long nowUnixMs) =>
-        Webinar.Mark(ConferenceRules.Decide(this, command, nowUnixMs), _plan, Of);
+        Webinar.AnnotateVisibility(ConferenceRules.Decide(this, command, nowUnixMs), _plan, GetOrBlank);
 
     /// <summary>Applies an event, and returns how it changes users' room lists.</summary>
     public IReadOnlyList<MemberChange> Apply(RoomEvent roomEvent, long seq)
     {
         var isReschedule = roomEvent is ConferenceEvent.Scheduled && _createdBy is not null && !_hasEnded;
-        var affectedUsers = roomEvent is ConferenceEvent.Did { Act: ConferenceAct.End } ? _participants.Listed() : null;
+        var affectedUsers = roomEvent is ConferenceEvent.Did { Act: ConferenceAct.End }
+            ? _participants.UsersWithListEntry()
+            : null;
         if (isReschedule)
             _plan = ((ConferenceEvent.Scheduled)roomEvent).Plan;
         else
@@ -151,7 +154,7 @@ internal sealed class Conference : IRoomRules
     /// Returns the entry in a user's room list, which has the conference while the user is present or a host.
     /// </summary>
     private MemberChange ListEntryOf(string user) =>
-        Of(user) is var participant && (participant.Standing == PersonStanding.Here || participant.IsHost)
+        GetOrBlank(user) is var participant && (participant.Status == ParticipantStatus.Here || participant.IsHost)
             ? new MemberChange(user, participant.Since, participant.IsHost ? RoomRole.Owner : RoomRole.Member)
             : MemberChange.Gone(user);
 
@@ -164,12 +167,18 @@ internal sealed class Conference : IRoomRules
                     Reopen(seq);
                 _createdBy = user;
                 _plan = plan;
-                _participants.Set(new Person(user, PersonStanding.Welcome, seq, IsHost: true));
+                _participants.Set(new Participant(user, ParticipantStatus.Welcome, seq, IsHost: true));
                 break;
             case CreatedEvent created:
                 _createdBy = created.User;
                 _participants.Set(
-                    new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended)
+                    new Participant(
+                        created.User,
+                        ParticipantStatus.Here,
+                        seq,
+                        IsHost: true,
+                        IsAttended: created.IsAttended
+                    )
                     {
                         Device = created.Device,
                         IsAdmin = created.IsAdmin,
@@ -177,7 +186,7 @@ internal sealed class Conference : IRoomRules
                 );
                 break;
             case JoinedEvent joined:
-                var arrived = WithReadStart(Of(joined.User), seq).As(PersonStanding.Here, seq);
+                var arrived = WithReadStart(GetOrBlank(joined.User), seq).WithStatus(ParticipantStatus.Here, seq);
                 _participants.Set(
                     arrived with
                     {
@@ -188,15 +197,22 @@ internal sealed class Conference : IRoomRules
                 );
                 break;
             case ConferenceEvent.Waits waits:
-                _participants.Set(Of(waits.User).As(PersonStanding.Waiting, seq) with { IsGuest = waits.IsGuest });
+                _participants.Set(
+                    GetOrBlank(waits.User).WithStatus(ParticipantStatus.Waiting, seq) with
+                    {
+                        IsGuest = waits.IsGuest,
+                    }
+                );
                 break;
-            case LeftEvent(var user) when Of(user) is { Standing: PersonStanding.Waiting, IsHost: false }:
+            case LeftEvent(var user) when GetOrBlank(user) is { Status: ParticipantStatus.Waiting, IsHost: false }:
                 _participants.Forget(user);
                 break;
             case LeftEvent left:
-                var leaver = Of(left.User);
+                var leaver = GetOrBlank(left.User);
                 var needsNewAdmission = leaver.IsGuest && !left.IsReplaced;
-                _participants.Set(leaver.As(needsNewAdmission ? PersonStanding.None : PersonStanding.Welcome, seq));
+                _participants.Set(
+                    leaver.WithStatus(needsNewAdmission ? ParticipantStatus.None : ParticipantStatus.Welcome, seq)
+                );
                 if (Members == 0 && !left.IsReplaced)
                     ForgetAdmittedGuests();
                 break;
@@ -215,7 +231,7 @@ internal sealed class Conference : IRoomRules
                 _media = home;
                 break;
             case ConferenceEvent.Assigned(var user, var zone, var server):
-                _participants.Set(Of(user) with { Zone = zone, Server = server });
+                _participants.Set(GetOrBlank(user) with { Zone = zone, Server = server });
                 break;
             default:
                 break; // Messages and their deletion change no state here.
@@ -235,7 +251,7 @@ internal sealed class Conference : IRoomRules
             return ToState(Find(user) is { } own ? [own] : []);
         var shown = _participants
             .All.Where(participant =>
-                participant is { IsHost: true } or { Standing: PersonStanding.Here or PersonStanding.Waiting }
+                participant is { IsHost: true } or { Status: ParticipantStatus.Here or ParticipantStatus.Waiting }
             )
             .Where(participant => user.Length == 0 || participant.Name == user || Webinar.IsListed(_plan, participant));
         if (part.After is not { } after)
@@ -251,7 +267,7 @@ internal sealed class Conference : IRoomRules
     {
         if (snapshot.State is not ConferenceState state)
             return;
-        _createdBy = state.MadeBy;
+        _createdBy = state.CreatedBy;
         _plan = state.Plan;
         IsStarted = state.IsStarted;
         IsLocked = state.IsLocked;
@@ -260,16 +276,16 @@ internal sealed class Conference : IRoomRules
         _isPinned = state.IsPinned;
         _meetingFrom = state.MeetingFrom;
         _linkGeneration = state.LinkGeneration;
-        foreach (var participant in state.People)
+        foreach (var participant in state.Participants)
             _participants.Set(participant);
     }
 
     /// <summary>Returns whether a user may see the state. The empty name is the application itself.</summary>
     private bool MaySeeState(string user) =>
         _createdBy is not null
-        && (user.Length == 0 || Of(user) is { Standing: PersonStanding.Here } or { IsHost: true });
+        && (user.Length == 0 || GetOrBlank(user) is { Status: ParticipantStatus.Here } or { IsHost: true });
 
-    private ConferenceState ToState(IEnumerable<Person> participants) =>
+    private ConferenceState ToState(IEnumerable<Participant> participants) =>
         new(_createdBy!, _plan, IsStarted, IsLocked, _hasEnded, [.. participants.OrderBy(p => p.Since)], _media)
         {
             IsPinned = _isPinned,
@@ -281,10 +297,10 @@ internal sealed class Conference : IRoomRules
     /// Records from which event a joining user may read. That is the join if the user was waiting, or if it is their
     /// first join to a conference with a lobby that they did not create.
     /// </summary>
-    private Person WithReadStart(Person participant, long seq)
+    private Participant WithReadStart(Participant participant, long seq)
     {
         var isFirstJoinPastLobby = _plan.HasLobby && participant.ReadsFrom == 0 && participant.Name != _createdBy;
-        return participant.Standing == PersonStanding.Waiting || isFirstJoinPastLobby
+        return participant.Status == ParticipantStatus.Waiting || isFirstJoinPastLobby
             ? participant with
             {
                 ReadsFrom = seq,
@@ -298,7 +314,7 @@ internal sealed class Conference : IRoomRules
         var hosts = _participants.All.Where(participant => participant.IsHost).Select(host => host.Name).ToList();
         _participants.Clear();
         foreach (var host in hosts)
-            _participants.Set(new Person(host, PersonStanding.Welcome, seq, IsHost: true));
+            _participants.Set(new Participant(host, ParticipantStatus.Welcome, seq, IsHost: true));
         _meetingFrom = seq;
         _hasEnded = IsStarted = IsLocked = _isPinned = false;
     }
@@ -309,7 +325,7 @@ internal sealed class Conference : IRoomRules
     private void ForgetAdmittedGuests()
     {
         var admitted = _participants.All.Where(participant =>
-            participant is { IsGuest: true, Standing: PersonStanding.Welcome }
+            participant is { IsGuest: true, Status: ParticipantStatus.Welcome }
         );
         foreach (var guest in admitted.ToList())
             _participants.Forget(guest.Name);
@@ -321,20 +337,20 @@ internal sealed class Conference : IRoomRules
     /// </summary>
     private void ApplyErasure(ErasedEvent erased)
     {
-        var participant = Of(erased.User);
+        var participant = GetOrBlank(erased.User);
         if (erased.User == _createdBy)
             _createdBy = "";
         if (erased.UpTo > 0)
             _participants.Set(participant with { ReadsFrom = erased.UpTo + 1 });
-        else if (participant.Standing == PersonStanding.Removed)
-            _participants.Set(new Person(participant.Name, participant.Standing, participant.Since));
+        else if (participant.Status == ParticipantStatus.Removed)
+            _participants.Set(new Participant(participant.Name, participant.Status, participant.Since));
         else
             _participants.Forget(participant.Name);
     }
 
     private void ApplyAction(ConferenceEvent.Did did, long seq)
     {
-        var target = Of(did.Whom);
+        var target = GetOrBlank(did.Whom);
         switch (did.Act)
         {
             case ConferenceAct.Start:
@@ -342,15 +358,17 @@ internal sealed class Conference : IRoomRules
                 break;
             case ConferenceAct.End:
                 _hasEnded = true;
-                foreach (var participant in _participants.All.Where(p => p.Standing != PersonStanding.Removed).ToList())
+                foreach (
+                    var participant in _participants.All.Where(p => p.Status != ParticipantStatus.Removed).ToList()
+                )
                 {
                     var mayRead = participant.IsGuest
-                        ? participant.Standing == PersonStanding.Here
-                        : participant.Standing != PersonStanding.Waiting;
+                        ? participant.Status == ParticipantStatus.Here
+                        : participant.Status != ParticipantStatus.Waiting;
                     var after =
-                        participant.Standing == PersonStanding.Welcome
+                        participant.Status == ParticipantStatus.Welcome
                             ? participant
-                            : participant.As(PersonStanding.Welcome, seq);
+                            : participant.WithStatus(ParticipantStatus.Welcome, seq);
                     _participants.Set(after with { ReadsFrom = ReadsFrom(participant.Name), ReadsAfterEnd = mayRead });
                 }
                 break;
@@ -363,21 +381,21 @@ internal sealed class Conference : IRoomRules
             case ConferenceAct.RevokeLinks:
                 _linkGeneration = seq;
                 break;
-            case ConferenceAct.Invite when target.Standing == PersonStanding.Welcome:
+            case ConferenceAct.Invite when target.Status == ParticipantStatus.Welcome:
                 _participants.Set(target with { IsInvited = true });
                 break;
             case ConferenceAct.Admit or ConferenceAct.Invite:
                 var admitted =
                     _plan.HasLobby || target.IsGuest ? target with { ReadsFrom = seq } : WithReadStart(target, seq);
                 _participants.Set(
-                    admitted.As(PersonStanding.Welcome, seq) with
+                    admitted.WithStatus(ParticipantStatus.Welcome, seq) with
                     {
                         IsInvited = did.Act == ConferenceAct.Invite,
                     }
                 );
                 break;
             case ConferenceAct.Remove:
-                _participants.Set(target.As(PersonStanding.Removed, seq));
+                _participants.Set(target.WithStatus(ParticipantStatus.Removed, seq));
                 break;
             default:
                 _participants.Set(target.After(did, _plan));

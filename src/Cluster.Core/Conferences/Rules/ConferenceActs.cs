@@ -10,10 +10,10 @@ internal static class ConferenceActs
 {
     public static RoomDecision Decide(Conference conference, ConferenceCommand.Do act)
     {
-        var actor = conference.Of(act.User);
-        var target = conference.Of(act.Whom.Length > 0 ? act.Whom : act.User);
-        var hasHostRights = conference.Leads(act);
-        if (actor.Standing != PersonStanding.Here && !hasHostRights)
+        var actor = conference.GetOrBlank(act.User);
+        var target = conference.GetOrBlank(act.Whom.Length > 0 ? act.Whom : act.User);
+        var hasHostRights = conference.HasHostRights(act);
+        if (actor.Status != ParticipantStatus.Here && !hasHostRights)
             return RoomRefusal.NotInRoom;
         var isSelf = target.Name == actor.Name;
         var isAllowed = act.Act switch
@@ -53,26 +53,28 @@ internal static class ConferenceActs
     private static RoomRefusal CheckTarget(
         Conference conference,
         ConferenceCommand.Do act,
-        Person target,
+        Participant target,
         bool isSelf
     ) =>
         act.Act switch
         {
-            ConferenceAct.Admit => target.Standing is PersonStanding.Waiting or PersonStanding.Removed
+            ConferenceAct.Admit => target.Status is ParticipantStatus.Waiting or ParticipantStatus.Removed
                 ? RoomRefusal.None
                 : RoomRefusal.NobodyThere,
             ConferenceAct.Invite => RoomRefusal.None,
             ConferenceAct.Remove
-            or ConferenceAct.Unhost when target.IsHost && conference.People.All.Count(p => p.IsHost) == 1 =>
+            or ConferenceAct.Unhost when target.IsHost && conference.Participants.All.Count(p => p.IsHost) == 1 =>
                 RoomRefusal.LastHost,
             ConferenceAct.Host when target.IsGuest => RoomRefusal.NotAllowed,
-            ConferenceAct.Remove or ConferenceAct.Host => target.Standing
-                is PersonStanding.None
-                    or PersonStanding.Removed
+            ConferenceAct.Remove or ConferenceAct.Host => target.Status
+                is ParticipantStatus.None
+                    or ParticipantStatus.Removed
                 ? RoomRefusal.NobodyThere
                 : RoomRefusal.None,
-            ConferenceAct.Unhost => target.Standing == PersonStanding.None ? RoomRefusal.NobodyThere : RoomRefusal.None,
-            _ when target.Standing != PersonStanding.Here => isSelf ? RoomRefusal.NotInRoom : RoomRefusal.NobodyThere,
+            ConferenceAct.Unhost => target.Status == ParticipantStatus.None
+                ? RoomRefusal.NobodyThere
+                : RoomRefusal.None,
+            _ when target.Status != ParticipantStatus.Here => isSelf ? RoomRefusal.NotInRoom : RoomRefusal.NobodyThere,
             ConferenceAct.Send when (act.Sends & ~conference.Plan.Media) != 0 => RoomRefusal.MediaNotAllowed,
             ConferenceAct.Send when act.Sends != MediaKinds.None && !Webinar.MaySend(conference.Plan, target) =>
                 RoomRefusal.NotOnStage,
@@ -81,11 +83,11 @@ internal static class ConferenceActs
             _ => RoomRefusal.None,
         };
 
-    private static bool ChangesTarget(ConferencePlan plan, ConferenceCommand.Do act, Person target) =>
+    private static bool ChangesTarget(ConferencePlan plan, ConferenceCommand.Do act, Participant target) =>
         act.Act switch
         {
             ConferenceAct.Admit or ConferenceAct.Remove => true,
-            ConferenceAct.Invite => target.Standing != PersonStanding.Here && !target.IsHost,
+            ConferenceAct.Invite => target.Status != ParticipantStatus.Here && !target.IsHost,
             ConferenceAct.Stage => !Webinar.MaySend(plan, target),
 
             // The same kinds as before may now come over a new connection, to which the others must subscribe.

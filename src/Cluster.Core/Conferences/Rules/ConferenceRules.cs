@@ -19,7 +19,7 @@ internal static class ConferenceRules
         {
             ConferenceCommand.Schedule schedule => DecideSchedule(conference, schedule),
             CreateCommand create => DecideCreate(conference, create),
-            LeaveCommand or ConferenceCommand.Lose => DecideLeave(conference, command),
+            LeaveCommand or ConferenceCommand.DropDisconnected => DecideLeave(conference, command),
             ConferenceCommand.Place place => DecidePlace(conference, place.Media),
             ConferenceCommand.Assign assign => DecideAssign(conference, assign),
             DeleteCommand delete => DecideDelete(conference, delete),
@@ -37,7 +37,7 @@ internal static class ConferenceRules
 
     private static RoomDecision DecideSchedule(Conference conference, ConferenceCommand.Schedule schedule)
     {
-        var reopens = schedule.MayReopen && conference.HasEnded && conference.Leads(schedule);
+        var reopens = schedule.MayReopen && conference.HasEnded && conference.HasHostRights(schedule);
         if (conference.Exists && !reopens)
             return RoomRefusal.RoomExists;
         return new ConferenceEvent.Scheduled(schedule.User, schedule.Plan);
@@ -57,16 +57,16 @@ internal static class ConferenceRules
 
     private static RoomDecision DecideLeave(Conference conference, RoomCommand command)
     {
-        var participant = conference.Of(command.User);
+        var participant = conference.GetOrBlank(command.User);
         var declinesInvitation = command is LeaveCommand && participant.IsInvited && !conference.HasEnded;
-        if (declinesInvitation || participant.Standing is PersonStanding.Here or PersonStanding.Waiting)
+        if (declinesInvitation || participant.Status is ParticipantStatus.Here or ParticipantStatus.Waiting)
             return new LeftEvent(command.User);
         return NoChange;
     }
 
     private static RoomDecision DecidePlace(Conference conference, MediaPlace place)
     {
-        var isSameServer = place.Life != 0 && place.Life == conference.Media.Life;
+        var isSameServer = place.IncarnationId != 0 && place.IncarnationId == conference.Media.IncarnationId;
         if (!conference.Exists || place == conference.Media || isSameServer)
             return NoChange;
         return new ConferenceEvent.Placed(place);
@@ -80,13 +80,15 @@ internal static class ConferenceRules
 
         // An assignment without a user sets the conference's home server.
         if (assign.User.Length == 0)
-            return server.Life == conference.Media.Life ? NoChange : new ConferenceEvent.Assigned("", "", server);
+            return server.IncarnationId == conference.Media.IncarnationId
+                ? NoChange
+                : new ConferenceEvent.Assigned("", "", server);
 
         // A rejection is stored only once, although the figures in its reason change with each attempt.
-        var participant = conference.Of(assign.User);
+        var participant = conference.GetOrBlank(assign.User);
         var isFirstRejection = participant.NeedsServer && server.Reason.Length > 0;
-        var isUnchanged = participant.Server?.Life == server.Life && !isFirstRejection;
-        if (participant.Standing != PersonStanding.Here || isUnchanged)
+        var isUnchanged = participant.Server?.IncarnationId == server.IncarnationId && !isFirstRejection;
+        if (participant.Status != ParticipantStatus.Here || isUnchanged)
             return NoChange;
         return new ConferenceEvent.Assigned(assign.User, assign.Zone, server)
         {
@@ -96,21 +98,21 @@ internal static class ConferenceRules
 
     private static RoomDecision DecideDelete(Conference conference, DeleteCommand delete)
     {
-        var hasHostRights = conference.Leads(delete);
+        var hasHostRights = conference.HasHostRights(delete);
         if (!hasHostRights && conference.JoinedSeq(delete.User) == 0 && !conference.ReadsAfterEnd(delete.User))
             return RoomRefusal.NotInRoom;
         if (delete.Original is not { IsDeleted: false } message)
             return RoomRefusal.NoSuchMessage;
-        if (!delete.IsAdmin && delete.Of < conference.ReadsFrom(delete.User))
+        if (!delete.IsAdmin && delete.MessageSeq < conference.ReadsFrom(delete.User))
             return RoomRefusal.NoSuchMessage;
         if (message.User != delete.User && !hasHostRights)
             return RoomRefusal.NotHost;
-        return new DeletedEvent(delete.User, delete.Of);
+        return new DeletedEvent(delete.User, delete.MessageSeq);
     }
 
     private static RoomDecision DecideReschedule(Conference conference, ConferenceCommand.Reschedule reschedule)
     {
-        if (!conference.Leads(reschedule))
+        if (!conference.HasHostRights(reschedule))
             return conference.JoinedSeq(reschedule.User) > 0 ? RoomRefusal.NotHost : RoomRefusal.NotInRoom;
         if (reschedule.Starts == conference.Plan.Starts)
             return NoChange;
@@ -135,14 +137,15 @@ internal static class ConferenceRules
     private static IEnumerable<RoomEvent> ErasureEvents(Conference conference, EraseCommand erase)
     {
         var user = erase.User;
-        var participant = conference.Of(user);
+        var participant = conference.GetOrBlank(user);
         var hasNextOwner =
-            erase.KeepsMembership(conference.JoinedSeq(user)) || erase.Keeps(Gains.Invitation | Gains.Host);
-        if (!hasNextOwner && participant.Standing is PersonStanding.Here or PersonStanding.Waiting)
+            erase.KeepsMembership(conference.JoinedSeq(user))
+            || erase.Keeps(GainedRights.Invitation | GainedRights.Host);
+        if (!hasNextOwner && participant.Status is ParticipantStatus.Here or ParticipantStatus.Waiting)
             yield return new LeftEvent(user);
-        if (participant.IsHost && !erase.Keeps(Gains.Host))
+        if (participant.IsHost && !erase.Keeps(GainedRights.Host))
         {
-            var successor = conference.People.SuccessorOf(user, conference.HasEnded);
+            var successor = conference.Participants.SuccessorOf(user, conference.HasEnded);
             if (successor is { IsHost: false })
                 yield return new ConferenceEvent.Did("", ConferenceAct.Host, successor.Name, MediaKinds.None);
             if (successor is not null || !hasNextOwner)

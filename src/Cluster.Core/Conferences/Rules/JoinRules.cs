@@ -9,7 +9,8 @@ namespace ActorCluster.Conferences;
 internal static class JoinRules
 {
     /// <summary>
-    /// The number of hosts who can still join when a conference has <see cref="Conference.PeopleMax"/> participants.
+    /// The number of hosts who can still join when a conference has <see cref="Conference.ParticipantsMax"/>
+    /// participants.
     /// </summary>
     private const int HostsBeyondMax = 100;
 
@@ -31,17 +32,17 @@ internal static class JoinRules
                 IsAdmin = join.IsAdmin,
             };
 
-        var participant = conference.Of(join.User);
-        if (participant.Standing == PersonStanding.Here)
+        var participant = conference.GetOrBlank(join.User);
+        if (participant.Status == ParticipantStatus.Here)
             return Rejoin(conference, join, participant);
-        if (participant.Standing == PersonStanding.Removed && !join.IsAdmin)
+        if (participant.Status == ParticipantStatus.Removed && !join.IsAdmin)
             return RoomRefusal.Removed;
 
         var plan = conference.Plan;
         var isGuest = join.GuestLink is not null;
-        var hasHostRights = conference.Leads(join);
+        var hasHostRights = conference.HasHostRights(join);
         var needsAdmission =
-            (participant.Standing is PersonStanding.None or PersonStanding.Waiting && !hasHostRights)
+            (participant.Status is ParticipantStatus.None or ParticipantStatus.Waiting && !hasHostRights)
             || (isGuest && !participant.IsGuest);
         var isOpen =
             conference.IsStarted || plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
@@ -50,7 +51,7 @@ internal static class JoinRules
         if (needsAdmission && (plan.HasLobby || isGuest || !isOpen))
             return Wait(conference, participant, isGuest) with { Starts = isOpen ? null : plan.Starts };
 
-        var capacity = hasHostRights ? Conference.PeopleMax + HostsBeyondMax : plan.PeopleMax;
+        var capacity = hasHostRights ? Conference.ParticipantsMax + HostsBeyondMax : plan.PeopleMax;
         if (conference.Members >= capacity)
             return RoomRefusal.RoomFull;
         return Admit(conference, join, participant);
@@ -60,7 +61,7 @@ internal static class JoinRules
     /// Decides the join of a user who is present. A join from another device replaces the previous one; any other
     /// changes nothing.
     /// </summary>
-    private static RoomDecision Rejoin(Conference conference, JoinCommand join, Person participant)
+    private static RoomDecision Rejoin(Conference conference, JoinCommand join, Participant participant)
     {
         var isOtherDevice = join.Device != 0 && participant.Device != 0 && join.Device != participant.Device;
         if (!isOtherDevice)
@@ -68,7 +69,7 @@ internal static class JoinRules
         return Admit(conference, join, participant) with { First = new LeftEvent(join.User) { IsReplaced = true } };
     }
 
-    private static RoomDecision Admit(Conference conference, JoinCommand join, Person participant)
+    private static RoomDecision Admit(Conference conference, JoinCommand join, Participant participant)
     {
         List<RoomEvent> followUps = [];
         if (join.IsAdmin && !participant.IsHost)
@@ -77,7 +78,7 @@ internal static class JoinRules
         // A user who is on stage is changing devices, and stays on stage.
         if (participant.IsOnStage)
             followUps.Add(new ConferenceEvent.Did("", ConferenceAct.Stage, join.User, MediaKinds.None));
-        var wasMuted = participant.IsMuted || participant.ComesMuted;
+        var wasMuted = participant.IsMuted || participant.RejoinsMuted;
         if (wasMuted && (join.IsAdmin || Webinar.MaySend(conference.Plan, participant)))
             followUps.Add(new ConferenceEvent.Did("", ConferenceAct.Mute, join.User, MediaKinds.None));
 
@@ -94,10 +95,10 @@ internal static class JoinRules
     /// <remarks>
     /// No participant takes over while the hosts are absent, because a lobby exists to keep admission with the hosts.
     /// </remarks>
-    private static RoomDecision Wait(Conference conference, Person participant, bool isGuest)
+    private static RoomDecision Wait(Conference conference, Participant participant, bool isGuest)
     {
-        var isWaiting = participant.Standing == PersonStanding.Waiting;
-        if (!isWaiting && conference.People.Waiting >= Conference.WaitingMax)
+        var isWaiting = participant.Status == ParticipantStatus.Waiting;
+        if (!isWaiting && conference.Participants.WaitingCount >= Conference.WaitingMax)
             return RoomRefusal.RoomFull;
         var waits = isWaiting ? null : new ConferenceEvent.Waits(participant.Name) { IsGuest = isGuest };
         var needsHost = conference.Plan.HasLobby || isGuest;
@@ -105,7 +106,7 @@ internal static class JoinRules
         {
             IsHostAway =
                 needsHost
-                && !conference.People.All.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
+                && !conference.Participants.All.Any(other => other is { IsHost: true, Status: ParticipantStatus.Here }),
         };
     }
 }

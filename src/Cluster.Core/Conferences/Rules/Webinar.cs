@@ -11,17 +11,17 @@ internal static class Webinar
     public const string AudienceCannotSend =
         "You are in the audience, which cannot send. Raise your hand, and a host can bring you on stage.";
 
-    public static bool MaySend(ConferencePlan plan, Person participant) =>
+    public static bool MaySend(ConferencePlan plan, Participant participant) =>
         !plan.IsWebinar || participant.IsHost || participant.IsOnStage;
 
     /// <summary>
     /// Returns whether a user is shown by name. Senders are, and so are users with a request for the hosts: a raised
     /// hand, or admission. All others are only counted.
     /// </summary>
-    public static bool IsListed(ConferencePlan plan, Person participant) =>
+    public static bool IsListed(ConferencePlan plan, Participant participant) =>
         MaySend(plan, participant)
         || participant.HasHandUp
-        || (participant.Standing == PersonStanding.Waiting && (plan.HasLobby || participant.IsGuest));
+        || (participant.Status == ParticipantStatus.Waiting && (plan.HasLobby || participant.IsGuest));
 
     /// <summary>
     /// Adds to a decision's events whether their users are shown by name. Subscriptions need that in the event, because
@@ -30,7 +30,11 @@ internal static class Webinar
     /// <param name="decision">A decision whose events are not applied yet.</param>
     /// <param name="plan">The conference's plan.</param>
     /// <param name="participantOf">Returns the conference's record of a user.</param>
-    public static RoomDecision Mark(RoomDecision decision, ConferencePlan plan, Func<string, Person> participantOf)
+    public static RoomDecision AnnotateVisibility(
+        RoomDecision decision,
+        ConferencePlan plan,
+        Func<string, Participant> participantOf
+    )
     {
         return !plan.IsWebinar || decision.Event is null
             ? decision
@@ -58,7 +62,7 @@ internal static class Webinar
                 ConferenceEvent.Did did
                     when MayChangeList(did.Act)
                         && !Leaves(did.Whom)
-                        && participantOf(did.Whom) is { Standing: PersonStanding.Here } target => did with
+                        && participantOf(did.Whom) is { Status: ParticipantStatus.Here } target => did with
                 {
                     IsListed = IsListed(plan, target.After(did, plan)),
                 },

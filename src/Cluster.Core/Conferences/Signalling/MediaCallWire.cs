@@ -14,17 +14,17 @@ internal static class MediaCallWire
     [
         WireType.Of<MediaCall, Wire.MediaCall>("media.call.v1", Wire.MediaCall.Parser, ToWire, From),
         WireType.Of<MediaReply, Wire.MediaReply>("media.reply.v1", Wire.MediaReply.Parser, ToWire, From),
-        WireType.Of<MediaLeaves, Wire.MediaLeaves>(
+        WireType.Of<MediaRoomEvicted, Wire.MediaLeaves>(
             "media.leaves.v1",
             Wire.MediaLeaves.Parser,
             eviction => new Wire.MediaLeaves
             {
                 Room = eviction.Key,
-                Life = eviction.Life,
+                Life = eviction.IncarnationId,
                 IsLost = eviction.IsLost,
                 To = eviction.To,
             },
-            wire => new MediaLeaves(wire.Room, wire.Life, wire.IsLost) { To = wire.To }
+            wire => new MediaRoomEvicted(wire.Room, wire.Life, wire.IsLost) { To = wire.To }
         ),
         .. RelayWire.Types,
     ];
@@ -34,8 +34,8 @@ internal static class MediaCallWire
         var wire = new Wire.MediaCall
         {
             Conference = call.Conference,
-            Person = call.Person,
-            Joined = call.Joined,
+            Person = call.User,
+            Joined = call.JoinedSeq,
             Head = call.Head,
         };
         switch (call.Request)

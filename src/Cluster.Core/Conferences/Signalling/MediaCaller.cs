@@ -99,20 +99,20 @@ internal sealed class MediaCaller(
         {
             MediaRequest.Publish publish when publish.Kinds.Any(kind => (ToFlag(kind) & ~state.Plan.Media) != 0) =>
                 MediaReply.Failed(MediaFailure.Refused, $"Conference {conference} is not for such media."),
-            MediaRequest.Publish when !Webinar.MaySend(state.Plan, state.Find(user) ?? new Person(user)) =>
+            MediaRequest.Publish when !Webinar.MaySend(state.Plan, state.Find(user) ?? new Participant(user)) =>
                 MediaReply.NotOnStage,
-            _ when state.Media is { Life: 0, Reason: { Length: > 0 } reason } => MediaReply.Failed(
+            _ when state.Media is { IncarnationId: 0, Reason: { Length: > 0 } reason } => MediaReply.Failed(
                 MediaFailure.Unavailable,
                 $"No node carries this conference: {reason}"
             ),
-            _ when state.ServerOf(user) is { Life: 0, Reason: var reason } => reason.Length > 0
+            _ when state.ServerOf(user) is { IncarnationId: 0, Reason: var reason } => reason.Length > 0
                 ? MediaReply.Failed(MediaFailure.Full, $"There is no room for your audio and video: {reason}.")
                 : s_placementPending,
             _ => null,
         };
 
     private async Task<MediaReply> AskAsync(MediaPlace server, MediaCall call) =>
-        node.AddressOf(server.Life) is { } address
+        node.AddressOf(server.IncarnationId) is { } address
             ? await MediaKeeperActor.At(node.System!, address).Ask<MediaReply>(call, ReplyTimeout).ConfigureAwait(false)
             : MediaReply.Failed(
                 MediaFailure.Unavailable,

@@ -33,12 +33,12 @@ internal abstract record MediaRequest
 /// Carries a <see cref="MediaRequest"/> to the <see cref="MediaKeeper"/> of the participant's media server.
 /// </summary>
 /// <param name="Conference">The conference's name.</param>
-/// <param name="Person">The requesting user.</param>
-/// <param name="Joined">
+/// <param name="User">The requesting user.</param>
+/// <param name="JoinedSeq">
 /// The sequence number of the user's join. A leave after that event means that the user is gone.
 /// </param>
 /// <param name="Request">The request.</param>
-internal sealed record MediaCall(string Conference, string Person, long Joined, MediaRequest Request)
+internal sealed record MediaCall(string Conference, string User, long JoinedSeq, MediaRequest Request)
     : IWire,
         IDeadLetterSuppression
 {
@@ -73,9 +73,9 @@ internal sealed record MediaReply(string? Sdp = null) : IWire, IDeadLetterSuppre
 /// Notifies a conference that its media room was lost with its server, or should move to another node.
 /// </summary>
 /// <param name="Key">The conference's key.</param>
-/// <param name="Life">The incarnation of the node that has the room.</param>
+/// <param name="IncarnationId">The incarnation of the node that has the room.</param>
 /// <param name="IsLost">True if the room is already gone; false if it should move.</param>
-internal sealed record MediaLeaves(string Key, long Life, bool IsLost) : IEntityMessage
+internal sealed record MediaRoomEvicted(string Key, long IncarnationId, bool IsLost) : IEntityMessage
 {
     /// <summary>The node to which an operator moves the room; empty if the placement policy chooses.</summary>
     public string To { get; init; } = "";

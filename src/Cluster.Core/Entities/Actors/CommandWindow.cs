@@ -27,10 +27,10 @@ internal enum CommandKnowledge
 /// <param name="Count">
 /// A count that the reply contains, as of that event. For a room it is the number of members.
 /// </param>
-/// <param name="Mark">
+/// <param name="Fingerprint">
 /// The fingerprint, which distinguishes a retry from another command with the same id; 0 if unknown.
 /// </param>
-internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Count, uint Mark = 0);
+internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Count, uint Fingerprint = 0);
 
 /// <summary>One client's part of a <see cref="CommandWindow"/>, as it is stored in snapshots.</summary>
 /// <param name="Client">The client.</param>
@@ -157,7 +157,7 @@ internal sealed class CommandWindow
     }
 
     /// <summary>Forgets the fingerprint of an event's command, from which a deleted text could be guessed.</summary>
-    public void Unmark(long seq) => (_withoutFingerprint ??= []).Add(seq);
+    public void ForgetFingerprint(long seq) => (_withoutFingerprint ??= []).Add(seq);
 
     /// <summary>
     /// Drops the commands up to an event, except each client's last one, so that busy clients do not displace idle
@@ -216,7 +216,7 @@ internal sealed class CommandWindow
     }
 
     private ExecutedCommand WithoutForgottenFingerprint(ExecutedCommand command) =>
-        _withoutFingerprint?.Contains(command.Seq) == true ? command with { Mark = 0 } : command;
+        _withoutFingerprint?.Contains(command.Seq) == true ? command with { Fingerprint = 0 } : command;
 
     private void ForgetLongestIdle()
     {

@@ -182,7 +182,7 @@ internal abstract class EntityActor : PersistentActor
     {
         // Events are stored as bytes, so text that the database rejects must come from a statement in the same commit.
         // Only the calls that write text fail for good; the others are retried.
-        if (StoreErrors.IsUnfitText(cause))
+        if (StoreErrors.IsEncodingError(cause))
             Passivate(MovingFailure, textFailure: EntityFailure.OfStore(cause));
         else
             Passivate(cause is JournalConflictException ? MovingFailure : EntityFailure.OfStore(cause));
@@ -237,7 +237,7 @@ internal abstract class EntityActor : PersistentActor
             Outbox.BeginSpan(caller, traced);
         var reason = AdmissionFailure();
         if (reason is not null)
-            Outbox.Answer(caller, EntityAnswer.Failed(request.Number, reason));
+            Outbox.Reply(caller, CallReply.Failed(request.Number, reason));
         return reason is null;
     }
 
@@ -260,7 +260,7 @@ internal abstract class EntityActor : PersistentActor
     /// <param name="caller">The recipient of the reply.</param>
     /// <param name="reply">The reply.</param>
     /// <param name="writesText">Whether the commit also writes text columns, which the database may reject.</param>
-    protected void ReplyAfterCommit(IActorRef caller, EntityAnswer reply, bool writesText = false) =>
+    protected void ReplyAfterCommit(IActorRef caller, CallReply reply, bool writesText = false) =>
         _replies.AfterCommit(new PendingReply(_memory.Head, caller, reply) { WritesText = writesText });
 
     /// <summary>
@@ -270,7 +270,7 @@ internal abstract class EntityActor : PersistentActor
     /// <param name="caller">The recipient of the reply.</param>
     /// <param name="reply">The reply, computed from memory.</param>
     /// <param name="call">The command that is replied to; null for a query.</param>
-    protected void ReplyAfterConfirmation(IActorRef caller, EntityAnswer reply, EntityCall? call = null)
+    protected void ReplyAfterConfirmation(IActorRef caller, CallReply reply, EntityCall? call = null)
     {
         var early = reply.Failure?.Kind == HostFailure.OutOfOrder ? call : null;
         _replies.AfterConfirmation(new PendingReply(_memory.Head, caller, reply) { Early = early });
@@ -282,7 +282,7 @@ internal abstract class EntityActor : PersistentActor
     {
         if (!IsServing())
             return _rejection;
-        if (_setup.Journal.IsAway())
+        if (_setup.Journal.IsUnavailable())
             return new EntityFailure(HostFailure.StoreUnavailable, "The database is unavailable.");
         if (_replies.Count >= PendingMax)
             return new EntityFailure(
@@ -323,7 +323,7 @@ internal abstract class EntityActor : PersistentActor
     {
         _stashed = null;
         _writingUpTo = LastSequenceNr;
-        _replies.Committed(_writingUpTo);
+        _replies.SendUpTo(_writingUpTo);
         if (_state != EntityState.Recovering)
             return;
         _state = EntityState.Serving;
@@ -360,7 +360,7 @@ internal abstract class EntityActor : PersistentActor
     private void OnEventCommitted(JournalEvent stored)
     {
         var seq = LastSequenceNr;
-        _replies.Committed(seq);
+        _replies.SendUpTo(seq);
         Outbox.Publish(stored, seq);
         OnCommitted(stored, seq);
         _snapshots.OnEventCommitted(seq);
@@ -407,7 +407,7 @@ internal abstract class EntityActor : PersistentActor
                     reply with
                     {
                         Seq = Math.Max(reply.Seq, read.Highest),
-                        Answer = RecheckOrder(reply),
+                        Content = RecheckOrder(reply),
                     }
                 );
         }
@@ -419,13 +419,13 @@ internal abstract class EntityActor : PersistentActor
     /// Replaces an out-of-order failure by a retryable one if the predecessor has arrived meanwhile. A caller gives up
     /// an out-of-order call once its predecessor has a reply, so the failure must still be true when it is sent.
     /// </summary>
-    private EntityAnswer RecheckOrder(PendingReply reply) =>
+    private CallReply RecheckOrder(PendingReply reply) =>
         reply.Early is { } call && !_memory.IsEarly(call.Id, call.After)
-            ? EntityAnswer.Failed(
+            ? CallReply.Failed(
                 call.Number,
                 new(HostFailure.Unavailable, $"{Description} got the command before the one that it follows.")
             )
-            : reply.Answer;
+            : reply.Content;
 
     private void PassivateAndStop(EntityFailure reason)
     {
@@ -471,7 +471,7 @@ internal abstract class EntityActor : PersistentActor
     private void Reject(object message, IActorRef sender, EntityFailure reason)
     {
         foreach (var request in EntityRequest.In(message))
-            Outbox.Answer(sender, EntityAnswer.Failed(request.Number, reason));
+            Outbox.Reply(sender, CallReply.Failed(request.Number, reason));
     }
 
     private EntityFailure LogAndCreateFailure(string problem)

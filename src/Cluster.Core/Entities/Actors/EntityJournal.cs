@@ -34,10 +34,10 @@ internal class EntityJournal
     public int Losses => Volatile.Read(ref _losses);
 
     /// <summary>Whether the database is unavailable to this node.</summary>
-    public Func<bool> IsAway { get; set; } = static () => false;
+    public Func<bool> IsUnavailable { get; set; } = static () => false;
 
     /// <summary>Records that the database may have lost commits, as after a failover of the database.</summary>
-    public void WentBack() => Interlocked.Increment(ref _losses);
+    public void RecordLostCommits() => Interlocked.Increment(ref _losses);
 
     /// <summary>
     /// Returns the sequence number of an entity's newest event; 0 for none. Concurrent calls share one query.

@@ -15,7 +15,7 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
     private static readonly TimeSpan s_batchedSubscriptionTimeout = 4 * EntitySubscriptions.RenewAfterMax;
 
     // Lists are sufficient, because there is at most one entry for each node.
-    private readonly List<(IActorRef Caller, List<EntityAnswer> Answers)> _replies = [];
+    private readonly List<(IActorRef Caller, List<CallReply> Answers)> _replies = [];
     private readonly List<Subscriber> _subscribers = [];
     private List<EntityItem>? _items;
     private CallSpans? _spans;
@@ -50,7 +50,7 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
     /// <summary>Starts a tracing span that ends with the reply to the call.</summary>
     public void BeginSpan(IActorRef caller, EntityCall call) => (_spans ??= new()).Begin(caller, call);
 
-    public void Answer(IActorRef caller, EntityAnswer reply)
+    public void Reply(IActorRef caller, CallReply reply)
     {
         _spans?.End(caller, reply);
         foreach (var (known, replies) in _replies)
@@ -75,7 +75,7 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
         {
             var peer = batches.Find(caller);
             foreach (var chunk in FrameBudget.Split(replies, static reply => reply.Size))
-                Send(caller, peer, new EntityAnswers(chunk));
+                Send(caller, peer, new CallReplies(chunk));
         }
         _replies.Clear();
         if (_items is not { } items)

@@ -23,7 +23,7 @@ internal sealed class EntitySnapshots(
     private static readonly TimeSpan s_saveTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>The snapshot that waits for the commit of its newest event; null if there is none.</summary>
-    private (long Seq, IReplacesOlder? Content)? _pending;
+    private (long Seq, IReplacingSnapshot? Content)? _pending;
 
     /// <summary>The sequence number of the newest snapshot; 0 if there is none.</summary>
     public long Seq { get; private set; }
@@ -75,7 +75,7 @@ internal sealed class EntitySnapshots(
     }
 
     /// <summary>Uses Ask, because a direct reply would be logged as a dead letter if the actor stops first.</summary>
-    private void Save(IReplacesOlder content, long seq)
+    private void Save(IReplacingSnapshot content, long seq)
     {
         var metadata = new SnapshotMetadata(persistenceId, seq, time.GetUtcNow().UtcDateTime);
         snapshotStore()

@@ -32,5 +32,5 @@ internal interface IEntityMemory
     bool TryRestore(object snapshot, long seq);
 
     /// <summary>Returns an immutable snapshot as of <see cref="Head"/>; null if none can be made.</summary>
-    IReplacesOlder? Save(long nowUnixMs);
+    IReplacingSnapshot? Save(long nowUnixMs);
 }

@@ -4,10 +4,10 @@ using ActorCluster.Storage;
 namespace ActorCluster.Entities;
 
 /// <summary>The base type of the events that entities write to the journal.</summary>
-internal abstract record JournalEvent : IWire, IFollowsOn, IWritesBeside, IMayBeAbandoned
+internal abstract record JournalEvent : IWire, IRequiresPredecessor, IHasExtraStatements, IMayBeAbandoned
 {
     /// <inheritdoc />
-    public IReadOnlyList<StoreStatement> Beside { get; init; } = [];
+    public IReadOnlyList<StoreStatement> ExtraStatements { get; init; } = [];
 
     /// <inheritdoc />
     public CancellationToken Abandoned { get; set; }
@@ -18,7 +18,7 @@ internal abstract record JournalEvent : IWire, IFollowsOn, IWritesBeside, IMayBe
     /// <summary>Creates the exception for a row that is not an event or snapshot of the expected type.</summary>
     public static InvalidDataException Unknown(object row) =>
         new(
-            (row as UnknownWire)?.Fault
+            (row as UnknownWire)?.Error
                 ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' is of a newer release; update this node."
         );
 }

@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace ActorCluster.Entities;
 
 /// <summary>A reply that is sent once event <paramref name="Seq"/> is committed.</summary>
-internal readonly record struct PendingReply(long Seq, IActorRef Caller, EntityAnswer Answer)
+internal readonly record struct PendingReply(long Seq, IActorRef Caller, CallReply Content)
 {
     /// <summary>Whether the commit also writes text columns, which the database may reject.</summary>
     public bool WritesText { get; init; }
@@ -28,20 +28,20 @@ internal sealed class PendingReplies(EntityOutbox outbox)
     public void AfterCommit(in PendingReply reply)
     {
         if (reply.Seq <= _committed)
-            outbox.Answer(reply.Caller, reply.Answer);
+            outbox.Reply(reply.Caller, reply.Content);
         else
             _uncommitted.Enqueue(reply);
     }
 
     public void AfterConfirmation(in PendingReply reply) => (_unconfirmed ??= []).Add(reply);
 
-    public void Committed(long seq)
+    public void SendUpTo(long seq)
     {
         _committed = seq;
         while (_uncommitted.TryPeek(out var reply) && reply.Seq <= seq)
         {
             _uncommitted.Dequeue();
-            outbox.Answer(reply.Caller, reply.Answer);
+            outbox.Reply(reply.Caller, reply.Content);
         }
     }
 
@@ -75,14 +75,14 @@ internal sealed class PendingReplies(EntityOutbox outbox)
 
     /// <summary>Sends a failure in place of every pending reply.</summary>
     /// <param name="reason">The failure to send.</param>
-    /// <param name="ofText">Replaces it for requests that write text, if the database has rejected a text.</param>
-    public void RejectAll(EntityFailure reason, EntityFailure? ofText = null)
+    /// <param name="textFailure">Replaces it for requests that write text, if the database has rejected a text.</param>
+    public void RejectAll(EntityFailure reason, EntityFailure? textFailure = null)
     {
         while (_uncommitted.TryDequeue(out var reply))
-            Reject(reply, reply.WritesText ? ofText ?? reason : reason);
+            Reject(reply, reply.WritesText ? textFailure ?? reason : reason);
         RejectUnconfirmed(reason);
     }
 
     public void Reject(in PendingReply reply, EntityFailure reason) =>
-        outbox.Answer(reply.Caller, EntityAnswer.Failed(reply.Answer.Number, reason));
+        outbox.Reply(reply.Caller, CallReply.Failed(reply.Content.Number, reason));
 }

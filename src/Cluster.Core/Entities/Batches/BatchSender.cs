@@ -52,7 +52,7 @@ internal sealed class BatchSender : Batcher
     /// <summary>
     /// Sends a batch to every other node, even an empty one. Its number reveals whether the previous batch was lost.
     /// </summary>
-    public void Confirm()
+    public void SendHeartbeats()
     {
         foreach (var (_, peer) in _peers)
             if (!peer.IsSelf)
@@ -67,7 +67,7 @@ internal sealed class BatchSender : Batcher
         // A signal, such as typing, may be delayed. On a busy node it joins the next batch, and needs no message of its
         // own.
         if (item is not IEntitySignal { MayBeLate: true } || peer.IsSelf)
-            Queued();
+            ScheduleSend();
         else if (Interlocked.Exchange(ref _hasLateItems, true) is false)
             _ = SendLateItemsAsync();
     }
@@ -104,7 +104,7 @@ internal sealed class BatchSender : Batcher
     {
         await Task.Delay(SignalDelayMsMax).ConfigureAwait(false);
         Interlocked.Exchange(ref _hasLateItems, false);
-        Queued();
+        ScheduleSend();
     }
 
     private void Deliver(PeerNode peer, List<IWire> items)

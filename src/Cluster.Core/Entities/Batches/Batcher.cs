@@ -21,7 +21,7 @@ internal abstract class Batcher : IThreadPoolWorkItem
     }
 
     /// <summary>Schedules <see cref="SendQueued"/>. Call it after adding an item. Thread-safe.</summary>
-    protected void Queued()
+    protected void ScheduleSend()
     {
         if (Interlocked.Exchange(ref _state, Due) == Idle)
             QueueOnThreadPool();

@@ -24,7 +24,7 @@ internal sealed class CallOutbox(Action<IEntityMessage> toRegion, Action<PeerNod
     {
         lock (_lock)
             (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Key, home), out _) ??= []).Add(call);
-        Queued();
+        ScheduleSend();
     }
 
     protected override void SendQueued()

@@ -13,12 +13,12 @@ internal sealed class CallSpans
     private readonly Dictionary<(IActorRef Caller, long Number), Activity> _open = [];
 
     /// <summary>Sends a call inside a client span, and records its duration and outcome in the metrics.</summary>
-    public static async Task<T> AroundAsync<T>(EntityCall call, Func<EntityCall, Task<T>> send, Meters? meters)
+    public static async Task<T> TraceAsync<T>(EntityCall call, Func<EntityCall, Task<T>> send, Meters? meters)
     {
         var method = call.Method;
         var began = Stopwatch.GetTimestamp();
         string? error = null;
-        using var span = Spans.OfCall(method, ActivityKind.Client);
+        using var span = Spans.StartCall(method, ActivityKind.Client);
         try
         {
             return await send(span is { Recorded: true, Id: { } id } ? call with { Trace = id } : call)
@@ -41,13 +41,13 @@ internal sealed class CallSpans
         var before = Activity.Current; // It is restored below, because the actor goes on to handle other calls.
         if (
             !_open.ContainsKey((caller, call.Number))
-            && Spans.OfCall(call.Method, ActivityKind.Server, call.Trace) is { } span
+            && Spans.StartCall(call.Method, ActivityKind.Server, call.Trace) is { } span
         )
             _open[(caller, call.Number)] = span;
         Activity.Current = before;
     }
 
-    public void End(IActorRef caller, in EntityAnswer reply)
+    public void End(IActorRef caller, in CallReply reply)
     {
         if (!_open.Remove((caller, reply.Number), out var span))
             return;

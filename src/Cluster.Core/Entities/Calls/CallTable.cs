@@ -39,7 +39,7 @@ internal sealed class CallTable(int perTargetMax, int max)
     }
 
     /// <summary>The number of pending calls that were made for clients.</summary>
-    public int OfClients { get; private set; }
+    public int ClientCallCount { get; private set; }
 
     /// <summary>Returns a call number that is unique on this node.</summary>
     public long NextNumber() => Interlocked.Increment(ref _lastNumber);
@@ -57,8 +57,8 @@ internal sealed class CallTable(int perTargetMax, int max)
             if (waiting >= perTargetMax)
                 return false;
             waiting++;
-            if (call.IsOfAClient)
-                OfClients++;
+            if (call.IsFromClient)
+                ClientCallCount++;
             _calls.Add(call.Number, call);
             return true;
         }
@@ -81,7 +81,7 @@ internal sealed class CallTable(int perTargetMax, int max)
     /// <summary>
     /// Returns the calls to retry, the oldest first, and the calls that have timed out. It removes the latter.
     /// </summary>
-    public (List<PendingCall> Again, List<PendingCall> Over) Due(long nowMs)
+    public (List<PendingCall> Again, List<PendingCall> Over) CollectDue(long nowMs)
     {
         List<PendingCall> toRetry = [];
         List<PendingCall> timedOut = [];
@@ -91,7 +91,7 @@ internal sealed class CallTable(int perTargetMax, int max)
             {
                 if (call.GiveUpAtMs <= nowMs)
                     timedOut.Add(call);
-                else if (!call.IsHeld && (call.AgainAtMs <= nowMs || call.Via is { IsGone: true }))
+                else if (!call.IsHeld && (call.RetryAtMs <= nowMs || call.Via is { IsGone: true }))
                     toRetry.Add(call);
             }
             foreach (var call in timedOut)
@@ -125,8 +125,8 @@ internal sealed class CallTable(int perTargetMax, int max)
     {
         if (!_calls.Remove(number, out var call))
             return null;
-        if (call.IsOfAClient)
-            OfClients--;
+        if (call.IsFromClient)
+            ClientCallCount--;
         ref var waiting = ref CollectionsMarshal.GetValueRefOrNullRef(_pendingByTarget, call.Target);
         if (--waiting == 0)
             _pendingByTarget.Remove(call.Target);

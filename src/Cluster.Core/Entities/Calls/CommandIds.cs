@@ -29,5 +29,5 @@ internal sealed class CommandIds
     /// Lets a later command reuse the client id of a command that got its reply. Do not call it after a failure,
     /// because the command may still be in flight.
     /// </summary>
-    public void Answered(CommandId id) => _idle.Add(id);
+    public void Release(CommandId id) => _idle.Add(id);
 }

@@ -45,7 +45,7 @@ internal sealed class EntityCalls(
     /// <summary>Returns false if the entities are overloaded, so that a client's command must be rejected.</summary>
     public bool TryAdmit()
     {
-        if (_load.Admits(_calls.OfClients - routes.Held))
+        if (_load.Admits(_calls.ClientCallCount - routes.Held))
             return true;
         meters?.Overloaded();
         return false;
@@ -55,15 +55,17 @@ internal sealed class EntityCalls(
     /// Sends a command. Its order among the entity's commands is fixed by this call, not by when it is awaited.
     /// </summary>
     /// <param name="call">The command.</param>
-    /// <param name="ofAClient">Whether the command is a client's, and so counts towards <see cref="TryAdmit"/>.</param>
+    /// <param name="isFromClient">
+    /// Whether the command is a client's, and so counts towards <see cref="TryAdmit"/>.
+    /// </param>
     /// <param name="inline">
     /// Whether continuations run on the thread that delivers the reply. They must only queue the result.
     /// </param>
     /// <exception cref="HostException">There was no reply.</exception>
-    public Task<T> CallAsync<T>(EntityCall call, bool ofAClient = false, bool inline = false) =>
-        Spans.AreWanted || meters?.TimesCalls == true
-            ? MeasureAsync<T>(call, ofAClient, inline)
-            : BeginCall<T>(call, ofAClient, inline);
+    public Task<T> CallAsync<T>(EntityCall call, bool isFromClient = false, bool inline = false) =>
+        Spans.HasListeners || meters?.IsCallTimingEnabled == true
+            ? MeasureAsync<T>(call, isFromClient, inline)
+            : BeginCall<T>(call, isFromClient, inline);
 
     /// <summary>Sends a query to an entity.</summary>
     /// <exception cref="HostException">There was no reply.</exception>
@@ -71,19 +73,19 @@ internal sealed class EntityCalls(
         AskAsync<T>(regions.Of(query.Key), query.Key, query.Number, query);
 
     /// <summary>
-    /// Sends a request to any sharded actor. Its reply must be passed to <see cref="Answered(long, object)"/>.
+    /// Sends a request to any sharded actor. Its reply must be passed to <see cref="OnReply(long, object)"/>.
     /// </summary>
     /// <exception cref="HostException">There was no reply.</exception>
     public Task<T> AskAsync<T>(EntityRegion? region, string target, long number, object message) =>
         Begin(new PendingCall<T>(number, target, message) { Region = region, GiveUpAtMs = GiveUpAtMs() });
 
-    public void Answered(long number, object result) => _calls.Remove(number)?.Answer(result);
+    public void OnReply(long number, object result) => _calls.Remove(number)?.Complete(result);
 
     /// <summary>Completes, retries or fails the request that an entity has replied to.</summary>
     /// <param name="reply">The entity's reply.</param>
     /// <param name="from">The entity's node; null if the reply did not come in a batch.</param>
     /// <param name="nowMs">When the reply arrived.</param>
-    public void Answered(in EntityAnswer reply, PeerNode? from, long nowMs)
+    public void OnReply(in CallReply reply, PeerNode? from, long nowMs)
     {
         if (reply.Failure is { } failure)
         {
@@ -94,11 +96,11 @@ internal sealed class EntityCalls(
 
         if (_calls.Remove(reply.Number) is not { } call)
             return;
-        _load.Answered(nowMs - call.SentAtMs);
+        _load.RecordReply(nowMs - call.SentAtMs);
         if (call.Via != from)
-            routes.Heard(call.Target, from, nowMs);
+            routes.OnReplyFrom(call.Target, from, nowMs);
         Measure(call, reply.Result);
-        call.Answer(reply.Result!);
+        call.Complete(reply.Result!);
     }
 
     /// <summary>Retries the requests that are due, and fails those that have timed out.</summary>
@@ -107,7 +109,7 @@ internal sealed class EntityCalls(
         _load.Tick(nowMs);
         routes.PauseMs = _load.PauseMs(_calls.Count);
         routes.Tick(regions.Inbox is not null && node.MemberWithout(EntityBatch.Capability) is null, nowMs);
-        var (toRetry, timedOut) = _calls.Due(nowMs);
+        var (toRetry, timedOut) = _calls.CollectDue(nowMs);
         foreach (var call in toRetry)
             Send(call, nowMs);
         foreach (var call in timedOut)
@@ -123,7 +125,7 @@ internal sealed class EntityCalls(
     private long GiveUpAtMs() => NowMs + (long)limits.AskTimeout.TotalMilliseconds;
 
     private Task<T> MeasureAsync<T>(EntityCall call, bool isFromClient, bool inline) =>
-        CallSpans.AroundAsync(call, traced => BeginCall<T>(traced, isFromClient, inline), meters);
+        CallSpans.TraceAsync(call, traced => BeginCall<T>(traced, isFromClient, inline), meters);
 
     private Task<T> BeginCall<T>(EntityCall call, bool isFromClient, bool inline) =>
         Begin(
@@ -131,7 +133,7 @@ internal sealed class EntityCalls(
             {
                 Region = regions.Of(call.Key),
                 GiveUpAtMs = GiveUpAtMs(),
-                IsOfAClient = isFromClient,
+                IsFromClient = isFromClient,
             }
         );
 
@@ -166,7 +168,7 @@ internal sealed class EntityCalls(
             return;
         }
 
-        call.Sent(nowMs);
+        call.RecordAttempt(nowMs);
         regions.Tell(call.Region, call.Message);
     }
 
@@ -182,10 +184,10 @@ internal sealed class EntityCalls(
     private void HandleFailure(PendingCall call, EntityFailure failure, long nowMs)
     {
         var isFirst = call.LastFailure is null;
-        call.Rejected();
+        call.RecordFailedAttempt();
 
         // Busy promises that the command had no effect. That may be false while an earlier attempt awaits its commit.
-        if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, Unanswered: > 0 })
+        if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, AttemptsWithoutReply: > 0 })
             return;
         call.LastFailure = failure;
         if (failure.Kind == HostFailure.StoreUnavailable)
@@ -219,7 +221,7 @@ internal sealed class EntityCalls(
 
         var (kind, reason) = ExplainTimeout(call);
         // On SQLite, the call's commit may still be waiting for this node's other writers.
-        var hint = StoreErrors.AdviceOn($"{reason} {node.StoreFault} {health.ErrorSince(call.Began)}");
+        var hint = StoreErrors.AdviceOn($"{reason} {node.StoreError} {health.ErrorSince(call.Began)}");
         call.Fail(kind, $"{reason.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");
     }
 
@@ -229,7 +231,7 @@ internal sealed class EntityCalls(
             return (failure.Kind, failure.Text);
         if (regions.Inbox is null)
             return (HostFailure.Unavailable, "This node is not a member yet.");
-        if (call.Region?.WithoutHosts() is { } missingHosts)
+        if (call.Region?.NoHostsWarning() is { } missingHosts)
             return (HostFailure.Unavailable, missingHosts);
         if (node.State == HostState.StoreUnavailable)
             return (HostFailure.StoreUnavailable, "The database is unavailable.");

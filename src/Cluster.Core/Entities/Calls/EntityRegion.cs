@@ -30,7 +30,7 @@ internal sealed class EntityRegion(string enabledBy)
     public Func<string, string> Describe { get; init; } = static key => key;
 
     /// <summary>Returns an error message if no member can host the region's entities; otherwise null.</summary>
-    public Func<string?> WithoutHosts { get; set; } = static () => null;
+    public Func<string?> NoHostsWarning { get; set; } = static () => null;
 
     public HostException NotHosted() =>
         new(HostFailure.NotHosted, $"This server does not host that. Call {enabledBy} inside AddAkka.");

@@ -27,7 +27,7 @@ internal sealed class LoadLimit
     private volatile bool _hasRejected;
     private int _meanLatencyMs;
 
-    public void Answered(long latencyMs)
+    public void RecordReply(long latencyMs)
     {
         lock (_lock)
         {

@@ -24,7 +24,7 @@ internal abstract class PendingCall(long number, string target, object message)
     /// <summary>
     /// When the call is retried. A message may get lost, especially while its entity moves to another node.
     /// </summary>
-    public long AgainAtMs { get; private set; } = long.MaxValue;
+    public long RetryAtMs { get; private set; } = long.MaxValue;
 
     public required long GiveUpAtMs { get; init; }
 
@@ -38,7 +38,7 @@ internal abstract class PendingCall(long number, string target, object message)
     public long Began { get; } = Stopwatch.GetTimestamp();
 
     /// <summary>The number of attempts that got no reply. Any of them may still take effect.</summary>
-    public int Unanswered { get; private set; }
+    public int AttemptsWithoutReply { get; private set; }
 
     /// <summary>When the last attempt was sent.</summary>
     public long SentAtMs { get; private set; }
@@ -52,7 +52,7 @@ internal abstract class PendingCall(long number, string target, object message)
     public bool IsHeld { get; set; }
 
     /// <summary>Whether the call was made for a client, and so counts towards <see cref="LoadLimit"/>.</summary>
-    public bool IsOfAClient { get; init; }
+    public bool IsFromClient { get; init; }
 
     public abstract bool HasEnded { get; }
 
@@ -61,24 +61,24 @@ internal abstract class PendingCall(long number, string target, object message)
     /// <param name="pauseMs">
     /// How long replies may take under the current load. An earlier retry would only add load.
     /// </param>
-    public void Sent(long nowMs, int pauseMs = 0)
+    public void RecordAttempt(long nowMs, int pauseMs = 0)
     {
-        Unanswered++;
+        AttemptsWithoutReply++;
         SentAtMs = nowMs;
-        AgainAtMs = nowMs + Math.Max(_pauseMs, pauseMs);
+        RetryAtMs = nowMs + Math.Max(_pauseMs, pauseMs);
         _pauseMs = Math.Min(_pauseMs * 3 / 2, PauseMsMax);
     }
 
     /// <summary>
     /// Records that an attempt got a failure as its reply. The retry then no longer waits for the load-dependent pause.
     /// </summary>
-    public void Rejected()
+    public void RecordFailedAttempt()
     {
-        Unanswered--;
-        AgainAtMs = Math.Min(AgainAtMs, SentAtMs + _pauseMs);
+        AttemptsWithoutReply--;
+        RetryAtMs = Math.Min(RetryAtMs, SentAtMs + _pauseMs);
     }
 
-    public abstract void Answer(object result);
+    public abstract void Complete(object result);
 
     public abstract void Fail(HostFailure kind, string reason);
 }
@@ -96,7 +96,7 @@ internal sealed class PendingCall<T>(long number, string target, object message,
 
     public override bool HasEnded => Task.IsCompleted;
 
-    public override void Answer(object result) => _source.TrySetResult((T)result);
+    public override void Complete(object result) => _source.TrySetResult((T)result);
 
     public override void Fail(HostFailure kind, string reason) =>
         _source.TrySetException(new HostException(kind, reason));

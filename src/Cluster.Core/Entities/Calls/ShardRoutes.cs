@@ -25,7 +25,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// <summary>
     /// Called with an entity's key before a held call is sent. A message that it returns is sent ahead of that call.
     /// </summary>
-    public Func<string, IEntityMessage?> Ahead { get; set; } = static _ => null;
+    public Func<string, IEntityMessage?> MessageToSendFirst { get; set; } = static _ => null;
 
     /// <summary>The minimum time before a call that was sent in a batch is retried.</summary>
     public int PauseMs { get; set; }
@@ -81,7 +81,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// <summary>
     /// Handles the reply to a <see cref="LocateEntity"/>, and sends the calls that were held for that shard.
     /// </summary>
-    public void Found(string key, PeerNode home, long nowMs)
+    public void OnLocated(string key, PeerNode home, long nowMs)
     {
         lock (_lock)
         {
@@ -100,7 +100,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// The <see cref="LocateEntity"/> goes by way of the previous node, so that it follows the calls which that node is
     /// forwarding.
     /// </remarks>
-    public void Heard(string key, PeerNode? from, long nowMs)
+    public void OnReplyFrom(string key, PeerNode? from, long nowMs)
     {
         lock (_lock)
         {
@@ -177,7 +177,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         shard.Held.Sort(static (one, other) => one.Number.CompareTo(other.Number));
         foreach (var call in shard.Held.Where(call => !call.HasEnded))
         {
-            if (Ahead(call.Target) is { } first)
+            if (MessageToSendFirst(call.Target) is { } first)
                 outbox.Add(first, shard.Home);
             Dispatch(call, shard.Home, nowMs);
         }
@@ -187,7 +187,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     private void Dispatch(PendingCall call, PeerNode? home, long nowMs)
     {
         // A batch is hardly ever lost, unless its node stops, which is detected. So the retry can wait longer.
-        call.Sent(nowMs, home is null ? 0 : PauseMs);
+        call.RecordAttempt(nowMs, home is null ? 0 : PauseMs);
         call.Via = home;
         call.IsHeld = false;
         outbox.Add((IEntityMessage)call.Message, home);

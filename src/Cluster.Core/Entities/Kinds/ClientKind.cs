@@ -27,7 +27,7 @@ internal interface IClientKind
 
     /// <summary>Converts a stored event to its current name and properties.</summary>
     /// <exception cref="InvalidDataException">The event cannot be read.</exception>
-    NamedJson Upgraded(NamedJson stored);
+    NamedJson UpgradeEvent(NamedJson stored);
 
     ValueTask<bool> MaySendAsync(
         IServiceProvider scope,
@@ -71,7 +71,7 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
         }
     }
 
-    public NamedJson Upgraded(NamedJson stored) => kind.Events.Write(kind.ReadEvent(stored)).Written;
+    public NamedJson UpgradeEvent(NamedJson stored) => kind.Events.Write(kind.ReadEvent(stored)).Written;
 
     public ValueTask<bool> MaySendAsync(
         IServiceProvider scope,

@@ -125,7 +125,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         var result = await ResultAsync(call.Key, _calls.CallAsync<JsonResult>(call), isCommand: true, cancel)
             .ConfigureAwait(false);
         if (reusesId)
-            _ids.Answered(call.Id);
+            _ids.Release(call.Id);
         return new EntityReply(result.Seq, result.Rejection);
     }
 
@@ -149,8 +149,8 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        using var reader = new RelayReader<JsonItem>(
-            kinds.Relays,
+        using var reader = new FanoutReader<JsonItem>(
+            kinds.Fanouts,
             key,
             await StartAsync(key, after, cancel).ConfigureAwait(false)
         );
@@ -183,7 +183,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     {
         try
         {
-            return Math.Min(after, (await kinds.Relays.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false)).Head);
+            return Math.Min(after, (await kinds.Fanouts.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false)).Head);
         }
         catch (HostException failure)
         {

@@ -85,10 +85,16 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public override IClientKind ForClients() => new ClientKind<TState, TCommand, TEvent>(this, _json);
 
-    /// <inheritdoc cref="JsonRoundTrip.Of" path="/exception" />
+    /// <inheritdoc cref="JsonRoundTrip.WriteAndVerify" path="/exception" />
     public (byte[] Json, TState ReadBack) WriteState(TState state)
     {
-        var (json, readBack) = JsonRoundTrip.Of(state, typeof(TState), _json, EntityLimits.StateBytes, "state");
+        var (json, readBack) = JsonRoundTrip.WriteAndVerify(
+            state,
+            typeof(TState),
+            _json,
+            EntityLimits.StateBytes,
+            "state"
+        );
         return (json, (TState)readBack);
     }
 

@@ -41,7 +41,7 @@ internal sealed class EntityKindFeature : RegionFeature
             {
                 ShardOf = static key => s_extractor.ShardId(key, null),
                 Describe = EntityKind.Describe,
-                WithoutHosts = () => WithoutHosts,
+                NoHostsWarning = () => NoHostsWarning,
             }
         );
         Enable(role ?? OwnRole);
@@ -76,8 +76,8 @@ internal sealed class EntityKindFeature : RegionFeature
                 poller.StepAsync()
             )
             {
-                IsHere = () => PollsHere(cluster),
-                IsPaused = () => _host.Setup.Journal.IsAway(),
+                ShouldRunHere = () => PollsHere(cluster),
+                IsPaused = () => _host.Setup.Journal.IsUnavailable(),
             }
         );
     }
@@ -110,7 +110,7 @@ internal sealed class EntityKindFeature : RegionFeature
             return leader == cluster.SelfAddress;
         var hosts = Node.Snapshot.Members.Where(member => member.Has(Plan.Role!) && Node.CanReach(member));
         return Node.IsSelf(
-            TaskPlacement.Among(Node, hosts.OrderByDescending(member => member.Address == leader?.ToString()))
+            TaskPlacement.ChooseAmong(Node, hosts.OrderByDescending(member => member.Address == leader?.ToString()))
         );
     }
 

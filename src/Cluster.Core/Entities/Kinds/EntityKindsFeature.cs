@@ -13,11 +13,11 @@ internal sealed class EntityKindsFeature(EntityHost host, List<RegionFeature> re
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("entities", 1, TimerTable.Statements)];
 
-    private readonly Lazy<JsonRelays> _fanouts = new(() => new JsonRelays(host));
+    private readonly Lazy<JsonFanouts> _fanouts = new(() => new JsonFanouts(host));
 
     public EntityHost Host => host;
 
-    public JsonRelays Relays => _fanouts.Value;
+    public JsonFanouts Fanouts => _fanouts.Value;
 
     public IEnumerable<EntityKind> Kinds => regions.OfType<EntityKindFeature>().Select(feature => feature.Kind);
 

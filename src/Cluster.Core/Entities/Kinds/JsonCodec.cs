@@ -31,12 +31,12 @@ internal sealed class JsonCodec<T>
         var hasStableNames =
             listed.Count == 0
                 ? typeof(T).IsSealed
-                : listed.All(type => type.TypeDiscriminator is string name && PlainName.Is(name));
+                : listed.All(type => type.TypeDiscriminator is string name && PlainName.IsValid(name));
         if (!hasStableNames)
         {
             throw new InvalidOperationException(
                 $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on "
-                    + $"{typeof(T).Name} for each; {PlainName.Mend}."
+                    + $"{typeof(T).Name} for each; {PlainName.FixHint}."
             );
         }
 
@@ -61,7 +61,13 @@ internal sealed class JsonCodec<T>
             throw new InvalidDataException(
                 $"The {_noun} {value.GetType().Name} has no name. Add a JsonDerivedType to {typeof(T).Name}."
             );
-        var (json, readBack) = JsonRoundTrip.Of(value, value.GetType(), _options, EntityLimits.MessageBytes, _noun);
+        var (json, readBack) = JsonRoundTrip.WriteAndVerify(
+            value,
+            value.GetType(),
+            _options,
+            EntityLimits.MessageBytes,
+            _noun
+        );
         return (new NamedJson(name, json), (T)readBack);
     }
 

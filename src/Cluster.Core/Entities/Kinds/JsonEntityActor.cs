@@ -57,7 +57,7 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
                 HostFailure.Unavailable,
                 $"{Description} is catching up with its timers."
             );
-            ReplyAfterCommit(sender, EntityAnswer.Failed(request.Number, catchingUp));
+            ReplyAfterCommit(sender, CallReply.Failed(request.Number, catchingUp));
         }
         else if (request is JsonCall call)
         {
@@ -71,15 +71,15 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
                 {
                     Error = timerError,
                 };
-            ReplyAfterConfirmation(sender, new EntityAnswer(request.Number, result));
+            ReplyAfterConfirmation(sender, new CallReply(request.Number, result));
         }
     }
 
     private void HandleCall(JsonCall call, IActorRef caller, long nowUnixMs)
     {
-        var turn = _memory.Take(call, nowUnixMs);
+        var turn = _memory.Handle(call, nowUnixMs);
         WriteTurn(turn);
-        var reply = new EntityAnswer(call.Number, turn.Result);
+        var reply = new CallReply(call.Number, turn.Result);
         if (turn.Events.Count > 0 || turn.IsRetry)
             ReplyAfterCommit(caller, reply);
         else
@@ -129,7 +129,7 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             if (i == turn.Events.Count - 1 && _memory.TimerDue != _rowDue)
             {
                 _rowDue = _memory.TimerDue;
-                stored = stored with { Beside = [timers.Set(PersistenceId, kind, _memory.Head, _rowDue)] };
+                stored = stored with { ExtraStatements = [timers.Set(PersistenceId, kind, _memory.Head, _rowDue)] };
             }
 
             Write(stored);

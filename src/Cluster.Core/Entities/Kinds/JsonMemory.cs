@@ -24,7 +24,7 @@ internal interface IJsonMemory : IEntityMemory
     long TimerDue { get; }
 
     /// <summary>Decides on a command, and applies its events.</summary>
-    JsonTurn Take(JsonCall call, long nowUnixMs);
+    JsonTurn Handle(JsonCall call, long nowUnixMs);
 
     /// <summary>Decides on the timer's command, and applies its events. Call it only if the timer is due.</summary>
     JsonTurn Fire(long nowUnixMs);
@@ -73,13 +73,13 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public bool IsEarly(CommandId id, long after) => false;
 
-    public JsonTurn Take(JsonCall call, long nowUnixMs)
+    public JsonTurn Handle(JsonCall call, long nowUnixMs)
     {
         if (_resultsWithoutEvents.Find(call) is { } first)
             return new JsonTurn(first, []);
         var turn = _window.Find(call.Id, out var executed) switch
         {
-            CommandKnowledge.Retry when executed.Mark == call.Fingerprint => new JsonTurn(
+            CommandKnowledge.Retry when executed.Fingerprint == call.Fingerprint => new JsonTurn(
                 new JsonResult(executed.Seq),
                 []
             )
@@ -164,7 +164,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         return true;
     }
 
-    public IReplacesOlder? Save(long nowUnixMs)
+    public IReplacingSnapshot? Save(long nowUnixMs)
     {
         _window.Expire(nowUnixMs);
         return Query(withState: true).State is { } state

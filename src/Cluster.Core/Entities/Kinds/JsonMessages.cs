@@ -102,4 +102,4 @@ internal sealed record JsonSnapshot(
     byte[] State,
     long TimerFired,
     IReadOnlyList<ClientCommands> Clients
-) : IWire, IReplacesOlder;
+) : IWire, IReplacingSnapshot;

@@ -11,7 +11,7 @@ internal static class JsonRoundTrip
     /// <exception cref="InvalidDataException">
     /// The value cannot be serialized, is too large, or does not survive a round trip.
     /// </exception>
-    public static (byte[] Json, object ReadBack) Of(
+    public static (byte[] Json, object ReadBack) WriteAndVerify(
         object value,
         Type type,
         JsonSerializerOptions options,

@@ -20,7 +20,7 @@ internal static class ClientWire
             LowWater = saved.LowWater,
             LastUnixMs = saved.LastUnixMs,
         };
-        var hasFingerprints = saved.Commands.Any(command => command.Mark != 0);
+        var hasFingerprints = saved.Commands.Any(command => command.Fingerprint != 0);
         foreach (var (sequence, seq, count, fingerprint) in saved.Commands)
         {
             client.Commands.Add(sequence);

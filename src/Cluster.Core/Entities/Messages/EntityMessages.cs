@@ -14,7 +14,7 @@ internal interface IEntityMessage : IWire, IDeadLetterSuppression
     string Key { get; }
 }
 
-/// <summary>A command or a query, which gets an <see cref="EntityAnswer"/>.</summary>
+/// <summary>A command or a query, which gets an <see cref="CallReply"/>.</summary>
 /// <param name="Key">The entity's key.</param>
 /// <param name="Number">Identifies the request on the caller's node. The reply has the same number.</param>
 internal abstract record EntityRequest(string Key, long Number) : IEntityMessage
@@ -90,17 +90,17 @@ internal sealed record EntitySubscribe(string Key, bool Stop = false) : IEntityM
 internal sealed record EntitySubscribed(string Key, long Head, int Count) : IWire, IDeadLetterSuppression;
 
 /// <summary>An entity's replies to one node.</summary>
-internal sealed record EntityAnswers(IReadOnlyList<EntityAnswer> Items) : IWire, ISized, IDeadLetterSuppression
+internal sealed record CallReplies(IReadOnlyList<CallReply> Items) : IWire, ISized, IDeadLetterSuppression
 {
     public int Size => Items.Sum(reply => reply.Size);
 }
 
 /// <summary>The reply to the request with this number: a result or a failure.</summary>
-internal readonly record struct EntityAnswer(long Number, object? Result, EntityFailure? Failure = null)
+internal readonly record struct CallReply(long Number, object? Result, EntityFailure? Failure = null)
 {
     public int Size => Result is ISized sized ? sized.Size : FrameBudget.OfText(Failure?.Text.Length ?? 0);
 
-    public static EntityAnswer Failed(long number, EntityFailure failure) => new(number, null, failure);
+    public static CallReply Failed(long number, EntityFailure failure) => new(number, null, failure);
 }
 
 /// <summary>The reason why an entity has no result for a request.</summary>

@@ -73,7 +73,7 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
 
     /// <summary>Wraps an error of the database. The result is not retryable if the error is permanent.</summary>
     public static HostException OfStore(Exception cause) =>
-        StoreErrors.Permanent(cause) is { } reason
+        StoreErrors.DescribePermanent(cause) is { } reason
             ? new HostException(HostFailure.Faulted, reason, cause)
             : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}", cause);
 

@@ -29,7 +29,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     private readonly Dictionary<IActorRef, Subscription> _owners = [];
     private readonly Queue<Subscription> _due = new();
 
-    /// <summary>Whether renewals are waiting for <see cref="AskSome"/>.</summary>
+    /// <summary>Whether renewals are waiting for <see cref="SendRenewals"/>.</summary>
     public bool HasDue
     {
         get
@@ -45,8 +45,8 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             Math.Min(RenewAfterMax.TotalMilliseconds, passivateAfter.TotalMilliseconds / 2)
         ) - FanoutRenewalMs;
 
-    /// <inheritdoc cref="IEntitySubscriptions.Follow" path="/summary" />
-    public void Follow(string key, IEntityListener listener, long nowMs)
+    /// <inheritdoc cref="IEntitySubscriptions.Subscribe" path="/summary" />
+    public void Subscribe(string key, IEntityListener listener, long nowMs)
     {
         Subscription? subscription;
         lock (_lock)
@@ -77,7 +77,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     /// Removes a listener. If it was the last one and the entity replies without batches, returns the entity's actor,
     /// which the caller must unsubscribe from. Otherwise returns null.
     /// </summary>
-    public IActorRef? Unfollow(string key, IEntityListener listener, long nowMs)
+    public IActorRef? Unsubscribe(string key, IEntityListener listener, long nowMs)
     {
         Subscription? subscription;
         lock (_lock)
@@ -98,7 +98,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     }
 
     /// <summary>Returns the listeners of an entity.</summary>
-    public ImmutableArray<IEntityListener> Of(string key)
+    public ImmutableArray<IEntityListener> ListenersOf(string key)
     {
         lock (_lock)
             return _entities.TryGetValue(key, out var subscription) ? subscription.Listeners : [];
@@ -108,7 +108,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     /// Records that an entity has acknowledged a subscription, in a batch or directly. Returns the actor that
     /// acknowledged it before, if that was a different one; otherwise null.
     /// </summary>
-    public IActorRef? Answered(EntitySubscribed reply, PeerNode? peer, IActorRef? owner)
+    public IActorRef? OnAcknowledged(EntitySubscribed reply, PeerNode? peer, IActorRef? owner)
     {
         IActorRef? previousOwner;
         ImmutableArray<IEntityListener> listeners;
@@ -127,16 +127,16 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             listeners = subscription.Listeners;
         }
         foreach (var listener in listeners)
-            listener.Subscribed(reply.Head, reply.Count);
+            listener.OnSubscribed(reply.Head, reply.Count);
         return previousOwner;
     }
 
     /// <summary>Notifies the listeners that an entity's actor has stopped.</summary>
-    public void Gone(IActorRef owner) =>
+    public void OnSubscriptionLost(IActorRef owner) =>
         NotifyOwnerLost(() => _owners.Remove(owner, out var subscription) ? [subscription] : []);
 
     /// <summary>Notifies the listeners that an entity on that node has ended the subscription.</summary>
-    public void Gone(string key, PeerNode peer) =>
+    public void OnSubscriptionLost(string key, PeerNode peer) =>
         NotifyOwnerLost(() =>
             _entities.TryGetValue(key, out var subscription) && subscription.Peer == peer ? [subscription] : []
         );
@@ -144,7 +144,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     /// <summary>
     /// Notifies the listeners of all entities on a node that has stopped, or from which a batch was lost.
     /// </summary>
-    public void Gone(PeerNode peer) =>
+    public void OnSubscriptionLost(PeerNode peer) =>
         NotifyOwnerLost(() => [.. _entities.Values.Where(subscription => subscription.Peer == peer)]);
 
     /// <summary>Takes an entity's renewal out of the queue, and returns its request; null if none is queued.</summary>
@@ -154,13 +154,13 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             return _entities.TryGetValue(key, out var subscription) ? Take(subscription, nowMs) : null;
     }
 
-    /// <summary>Sends at most <paramref name="most"/> of the queued renewals.</summary>
-    public void AskSome(int most, long nowMs)
+    /// <summary>Sends at most <paramref name="limit"/> of the queued renewals.</summary>
+    public void SendRenewals(int limit, long nowMs)
     {
         int left;
         lock (_lock)
             left = _due.Count;
-        for (; left > 0 && most > 0; left--)
+        for (; left > 0 && limit > 0; left--)
         {
             Subscription? subscription;
             EntitySubscribe? request;
@@ -175,7 +175,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             if (request is null)
                 continue;
             if (routes.TrySend(request, nowMs, wasUnanswered))
-                most--;
+                limit--;
             else
                 lock (_lock)
                     Enqueue(subscription);
@@ -216,7 +216,7 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             }
         }
         foreach (var listener in lost.SelectMany(subscription => subscription.Listeners))
-            listener.OwnerGone();
+            listener.OnSubscriptionLost();
     }
 
     private sealed class Subscription(string key)

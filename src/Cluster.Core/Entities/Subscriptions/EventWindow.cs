@@ -37,7 +37,7 @@ internal class EventWindow<TItem>
 
     protected List<TItem> Items { get; } = [];
 
-    /// <inheritdoc cref="IEntityListener.Subscribed" />
+    /// <inheritdoc cref="IEntityListener.OnSubscribed" />
     public virtual void Subscribed(long head, int count)
     {
         if (!IsLive)
@@ -46,17 +46,17 @@ internal class EventWindow<TItem>
         _head = Math.Max(_head, head);
     }
 
-    /// <inheritdoc cref="IEntityListener.Committed" />
+    /// <inheritdoc cref="IEntityListener.OnCommitted" />
     public void Committed(IReadOnlyList<EntityItem> items)
     {
         if (!IsLive)
             return; // The acknowledgement of the subscription determines where the window begins.
         _head = Math.Max(_head, items[^1].Seq);
-        Filled(items);
+        Append(items);
     }
 
     /// <summary>Appends those of the items that follow <see cref="Last"/> without a gap.</summary>
-    public void Filled(IReadOnlyList<EntityItem> items)
+    public void Append(IReadOnlyList<EntityItem> items)
     {
         for (var i = 0; i < items.Count; i++)
         {
@@ -65,7 +65,7 @@ internal class EventWindow<TItem>
             var item = (TItem)items[i];
             Items.Add(item);
             Last = item.Seq;
-            Appended(item);
+            OnAppended(item);
         }
 
         if (Items.Count > WindowMax)
@@ -103,5 +103,5 @@ internal class EventWindow<TItem>
             Items.TrimExcess();
     }
 
-    protected virtual void Appended(TItem item) { }
+    protected virtual void OnAppended(TItem item) { }
 }

@@ -21,14 +21,14 @@ internal interface IEntityListener
     /// <summary>
     /// Called with the values of each <see cref="EntitySubscribed"/>, which acknowledges the subscription.
     /// </summary>
-    void Subscribed(long head, int count);
+    void OnSubscribed(long head, int count);
 
     /// <summary>
     /// Called with committed events: at least one, and without a gap. A delivery may be lost, late or duplicated.
     /// </summary>
-    void Committed(IReadOnlyList<EntityItem> items);
+    void OnCommitted(IReadOnlyList<EntityItem> items);
 
-    void Signalled(IEntitySignal signal)
+    void OnSignal(IEntitySignal signal)
     {
         // Most kinds of entity send no signals.
     }
@@ -37,5 +37,5 @@ internal interface IEntityListener
     /// Called when the subscription is lost, as when the entity's actor has stopped. The listener must subscribe again
     /// at once.
     /// </summary>
-    void OwnerGone();
+    void OnSubscriptionLost();
 }

@@ -7,13 +7,13 @@ internal interface IEntitySubscriptions
     /// Raised when the database may have lost commits. Nothing that was read from it, or sent to clients, can be relied
     /// on.
     /// </summary>
-    event Action? WentBack;
+    event Action? CommitsLost;
 
     /// <summary>
     /// Subscribes to the events that are committed from now on. Call it again every 2 s, because an entity drops a
     /// subscription that is not renewed.
     /// </summary>
-    void Follow(string key, IEntityListener listener);
+    void Subscribe(string key, IEntityListener listener);
 
-    void Unfollow(string key, IEntityListener listener);
+    void Unsubscribe(string key, IEntityListener listener);
 }

@@ -12,7 +12,7 @@ internal sealed class SubscriberGroup(IEntityListener fanout) : IThreadPoolWorkI
     /// </summary>
     private const int Size = 32;
 
-    private volatile IRelaySubscriber[] _subscribers = [];
+    private volatile IFanoutSubscriber[] _subscribers = [];
     private int _isScheduled;
 
     public bool IsFull => _subscribers.Length >= Size;
@@ -23,11 +23,11 @@ internal sealed class SubscriberGroup(IEntityListener fanout) : IThreadPoolWorkI
 
     public bool IsSingle => _subscribers.Length == 1;
 
-    public IEnumerable<IRelaySubscriber> Subscribers => _subscribers;
+    public IEnumerable<IFanoutSubscriber> Subscribers => _subscribers;
 
-    public void Add(IRelaySubscriber subscriber) => _subscribers = [.. _subscribers, subscriber];
+    public void Add(IFanoutSubscriber subscriber) => _subscribers = [.. _subscribers, subscriber];
 
-    public bool Remove(IRelaySubscriber subscriber)
+    public bool Remove(IFanoutSubscriber subscriber)
     {
         var before = _subscribers;
         var index = Array.IndexOf(before, subscriber);
@@ -48,6 +48,6 @@ internal sealed class SubscriberGroup(IEntityListener fanout) : IThreadPoolWorkI
         // Reset the flag first, so that an event which arrives while the subscribers read wakes them again.
         Interlocked.Exchange(ref _isScheduled, 0);
         foreach (var subscriber in _subscribers)
-            subscriber.Changed(fanout);
+            subscriber.OnChanged(fanout);
     }
 }

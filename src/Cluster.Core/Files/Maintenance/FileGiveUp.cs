@@ -7,7 +7,7 @@ namespace ActorCluster.Files;
 /// they are no longer reported as errors. The files' rows are kept.
 /// </summary>
 /// <remarks>Calls throw <see cref="HostException"/>.</remarks>
-internal sealed class FileGiveUp(FileContents contents, FileTally progress)
+internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
 {
     private readonly List<StoredFile> _lost = [];
 
@@ -29,7 +29,7 @@ internal sealed class FileGiveUp(FileContents contents, FileTally progress)
     /// <returns>The reason why the command must not run, such as a recoverable file, or null if it may run.</returns>
     public async Task<string?> ChooseAsync(List<string>? ids, CancellationToken cancel)
     {
-        if (!await contents.Tables.HasAsync(contents.Tables.GivenUp).ConfigureAwait(false))
+        if (!await contents.Tables.TableExistsAsync(contents.Tables.GivenUp).ConfigureAwait(false))
             return "No node of 0.4.0 or newer has used this database. Start one first.";
         var inventory = new FileInventory(contents);
         var spares = new SpareCopies(contents);
@@ -43,10 +43,10 @@ internal sealed class FileGiveUp(FileContents contents, FileTally progress)
         {
             if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file)
                 return $"There is no file '{id}'. To list the lost ones, run: actorcluster check --contents";
-            var problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
+            var problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
             if (!file.IsLoss(problem))
                 return problem is null ? $"The file {id} is sound." : $"{problem} It may be sound: remove that cause.";
-            if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } previous)
+            if (await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
                 return RecoverableMessage(previous);
             _lost.Add(file);
         }
@@ -56,7 +56,7 @@ internal sealed class FileGiveUp(FileContents contents, FileTally progress)
             return RecoverableMessage(unknown);
         foreach (var file in _lost)
         {
-            if (spares.DoubtAbout(file) is { } doubt)
+            if (spares.DescribePossibleCopy(file) is { } doubt)
                 progress.Note($"The file {file.Id} may have a sound copy. {doubt}");
         }
 

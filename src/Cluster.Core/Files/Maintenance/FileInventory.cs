@@ -9,7 +9,7 @@ namespace ActorCluster.Files;
 /// <param name="Bytes">The total size of those files.</param>
 /// <param name="Borrowed">The number of those files whose objects were written by another cluster.</param>
 /// <param name="Leftovers">The number of contents that nodes have yet to delete or are still writing.</param>
-internal sealed record StoreUse(string Store, long Files, long Bytes, long Borrowed, long Leftovers);
+internal sealed record FileStoreUsage(string Store, long Files, long Bytes, long Borrowed, long Leftovers);
 
 /// <summary>
 /// Lists and checks the files of all file stores. It writes nothing to the database. Calls throw
@@ -32,7 +32,7 @@ internal sealed class FileInventory(FileContents contents)
     private string CompleteFiles => $"{_tables.FilesWithObjects} WHERE f.message >= 0";
 
     /// <summary>Returns a warning if some files' objects belong to another cluster, and otherwise null.</summary>
-    public static string? BorrowedWarning(IEnumerable<StoreUse> stores) =>
+    public static string? BorrowedWarning(IEnumerable<FileStoreUsage> stores) =>
         stores.Sum(usage => usage.Borrowed) is > 0 and var count
             ? $"{count} files were stored by the cluster of which this database is a copy, "
                 + "so deletion and erasure leave their contents alone. "
@@ -40,9 +40,9 @@ internal sealed class FileInventory(FileContents contents)
             : null;
 
     /// <summary>Returns the usage figures of each store that has files or leftovers.</summary>
-    public async Task<List<StoreUse>> UseAsync()
+    public async Task<List<FileStoreUsage>> ReadUsageAsync()
     {
-        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await contents.Owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         return await _tables
             .ReadAsync(
                 $"""
@@ -56,13 +56,13 @@ internal sealed class FileInventory(FileContents contents)
                     SELECT o.store, NULL, NULL FROM {_tables.Objects} o
                     WHERE {isOwn} AND NOT {_tables.IsNeeded}
                     UNION ALL
-                    SELECT '{DatabaseFileStore.Called}', NULL, NULL FROM {_tables.Pieces} p
+                    SELECT '{DatabaseFileStore.StoreName}', NULL, NULL FROM {_tables.Pieces} p
                     WHERE p.part = 0
                         AND NOT EXISTS (SELECT 1 FROM {_tables.FilesWithObjects} WHERE f.id = p.file AND o.id IS NULL)
                 ) objects
                 GROUP BY 1 ORDER BY 1
                 """,
-                row => new StoreUse(
+                row => new FileStoreUsage(
                     row.GetString(0),
                     row.GetInt64(1),
                     row.GetInt64(2),
@@ -83,14 +83,14 @@ internal sealed class FileInventory(FileContents contents)
     /// <summary>Lists the files whose objects were written by another cluster.</summary>
     public async Task<IAsyncEnumerable<StoredFile>> BorrowedAsync()
     {
-        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await contents.Owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         return WhereAsync($"o.id IS NOT NULL AND NOT {isOwn}", values);
     }
 
     /// <summary>Lists the files whose objects were written by this cluster.</summary>
     public async Task<IAsyncEnumerable<StoredFile>> OwnAsync()
     {
-        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await contents.Owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         return WhereAsync(isOwn, values);
     }
 
@@ -100,7 +100,7 @@ internal sealed class FileInventory(FileContents contents)
     public IAsyncEnumerable<StoredFile> WithoutContentAsync() => WhereAsync(_tables.HasNoContent, []);
 
     public async Task<IAsyncEnumerable<StoredFile>> GivenUpAsync() =>
-        WhereAsync(await _tables.IsGivenUpAsync().ConfigureAwait(false), []);
+        WhereAsync(await _tables.GivenUpConditionAsync().ConfigureAwait(false), []);
 
     /// <summary>Lists the files in the database that lack some of their pieces.</summary>
     public IAsyncEnumerable<StoredFile> BrokenAsync() =>
@@ -117,7 +117,7 @@ internal sealed class FileInventory(FileContents contents)
     /// </summary>
     public async Task<IAsyncEnumerable<StoredFile>> NotInAsync(IFileStore store)
     {
-        var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await contents.Owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         return WhereAsync(
             $"({StoredFile.StoreColumn} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))",
             [.. values, ("store", store.Name)]
@@ -126,18 +126,18 @@ internal sealed class FileInventory(FileContents contents)
 
     /// <summary>
     /// Returns a warning for each store that has files but that this database must not change; see
-    /// <see cref="StoreStanding.WhyNoChange"/>.
+    /// <see cref="FileStoreStatus.ReadOnlyReason"/>.
     /// </summary>
-    public async Task<List<string>> RetirementsAsync()
+    public async Task<List<string>> RetirementWarningsAsync()
     {
-        if (contents.Stores.Others.Count == 0)
+        if (contents.Stores.External.Count == 0)
             return [];
-        var usage = await UseAsync().ConfigureAwait(false);
-        var stores = contents.Stores.Others.Where(store =>
+        var usage = await ReadUsageAsync().ConfigureAwait(false);
+        var stores = contents.Stores.External.Where(store =>
             usage.Exists(used => used.Store == store.Name && used.Files > 0)
         );
-        var statuses = await Task.WhenAll(stores.Select(store => store.StandingAsync())).ConfigureAwait(false);
-        return [.. statuses.Select(status => status.WhyNoChange).OfType<string>()];
+        var statuses = await Task.WhenAll(stores.Select(store => store.ReadStatusAsync())).ConfigureAwait(false);
+        return [.. statuses.Select(status => status.ReadOnlyReason).OfType<string>()];
     }
 
     /// <summary>Probes each store that has files of the user, and throws if one is unavailable.</summary>
@@ -150,7 +150,7 @@ internal sealed class FileInventory(FileContents contents)
                 ("user", user)
             )
             .ConfigureAwait(false);
-        foreach (var store in stores.Select(contents.Stores.Recorded).OfType<GuardedFileStore>())
+        foreach (var store in stores.Select(contents.Stores.GetRecorded).OfType<GuardedFileStore>())
             await store.ProbeAsync().ConfigureAwait(false);
     }
 
@@ -158,10 +158,10 @@ internal sealed class FileInventory(FileContents contents)
     /// Checks every file by reading its last byte or, with <paramref name="comparesContents"/>, all of it. It also
     /// looks for objects that the database does not know.
     /// </summary>
-    public async Task<List<Finding>> CheckAsync(bool comparesContents, FileTally progress, CancellationToken cancel)
+    public async Task<List<Finding>> CheckAsync(bool comparesContents, FileProgress progress, CancellationToken cancel)
     {
         Dictionary<string, string> unusable = [];
-        var usage = await UseAsync().ConfigureAwait(false);
+        var usage = await ReadUsageAsync().ConfigureAwait(false);
         progress.Begin("checking files", usage.Sum(store => store.Files));
         await foreach (var file in AllAsync().ConfigureAwait(false))
         {
@@ -169,7 +169,7 @@ internal sealed class FileInventory(FileContents contents)
             {
                 if (unusable.ContainsKey(file.Store))
                     continue;
-                var check = comparesContents ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
+                var check = comparesContents ? contents.VerifyAsync(file, cancel) : contents.CheckAsync(file, cancel);
                 if (await check.ConfigureAwait(false) is { } problem)
                     progress.Skip(file, problem);
                 else if (file.IsGivenUp && comparesContents)
@@ -188,9 +188,9 @@ internal sealed class FileInventory(FileContents contents)
         List<string?> warnings = [BorrowedWarning(usage), .. progress.Notes];
         if (progress.Skipped > 0)
             warnings.AddRange(
-                (await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(mismatch => mismatch.Text)
+                (await contents.Locations.FindMismatchesAsync().ConfigureAwait(false)).Select(mismatch => mismatch.Text)
             );
-        foreach (var store in contents.Stores.Others.Where(store => !unusable.ContainsKey(store.Name)))
+        foreach (var store in contents.Stores.External.Where(store => !unusable.ContainsKey(store.Name)))
         {
             try
             {
@@ -212,7 +212,7 @@ internal sealed class FileInventory(FileContents contents)
     private async IAsyncEnumerable<StoredFile> WhereAsync(string condition, (string, object)[] values)
     {
         var columns = await StoredFile.ColumnsAsync(_tables).ConfigureAwait(false);
-        var files = _tables.EachAsync(
+        var files = _tables.ReadPagedAsync(
             $"SELECT {columns} FROM {CompleteFiles} AND f.id > @after AND {condition}",
             StoredFile.Read,
             values

@@ -9,7 +9,7 @@ namespace ActorCluster.Files;
 /// <remarks>
 /// It does not delete the previous copies, because only the nodes know whether this cluster owns them.
 /// </remarks>
-internal sealed class FileMove(FileContents contents, IFileStore target, FileTally progress)
+internal sealed class FileMove(FileContents contents, IFileStore target, FileProgress progress)
 {
     private const int MaxParallelMoves = 4;
 
@@ -20,7 +20,7 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
     public async Task RunAsync(CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
-        var usage = await inventory.UseAsync().ConfigureAwait(false);
+        var usage = await inventory.ReadUsageAsync().ConfigureAwait(false);
         progress.Begin("moving", usage.Sum(store => store.Store == target.Name ? store.Borrowed : store.Files));
         var files = await inventory.NotInAsync(target).ConfigureAwait(false);
         await Parallel
@@ -41,7 +41,7 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
         // one. In that case, verify the source first.
         var problem =
             target is DatabaseFileStore
-            && await new SpareCopies(contents).HasFormerAsync(file, cancel).ConfigureAwait(false)
+            && await new SpareCopies(contents).HasPreviousAsync(file, cancel).ConfigureAwait(false)
                 ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
                 : null;
         problem ??= await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false);
@@ -63,10 +63,10 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
     private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
     {
         var spares = new SpareCopies(contents);
-        var problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
-        if (!file.IsLoss(problem) || await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is not null)
+        var problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
+        if (!file.IsLoss(problem) || await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is not null)
             return false;
-        if (spares.DoubtAbout(file) is { } doubt)
+        if (spares.DescribePossibleCopy(file) is { } doubt)
             progress.Skip($"{problem} {doubt}");
         else
             await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);

@@ -6,7 +6,7 @@ namespace ActorCluster.Files;
 /// Implements <c>actorcluster files prune</c>: deletes the objects that the database does not know. Calls throw
 /// <see cref="HostException"/>.
 /// </summary>
-internal sealed class FilePrune(FileContents contents, FileTally progress)
+internal sealed class FilePrune(FileContents contents, FileProgress progress)
 {
     /// <summary>Whether to also prune a store that had objects before this database began to use it.</summary>
     public bool DespiteEarlierUse { get; init; }
@@ -15,11 +15,11 @@ internal sealed class FilePrune(FileContents contents, FileTally progress)
     public bool DespiteLostFiles { get; init; }
 
     /// <summary>Returns the reason why pruning must not run, or null if it may.</summary>
-    public async Task<string?> ObstacleAsync(CancellationToken cancel)
+    public async Task<string?> FindRejectionReasonAsync(CancellationToken cancel)
     {
-        foreach (var store in contents.Stores.Others)
+        foreach (var store in contents.Stores.External)
         {
-            if ((await store.StandingAsync().ConfigureAwait(false)).WhyNoPrune(DespiteEarlierUse) is { } reason)
+            if ((await store.ReadStatusAsync().ConfigureAwait(false)).PruneRejection(DespiteEarlierUse) is { } reason)
                 return reason;
         }
 
@@ -38,10 +38,10 @@ internal sealed class FilePrune(FileContents contents, FileTally progress)
                 continue; // The CLI cannot move files out of an application's store, so they have no copies.
             var mayHaveCopy =
                 (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
-                || spares.DoubtAbout(file) is not null;
+                || spares.DescribePossibleCopy(file) is not null;
             if (file.IsGivenUp && !mayHaveCopy)
                 continue;
-            var check = mayHaveCopy ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
+            var check = mayHaveCopy ? contents.VerifyAsync(file, cancel) : contents.CheckAsync(file, cancel);
             if (await check.ConfigureAwait(false) is not { } problem)
                 continue;
             return $"{problem} An unknown object may be its only sound copy, as after a restore from before a move. "
@@ -57,9 +57,9 @@ internal sealed class FilePrune(FileContents contents, FileTally progress)
     /// <param name="cancel">Stops the run.</param>
     public async Task RunAsync(bool deletes, CancellationToken cancel)
     {
-        foreach (var store in contents.Stores.Others)
+        foreach (var store in contents.Stores.External)
         {
-            await foreach (var key in contents.Strays.InAsync(store, cancel).ConfigureAwait(false))
+            await foreach (var key in contents.Strays.FindAsync(store, cancel).ConfigureAwait(false))
             {
                 try
                 {
@@ -76,7 +76,7 @@ internal sealed class FilePrune(FileContents contents, FileTally progress)
 
         if (!deletes || progress.Skipped > 0)
             return;
-        foreach (var store in contents.Stores.Others)
+        foreach (var store in contents.Stores.External)
             await store.EndEarlierUseAsync().ConfigureAwait(false);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// <summary>How long the previous copy is kept after a move, so that running downloads can finish.</summary>
     private static readonly TimeSpan s_previousCopyRetention = TimeSpan.FromMinutes(10);
 
-    private static readonly TimeSpan s_abandonedAfter = FileContents.WriteMax + TimeSpan.FromHours(4);
+    private static readonly TimeSpan s_abandonedAfter = FileContents.MaxWriteDuration + TimeSpan.FromHours(4);
 
     /// <summary>The SQL condition that the file of the row <c>o</c> has been deleted.</summary>
     private string IsOrphan => $"NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)";
@@ -28,7 +28,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
         foreach (var table in DependentTables)
         {
-            if (await tables.HasAsync(table).ConfigureAwait(false))
+            if (await tables.TableExistsAsync(table).ConfigureAwait(false))
                 await DeleteRowsAsync(table, [file]).ConfigureAwait(false);
         }
 
@@ -40,17 +40,17 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// Deletes all contents that are due. A store or an object that fails does not block the others. A file's previous
     /// or pending copy is kept until the current copy has been verified, because it may be the last intact one.
     /// </summary>
-    /// <param name="withFormerCopies">
+    /// <param name="withPreviousCopies">
     /// False to leave previous and pending copies alone, because verifying the current copies may take hours.
     /// </param>
     /// <param name="stop">Stops the sweep.</param>
     /// <exception cref="HostException">Some contents could not be deleted.</exception>
-    public async Task SweepAsync(bool withFormerCopies, CancellationToken stop)
+    public async Task SweepAsync(bool withPreviousCopies, CancellationToken stop)
     {
         var failures = new SweepFailures();
-        var includesPrevious = withFormerCopies ? "TRUE" : "FALSE";
+        var includesPrevious = withPreviousCopies ? "TRUE" : "FALSE";
         var wasMovedLongAgo = tables.IsOlder("c.at", s_previousCopyRetention);
-        var pieces = tables.EachAsync(
+        var pieces = tables.ReadPagedAsync(
             $"""
             SELECT DISTINCT o.file FROM {tables.Pieces} o
             WHERE o.file > @after AND ({IsOrphan} OR {includesPrevious} AND EXISTS (
@@ -67,7 +67,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
 
         foreach (var table in DependentTables)
         {
-            var rows = tables.EachAsync($"SELECT file FROM {table} o WHERE file > @after AND {IsOrphan}", row =>
+            var rows = tables.ReadPagedAsync($"SELECT file FROM {table} o WHERE file > @after AND {IsOrphan}", row =>
                 row.GetString(0)
             );
             await foreach (var files in rows.Chunk(FileTables.PageSize).ConfigureAwait(false))
@@ -107,7 +107,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// </summary>
     public async Task ForgetStoreAsync(string store)
     {
-        var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         var restorePreviousCopies = $"""
             UPDATE {tables.Objects} SET state = {ObjectState.Current} WHERE id IN (
                 SELECT (
@@ -154,7 +154,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
 
             try
             {
-                await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
+                await stores.Get(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
                 if (!found.MayStillBeWritten)
                     await DeleteObjectRowAsync(found.Id).ConfigureAwait(false);
             }
@@ -199,8 +199,8 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file)
             return false;
         var spares = new SpareCopies(contents);
-        return !await spares.IsSoundAsync(new SpareCopy(file, store, key), stop).ConfigureAwait(false)
-            && spares.DoubtAbout(file) is null;
+        return !await spares.IsIntactAsync(new SpareCopy(file, store, key), stop).ConfigureAwait(false)
+            && spares.DescribePossibleCopy(file) is null;
     }
 
     /// <summary>
@@ -213,7 +213,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             return true;
         try
         {
-            return !failures.Has(file.Store) && await contents.CompareAsync(file, stop).ConfigureAwait(false) is null;
+            return !failures.Has(file.Store) && await contents.VerifyAsync(file, stop).ConfigureAwait(false) is null;
         }
         catch (HostException cause) when (cause.FileStore is not null)
         {
@@ -227,8 +227,8 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         var any = $"SELECT 1 FROM {tables.Objects} o WHERE {where} LIMIT 1";
         if (await tables.ReadAsync(any, _ => true, values).ConfigureAwait(false) is [])
             yield break;
-        var (isOwn, ownerValues) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
-        var objects = tables.EachAsync(
+        var (isOwn, ownerValues) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
+        var objects = tables.ReadPagedAsync(
             $"""
             SELECT o.id, o.store, o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", s_abandonedAfter)},
                 CASE WHEN o.state <> {ObjectState.Current} THEN o.file END

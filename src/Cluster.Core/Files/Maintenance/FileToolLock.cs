@@ -33,7 +33,7 @@ internal static class FileToolLock
         var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
         try
         {
-            var isAcquired = await db.AskAsync(
+            var isAcquired = await db.ScalarAsync(
                     "SELECT pg_try_advisory_lock(hashtext(@name))",
                     ("name", $"{store.Schema} files")
                 )

@@ -11,8 +11,8 @@ internal sealed record SpareCopy(StoredFile File, string Store, string Key);
 /// does not know. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// A copy that cannot be read is skipped, and <see cref="DoubtAbout"/> then reports it. A failure of the database is
-/// thrown.
+/// A copy that cannot be read is skipped, and <see cref="DescribePossibleCopy"/> then reports it. A failure of the
+/// database is thrown.
 /// </remarks>
 internal sealed class SpareCopies(FileContents contents)
 {
@@ -21,13 +21,13 @@ internal sealed class SpareCopies(FileContents contents)
     private string? _restoreDoubt;
 
     /// <summary>Returns the expected hash of a file, or null if only its length is known.</summary>
-    public Func<StoredFile, string?> HashOf { get; init; } = static file => file.HasHash ? file.Sha256 : null;
+    public Func<StoredFile, string?> ExpectedHash { get; init; } = static file => file.HasHash ? file.Sha256 : null;
 
     /// <summary>
     /// Maps the id of a file without a hash to the key of the unknown object that the operator has identified as its
     /// content.
     /// </summary>
-    public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
+    public IReadOnlyDictionary<string, string> IdentifiedKeys { get; init; } = new Dictionary<string, string>();
 
     /// <summary>Whether a store or a copy could not be read, so that another attempt may find more.</summary>
     public bool HasFailed { get; private set; }
@@ -35,13 +35,13 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>
     /// Returns why a file for which no copy was found may still have an intact one, or null if it has none.
     /// </summary>
-    public string? DoubtAbout(StoredFile file)
+    public string? DescribePossibleCopy(StoredFile file)
     {
         string?[] candidates =
         [
             _doubtsByFile.GetValueOrDefault(file.Id),
             _unknownObjectsDoubt,
-            file.Store == DatabaseFileStore.Called ? _restoreDoubt : null,
+            file.Store == DatabaseFileStore.StoreName ? _restoreDoubt : null,
         ];
         var reasons = candidates.OfType<string>().ToList();
         return reasons.Count > 0 ? string.Join(' ', reasons) : null;
@@ -50,7 +50,7 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>
     /// Opens the newest previous copy that can be opened, without verifying it first. Returns null if there is none.
     /// </summary>
-    public async Task<DownloadStream?> OpenFormerAsync(
+    public async Task<DownloadStream?> OpenPreviousAsync(
         StoredFile file,
         long offset,
         long length,
@@ -66,33 +66,33 @@ internal sealed class SpareCopies(FileContents contents)
         return null;
     }
 
-    public async Task<bool> HasFormerAsync(StoredFile file, CancellationToken cancel)
+    public async Task<bool> HasPreviousAsync(StoredFile file, CancellationToken cancel)
     {
-        await using var content = await OpenFormerAsync(file, 0, 1, cancel).ConfigureAwait(false);
+        await using var content = await OpenPreviousAsync(file, 0, 1, cancel).ConfigureAwait(false);
         return content is not null;
     }
 
     /// <summary>Returns the newest previous copy that is complete and has the file's hash, or null.</summary>
-    public async Task<SpareCopy?> FindFormerAsync(StoredFile file, CancellationToken cancel)
+    public async Task<SpareCopy?> FindPreviousAsync(StoredFile file, CancellationToken cancel)
     {
         foreach (var copy in await ListPreviousAsync(file).ConfigureAwait(false))
         {
-            if (await IsSoundAsync(copy, cancel).ConfigureAwait(false))
+            if (await IsIntactAsync(copy, cancel).ConfigureAwait(false))
                 return copy;
         }
 
         return null;
     }
 
-    public Task<bool> IsSoundAsync(SpareCopy copy, CancellationToken cancel) =>
+    public Task<bool> IsIntactAsync(SpareCopy copy, CancellationToken cancel) =>
         TryReadAsync(copy, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel);
 
     /// <summary>
     /// Passes the newest intact previous copy to a reader. Returns false if there is none, or if
     /// <see cref="TryReadAsync"/> fails.
     /// </summary>
-    public async Task<bool> TryReadFormerAsync(StoredFile file, Func<Stream, Task> read, CancellationToken cancel) =>
-        await FindFormerAsync(file, cancel).ConfigureAwait(false) is { } previous
+    public async Task<bool> TryReadPreviousAsync(StoredFile file, Func<Stream, Task> read, CancellationToken cancel) =>
+        await FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous
         && await TryReadAsync(previous, read, cancel).ConfigureAwait(false);
 
     /// <summary>
@@ -100,8 +100,8 @@ internal sealed class SpareCopies(FileContents contents)
     /// <c>actorcluster files forget</c> and by a restore.
     /// </summary>
     /// <remarks>
-    /// For a file without a hash, an object of the same length is only reported by <see cref="DoubtAbout"/>, unless it
-    /// is in <see cref="Recognised"/>.
+    /// For a file without a hash, an object of the same length is only reported by <see cref="DescribePossibleCopy"/>,
+    /// unless it is in <see cref="IdentifiedKeys"/>.
     /// </remarks>
     public async IAsyncEnumerable<SpareCopy> FindUnknownAsync(
         IReadOnlyList<StoredFile> files,
@@ -112,11 +112,11 @@ internal sealed class SpareCopies(FileContents contents)
             yield break;
         var byLength = files.ToLookup(file => file.Bytes);
         var longest = files.Max(file => file.Bytes);
-        if (await contents.Stores.WhyOneIsLackingAsync().ConfigureAwait(false) is { } reason)
+        if (await contents.Stores.FindUnavailableReasonAsync().ConfigureAwait(false) is { } reason)
             RecordNotSearched(reason);
-        if (await contents.Places.HasLeftFilesAsync().ConfigureAwait(false))
-            _restoreDoubt = StorePlaces.LeftFilesAdvice;
-        foreach (var store in contents.Stores.Others)
+        if (await contents.Locations.HasLeftFilesAsync().ConfigureAwait(false))
+            _restoreDoubt = FileStoreLocations.LeftFilesAdvice;
+        foreach (var store in contents.Stores.External)
         {
             Dictionary<string, SpareCopy> found = [];
             try
@@ -159,7 +159,7 @@ internal sealed class SpareCopies(FileContents contents)
         var longest = await tables
             .ReadAsync($"SELECT coalesce(max(bytes), 0) FROM {tables.Files}", row => row.GetInt64(0))
             .ConfigureAwait(false);
-        foreach (var store in contents.Stores.Others.Where(_ => longest is [> 0]))
+        foreach (var store in contents.Stores.External.Where(_ => longest is [> 0]))
         {
             await store.ProbeAsync().ConfigureAwait(false);
             await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
@@ -201,7 +201,7 @@ internal sealed class SpareCopies(FileContents contents)
     public async Task<bool> TryPutBackAsync(SpareCopy copy, IFileStore target, CancellationToken cancel)
     {
         var file = copy.File;
-        if (copy.Store != DatabaseFileStore.Called || target is not DatabaseFileStore)
+        if (copy.Store != DatabaseFileStore.StoreName || target is not DatabaseFileStore)
         {
             return await TryReadAsync(
                     copy,
@@ -226,15 +226,15 @@ internal sealed class SpareCopies(FileContents contents)
             .Tables.ReadAsync(
                 $"""
                 SELECT store, id, state = {ObjectState.Pending} FROM {contents.Tables.Objects}
-                WHERE file = @file AND state <> {ObjectState.Current} AND store <> '{DatabaseFileStore.Called}'
+                WHERE file = @file AND state <> {ObjectState.Current} AND store <> '{DatabaseFileStore.StoreName}'
                 ORDER BY at DESC
                 """,
                 row => (Copy: new SpareCopy(file, row.GetString(0), row.GetString(1)), IsPending: row.GetBoolean(2)),
                 ("file", file.Id)
             )
             .ConfigureAwait(false);
-        if (file.Store != DatabaseFileStore.Called)
-            objects.Add((new(file, DatabaseFileStore.Called, file.Id), IsPending: false));
+        if (file.Store != DatabaseFileStore.StoreName)
+            objects.Add((new(file, DatabaseFileStore.StoreName, file.Id), IsPending: false));
         return [.. objects.OrderBy(found => found.IsPending).Select(found => found.Copy)];
     }
 
@@ -242,9 +242,9 @@ internal sealed class SpareCopies(FileContents contents)
     private bool IsContentOfFile(SpareCopy copy, string hash)
     {
         var id = copy.File.Id;
-        if (HashOf(copy.File) is { } wanted)
+        if (ExpectedHash(copy.File) is { } wanted)
             return hash == wanted;
-        if (Recognised.GetValueOrDefault(id) == copy.Key)
+        if (IdentifiedKeys.GetValueOrDefault(id) == copy.Key)
             return true;
         _doubtsByFile.TryAdd(
             id,
@@ -288,10 +288,10 @@ internal sealed class SpareCopies(FileContents contents)
         try
         {
             var content = await contents
-                .Stores.Recorded(copy.Store)
+                .Stores.GetRecorded(copy.Store)
                 .OpenAsync(copy.Key, offset, length, cancel)
                 .ConfigureAwait(false);
-            var sha256 = length == copy.File.Bytes ? HashOf(copy.File) : null;
+            var sha256 = length == copy.File.Bytes ? ExpectedHash(copy.File) : null;
             return content is null ? null : new DownloadStream(content, length, copy.Store, sha256 ?? "");
         }
         catch (HostException cause) when (cause.FileStore is not null)

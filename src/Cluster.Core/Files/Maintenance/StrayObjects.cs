@@ -22,7 +22,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     private readonly ConcurrentDictionary<string, SearchResult> _lastSearches = new();
 
     /// <summary>Lists the keys of the strays in a store.</summary>
-    public async IAsyncEnumerable<string> InAsync(
+    public async IAsyncEnumerable<string> FindAsync(
         GuardedFileStore store,
         [EnumeratorCancellation] CancellationToken cancel
     )
@@ -41,13 +41,13 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         }
 
         await store.ProbeAsync().ConfigureAwait(false);
-        var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
 
         // An object that may still be an upload in progress counts as known, even if the CLI has a different secret
         // than the nodes.
         var isUpload =
             $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
-            + $" OR (o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", FileContents.WriteMax)})";
+            + $" OR (o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", FileContents.MaxWriteDuration)})";
         var isKnown = $"{isOwn} OR {tables.IsNeeded} OR {isUpload}";
         await foreach (var key in KeysExceptAsync(store, isKnown, values, cancel).ConfigureAwait(false))
         {
@@ -63,7 +63,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     /// </summary>
     public async Task<bool> HasForeignAsync(GuardedFileStore store, CancellationToken cancel)
     {
-        var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         await using var keys = KeysExceptAsync(store, isOwn, values, cancel).GetAsyncEnumerator(cancel);
         return await keys.MoveNextAsync().ConfigureAwait(false);
     }
@@ -78,8 +78,8 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     /// </summary>
     public async Task<string?> WarningAsync(GuardedFileStore store, CancellationToken cancel)
     {
-        var status = await store.StandingAsync().ConfigureAwait(false);
-        if (status.WhyNoChange is { } retired)
+        var status = await store.ReadStatusAsync().ConfigureAwait(false);
+        if (status.ReadOnlyReason is { } retired)
             return retired;
         var marker = await store.RecordedMarkerAsync().ConfigureAwait(false);
         if (
@@ -90,7 +90,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         )
         {
             search = _lastSearches[store.Name] = new SearchResult(
-                await InAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false),
+                await FindAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false),
                 marker,
                 Stopwatch.GetTimestamp()
             );
@@ -100,15 +100,15 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     }
 
     /// <summary>Discards the cached search results, for example after the database has lost commits.</summary>
-    public void CountAgain() => _lastSearches.Clear();
+    public void ClearCache() => _lastSearches.Clear();
 
     /// <summary>
     /// Searches the stores again, and describes where contents may remain that this cluster does not delete. An erasure
     /// reports these texts.
     /// </summary>
-    public async Task<List<string>> RemainsAsync(CancellationToken cancel)
+    public async Task<List<string>> DescribeRemainsAsync(CancellationToken cancel)
     {
-        var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
         var remains = await tables
             .ReadAsync(
                 $"""
@@ -123,8 +123,8 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
                 values
             )
             .ConfigureAwait(false);
-        CountAgain();
-        foreach (var store in stores.Others)
+        ClearCache();
+        foreach (var store in stores.External)
         {
             try
             {

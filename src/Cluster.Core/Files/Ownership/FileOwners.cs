@@ -39,7 +39,7 @@ internal sealed class FileOwners(FileTables tables)
     /// <summary>
     /// Returns the SQL condition, with its parameters, that an owner column refers to this cluster. It writes nothing.
     /// </summary>
-    public async Task<(string Sql, (string, object)[] Values)> IsOwnAsync(string column)
+    public async Task<(string Sql, (string, object)[] Values)> OwnedConditionAsync(string column)
     {
         var self = await GetIdentityAsync().ConfigureAwait(false);
         var hasSeal = tables.Store.Sql.Among("seal", "seals");
@@ -61,7 +61,7 @@ internal sealed class FileOwners(FileTables tables)
         if (self.ClaimedOwnerId is { } claimed)
             return claimed;
         var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
-        var (isOwn, values) = await IsOwnAsync("id").ConfigureAwait(false);
+        var (isOwn, values) = await OwnedConditionAsync("id").ConfigureAwait(false);
         var now = tables.Store.Sql.NowMs;
         var maySeal = IsNode ? isOwn : $"{isOwn} AND at > 0";
         var sealedAt = self.IsCertain ? now : "0";
@@ -93,7 +93,7 @@ internal sealed class FileOwners(FileTables tables)
     /// </summary>
     public async Task UnsealAsync()
     {
-        var (isOwn, values) = await IsOwnAsync("id").ConfigureAwait(false);
+        var (isOwn, values) = await OwnedConditionAsync("id").ConfigureAwait(false);
         await tables.WriteAsync($"UPDATE {tables.Owners} SET at = 0 WHERE {isOwn}", values).ConfigureAwait(false);
     }
 
@@ -103,7 +103,7 @@ internal sealed class FileOwners(FileTables tables)
     /// </summary>
     public async Task<bool> HasForeignAsync()
     {
-        var (isOwn, values) = await IsOwnAsync("id").ConfigureAwait(false);
+        var (isOwn, values) = await OwnedConditionAsync("id").ConfigureAwait(false);
         return await tables
             .ReadAsync($"SELECT 1 FROM {tables.Owners} WHERE NOT {isOwn}", _ => true, values)
             .ConfigureAwait(false)
@@ -113,7 +113,7 @@ internal sealed class FileOwners(FileTables tables)
     /// <summary>Returns whether the database refers to objects of another cluster in the given store.</summary>
     public async Task<bool> HasForeignInAsync(string store)
     {
-        var (isOwn, values) = await IsOwnAsync("owner").ConfigureAwait(false);
+        var (isOwn, values) = await OwnedConditionAsync("owner").ConfigureAwait(false);
         return await tables
             .ReadAsync(
                 $"SELECT 1 FROM {tables.Objects} WHERE store = @store AND NOT {isOwn} LIMIT 1",
@@ -168,7 +168,7 @@ internal sealed class FileOwners(FileTables tables)
     /// to guess a weak secret.
     /// </summary>
     private static string DeriveSeal(string secret) =>
-        Convert.ToHexStringLower(DerivedKeys.Of(secret, "actorcluster file owner", 10_000, 8).AsSpan());
+        Convert.ToHexStringLower(DerivedKeys.Get(secret, "actorcluster file owner", 10_000, 8).AsSpan());
 
     private async Task<OwnerIdentity> GetIdentityAsync()
     {
@@ -177,13 +177,13 @@ internal sealed class FileOwners(FileTables tables)
         var place = await HostException
             .OfStoreAsync(async () =>
             {
-                await using var db = await tables.Store.OpenAsync(SessionKind.Prompt).ConfigureAwait(false);
+                await using var db = await tables.Store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);
                 return IsNode
-                    ? new ServedPlace(
+                    ? new ServedIdentity(
                         await tables.Store.Engine.IdentityAsync(db, tables.Store).ConfigureAwait(false),
                         IsCertain: true
                     )
-                    : await ServedPlace.ReadAsync(db, tables.Store).ConfigureAwait(false);
+                    : await ServedIdentity.ReadAsync(db, tables.Store).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
         var seals = Secrets?.Select(DeriveSeal)

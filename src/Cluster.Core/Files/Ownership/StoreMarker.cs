@@ -18,7 +18,8 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     /// <summary>
     /// Returns whether the store already had objects, not explained by lost files, when it got this marker.
     /// </summary>
-    public static bool IsOfUsedStore(string? key) => key?.StartsWith(UsedStorePrefix, StringComparison.Ordinal) == true;
+    public static bool IndicatesEarlierUse(string? key) =>
+        key?.StartsWith(UsedStorePrefix, StringComparison.Ordinal) == true;
 
     /// <summary>Returns the random part of a marker's key.</summary>
     public static string IdOf(string key) => key.Split('-')[^1];
@@ -35,12 +36,12 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     /// marker also proves that the nodes can reach the store.
     /// </param>
     /// <exception cref="IOException">The store lacks the marker.</exception>
-    public async Task ExpectAsync(bool mayWriteMarker)
+    public async Task EnsurePresentAsync(bool mayWriteMarker)
     {
         var recorded = await RecordedAsync().ConfigureAwait(false);
-        if (await IsThereAsync(recorded).ConfigureAwait(false))
+        if (await ExistsAsync(recorded).ConfigureAwait(false))
             return;
-        var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
+        var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
 
         // A restore leaves rows of objects that another cluster has replaced or deleted. They do not count as use.
         var unused = $"""
@@ -59,7 +60,7 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
             var key = await WriteAsync(isUsed ? UsedStorePrefix : PlainPrefix).ConfigureAwait(false);
             await RecordAsync(key, unused, values).ConfigureAwait(false);
             recorded = await RecordedAsync().ConfigureAwait(false);
-            if (await IsThereAsync(recorded).ConfigureAwait(false))
+            if (await ExistsAsync(recorded).ConfigureAwait(false))
                 return;
         }
 
@@ -79,7 +80,9 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     /// </summary>
     public async Task<string> WriteAsync(string prefix = PlainPrefix, string? id = null)
     {
-        var key = GuardedFileStore.Checked($"{prefix}{id ?? RandomNumberGenerator.GetHexString(16, lowercase: true)}");
+        var key = GuardedFileStore.ValidateKey(
+            $"{prefix}{id ?? RandomNumberGenerator.GetHexString(16, lowercase: true)}"
+        );
         var text = "ActorCluster keeps files here. Do not delete this one.\n"u8.ToArray();
         await store.WriteAsync(key, new MemoryStream(text), text.Length, default).ConfigureAwait(false);
         return key;
@@ -101,12 +104,12 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     /// <summary>Returns the key of the marker that the database has recorded for the store, or null.</summary>
     public Task<string?> RecordedAsync() => RecordedAsync(store.Name);
 
-    public async Task<bool> IsThereAsync(string? key)
+    public async Task<bool> ExistsAsync(string? key)
     {
         if (key is null)
             return false;
         await using var marker = await store
-            .OpenAsync(GuardedFileStore.Checked(key), 0, 1, default)
+            .OpenAsync(GuardedFileStore.ValidateKey(key), 0, 1, default)
             .ConfigureAwait(false);
         return marker is not null;
     }
@@ -130,11 +133,11 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     {
         if (store is not IListedFileStore listed)
             return false;
-        if (!await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsOfFile).ConfigureAwait(false))
+        if (!await listed.KeysAsync(default).AnyAsync(GuardedFileStore.IsFileKey).ConfigureAwait(false))
             return false;
-        var isLost = $"{tables.HasNoContent} AND NOT {await tables.IsGivenUpAsync().ConfigureAwait(false)}";
+        var isLost = $"{tables.HasNoContent} AND NOT {await tables.GivenUpConditionAsync().ConfigureAwait(false)}";
         var withoutContent = $"SELECT 1 FROM {tables.FilesWithObjects} WHERE f.message >= 0 AND {isLost} LIMIT 1";
-        return IsOfUsedStore(await RecordedAsync(ForgottenRow(store.Name)).ConfigureAwait(false))
+        return IndicatesEarlierUse(await RecordedAsync(ForgottenRow(store.Name)).ConfigureAwait(false))
             || await tables.ReadAsync(withoutContent, _ => true).ConfigureAwait(false) is [];
     }
 }

@@ -6,7 +6,7 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
 {
-    public const string Called = "database";
+    public const string StoreName = "database";
 
     /// <summary>
     /// Deletions run in small batches, because SQLite overwrites deleted data and chat messages wait while it does.
@@ -15,7 +15,7 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
 
     private readonly SemaphoreSlim _deleting = new(1);
 
-    public string Name => Called;
+    public string Name => StoreName;
 
     /// <summary>
     /// Stores the content piece by piece. No piece is written once the file's row has been deleted, so a concurrent
@@ -79,7 +79,7 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
             WHERE file = @id AND part >= @from AND (
                 NOT EXISTS (SELECT 1 FROM {tables.Files} WHERE id = @id)
                 OR (EXISTS (SELECT 1 FROM {tables.Objects} WHERE file = @id AND state = {ObjectState.Current})
-                    AND NOT EXISTS (SELECT 1 FROM {tables.Objects} WHERE file = @id AND store = '{Called}')))
+                    AND NOT EXISTS (SELECT 1 FROM {tables.Objects} WHERE file = @id AND store = '{StoreName}')))
             """;
         await _deleting.WaitAsync(cancel).ConfigureAwait(false);
         try

@@ -18,12 +18,12 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public DatabaseFileStore Database { get; } = new(tables);
 
     /// <summary>All stores except the database.</summary>
-    public IReadOnlyCollection<GuardedFileStore> Others => _external.Values;
+    public IReadOnlyCollection<GuardedFileStore> External => _external.Values;
 
     /// <summary>The store for new files, which <see cref="FileStoreOptions.Store"/> names.</summary>
-    public IFileStore Preferred => field ??= Named(Options.Store);
+    public IFileStore Preferred => field ??= Get(Options.Store);
 
-    /// <summary>Set to true when <see cref="Recorded"/> is asked for a store that is not configured.</summary>
+    /// <summary>Set to true when <see cref="GetRecorded"/> is asked for a store that is not configured.</summary>
     public bool WasAskedForUnknown { get; set; }
 
     public FileStoreOptions Options { get; private set; } = new();
@@ -31,9 +31,9 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// <summary>Creates the stores that the settings describe, and adds the application's stores.</summary>
     /// <param name="options">The validated settings.</param>
     /// <param name="s3">The factory of the S3 store, or null if the application has not added the S3 package.</param>
-    /// <param name="own">The application's own stores.</param>
+    /// <param name="applicationStores">The application's own stores.</param>
     /// <exception cref="ClusterStartException">The settings name a store that does not exist.</exception>
-    public void Configure(FileStoreOptions options, S3Support? s3, IEnumerable<IFileStore> own)
+    public void Configure(FileStoreOptions options, S3Support? s3, IEnumerable<IFileStore> applicationStores)
     {
         Options = options;
         if (options.Folder.Length > 0)
@@ -48,7 +48,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
             Add(_s3);
         }
 
-        foreach (var store in own)
+        foreach (var store in applicationStores)
             Add(store);
         if (Find(options.Store) is null)
             throw new ClusterStartException($"Cluster:Files:Store is '{options.Store}'; {AvailableStoresHint}");
@@ -56,7 +56,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     /// <summary>Returns the store with the given name.</summary>
     /// <exception cref="HostException">This process has no such store.</exception>
-    public IFileStore Named(string name) =>
+    public IFileStore Get(string name) =>
         Find(name)
         ?? throw HostException.OfFileStore(
             name,
@@ -67,19 +67,19 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// Returns a store whose name was read from the database. Such a store may no longer exist, so the error also
     /// explains how to forget it.
     /// </summary>
-    /// <inheritdoc cref="Named" path="/exception" />
-    public IFileStore Recorded(string name)
+    /// <inheritdoc cref="Get" path="/exception" />
+    public IFileStore GetRecorded(string name)
     {
         if (Find(name) is { } store)
             return store;
         WasAskedForUnknown = true;
-        throw HostException.OfFileStore(name, FaultOf(name)!);
+        throw HostException.OfFileStore(name, DescribeIfMissing(name)!);
     }
 
     /// <summary>
     /// Returns why this process lacks a store that the database refers to, or null if it has the store.
     /// </summary>
-    public string? FaultOf(string name)
+    public string? DescribeIfMissing(string name)
     {
         if (Find(name) is not null)
             return null;
@@ -91,33 +91,37 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// <summary>
     /// Returns whether a store name belongs to an application's <see cref="IFileStore"/> instead of a built-in store.
     /// </summary>
-    public static bool IsOfApplication(string name) =>
-        name is not (DatabaseFileStore.Called or FolderFileStore.Called or S3Options.StoreName);
+    public static bool IsApplicationStore(string name) =>
+        name is not (DatabaseFileStore.StoreName or FolderFileStore.StoreName or S3Options.StoreName);
 
     /// <summary>
     /// Returns whether no setting can give this process the store. The CLI cannot load an application's store.
     /// </summary>
-    public bool IsOutOfReach(string name) => !owners.IsNode && IsOfApplication(name);
+    public bool IsOutOfReach(string name) => !owners.IsNode && IsApplicationStore(name);
 
     /// <summary>
     /// Returns the names of the stores that have a <see cref="StoreMarker"/>: the cluster has used them and has not
     /// forgotten them.
     /// </summary>
-    public async Task<List<string>> MarkedAsync() =>
+    public async Task<List<string>> ReadMarkedNamesAsync() =>
         (
             await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false)
-        ).FindAll(PlainName.Is);
+        ).FindAll(PlainName.IsValid);
 
     /// <summary>
     /// Probes the built-in stores that have a marker. Returns why one of them cannot be searched, for example because
     /// it is an empty mount point, or null if all can.
     /// </summary>
-    public async Task<string?> WhyOneIsLackingAsync()
+    public async Task<string?> FindUnavailableReasonAsync()
     {
         try
         {
-            foreach (var name in (await MarkedAsync().ConfigureAwait(false)).Where(name => !IsOfApplication(name)))
-                await ((GuardedFileStore)Recorded(name)).ProbeAsync().ConfigureAwait(false);
+            foreach (
+                var name in (await ReadMarkedNamesAsync().ConfigureAwait(false)).Where(name =>
+                    !IsApplicationStore(name)
+                )
+            )
+                await ((GuardedFileStore)GetRecorded(name)).ProbeAsync().ConfigureAwait(false);
             return null;
         }
         catch (HostException cause) when (cause.FileStore is not null)
@@ -130,11 +134,11 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// <returns>
     /// The reasons why that failed for some stores, and whether a store that is configured here failed.
     /// </returns>
-    public async Task<(List<string> Faults, bool HasGivenStoreFailed)> InheritAsync()
+    public async Task<(List<string> Faults, bool HasGivenStoreFailed)> RecordAdoptionAsync()
     {
         List<string> errors = [];
         var hasFailed = false;
-        foreach (var name in (await MarkedAsync().ConfigureAwait(false)).Union(_external.Keys))
+        foreach (var name in (await ReadMarkedNamesAsync().ConfigureAwait(false)).Union(_external.Keys))
         {
             if (IsOutOfReach(name))
             {
@@ -147,7 +151,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
             try
             {
-                if (await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false) is { } reason)
+                if (await ((GuardedFileStore)Get(name)).RecordAdoptionAsync().ConfigureAwait(false) is { } reason)
                     errors.Add(reason);
             }
             catch (HostException cause) when (cause.FileStore is not null)
@@ -177,9 +181,9 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     private void Add(IFileStore store)
     {
-        if (!PlainName.Is(store.Name) || Find(store.Name) is not null)
+        if (!PlainName.IsValid(store.Name) || Find(store.Name) is not null)
             throw new ClusterStartException(
-                $"A file store is named '{store.Name}'; {PlainName.Mend}, and no other store's name."
+                $"A file store is named '{store.Name}'; {PlainName.FixHint}, and no other store's name."
             );
         _external.Add(store.Name, new GuardedFileStore(store, tables, owners));
     }

@@ -11,9 +11,9 @@ namespace ActorCluster.Files;
 /// </remarks>
 internal sealed class FolderFileStore(string folder) : IListedFileStore
 {
-    public const string Called = "folder";
+    public const string StoreName = "folder";
 
-    public string Name => Called;
+    public string Name => StoreName;
 
     public Task WriteAsync(string key, Stream content, long length, CancellationToken cancel) =>
         Task.Run(

@@ -9,7 +9,7 @@ namespace ActorCluster.Files;
 
 /// <summary>
 /// Wraps an external file store. It allows writes and deletions only while the store has its <see cref="StoreMarker"/>
-/// and no other database has adopted it (see <see cref="StoreHeir"/>). It also turns the store's failures into
+/// and no other database has adopted it (see <see cref="StoreAdoption"/>). It also turns the store's failures into
 /// <see cref="HostException"/> and into warnings. Thread-safe.
 /// </summary>
 internal sealed class GuardedFileStore(IFileStore store, FileTables tables, FileOwners owners) : IFileStore
@@ -25,7 +25,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
 
     private readonly Lock _lock = new();
     private readonly StoreMarker _marker = new(store, tables, owners);
-    private readonly StoreHeir _adoption = new(store, tables);
+    private readonly StoreAdoption _adoption = new(store, tables);
     private readonly HashSet<string> _timedOutKeys = [];
     private Task? _probe;
     private volatile string? _probeError;
@@ -36,13 +36,13 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <summary>
     /// Whether a probe may write the marker of a store that has none. True on a node, false in the CLI.
     /// </summary>
-    public bool MayMark { get; set; }
+    public bool MayWriteMarker { get; set; }
 
     /// <summary>
     /// How long a failure remains the <see cref="Warning"/> even if later calls succeed, so that diagnostics see and
     /// log it.
     /// </summary>
-    public TimeSpan ReportedAtLeast { get; set; }
+    public TimeSpan MinWarningDuration { get; set; }
 
     /// <summary>False if the last probe of the marker failed.</summary>
     public bool IsUsable => _probeError is null;
@@ -57,7 +57,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             if (_lastFailure is not { } last)
                 return null;
             var age = Stopwatch.GetElapsedTime(last.At);
-            return age < (last.IsResolved ? ReportedAtLeast : s_unresolvedWarningDuration) ? last.Text : null;
+            return age < (last.IsResolved ? MinWarningDuration : s_unresolvedWarningDuration) ? last.Text : null;
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         lock (_lock)
         {
             if (_probe is not { IsCompleted: false })
-                _probe = Task.Run(() => _marker.ExpectAsync(MayMark));
+                _probe = Task.Run(() => _marker.EnsurePresentAsync(MayWriteMarker));
             probe = _probe;
         }
 
@@ -97,7 +97,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         var isThere = false;
         await GuardAsync(
                 "marker",
-                async () => isThere = await _marker.IsThereAsync(recorded).ConfigureAwait(false),
+                async () => isThere = await _marker.ExistsAsync(recorded).ConfigureAwait(false),
                 default
             )
             .ConfigureAwait(false);
@@ -128,7 +128,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// </summary>
     public async Task EndEarlierUseAsync()
     {
-        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } key || !StoreMarker.IsOfUsedStore(key))
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } key || !StoreMarker.IndicatesEarlierUse(key))
             return;
         await GuardAsync(
                 "marker",
@@ -143,26 +143,26 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// Records that this database has adopted the store, which retires every other database with the same marker.
     /// Returns why another database may still be using the store, or null.
     /// </summary>
-    public async Task<string?> InheritAsync()
+    public async Task<string?> RecordAdoptionAsync()
     {
         if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } marker)
             return $"This database has never used the store '{Name}', so no other is retired there.";
         await ProbeAsync().ConfigureAwait(false);
-        await GuardAsync("heir", _adoption.BecomeAsync, default).ConfigureAwait(false);
-        return StoreMarker.IsOfUsedStore(marker)
+        await GuardAsync("heir", _adoption.AdoptAsync, default).ConfigureAwait(false);
+        return StoreMarker.IndicatesEarlierUse(marker)
             ? $"The store '{Name}' had objects before this database began to use it. "
                 + "Their database is not retired there."
             : null;
     }
 
-    public async Task<StoreStanding> StandingAsync()
+    public async Task<FileStoreStatus> ReadStatusAsync()
     {
         var marker = await _marker.RecordedAsync().ConfigureAwait(false);
         var isCopy = await owners.HasForeignAsync().ConfigureAwait(false);
         return new(Name)
         {
-            WasUsed = StoreMarker.IsOfUsedStore(marker),
-            Heirship = await ReadAdoptionAsync().ConfigureAwait(false),
+            WasUsed = StoreMarker.IndicatesEarlierUse(marker),
+            Adoption = await ReadAdoptionAsync().ConfigureAwait(false),
             IsCopy = isCopy,
             IsBorrowed = isCopy && await owners.HasForeignInAsync(Name).ConfigureAwait(false),
         };
@@ -172,22 +172,22 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// Probes the store and checks its adoption. Returns why this database must not change the store, or null if it
     /// may.
     /// </summary>
-    public async Task<string?> WhyNoChangeAsync()
+    public async Task<string?> FindReadOnlyReasonAsync()
     {
         await ProbeAsync().ConfigureAwait(false);
-        return new StoreStanding(Name) { Heirship = await ReadAdoptionAsync().ConfigureAwait(false) }.WhyNoChange;
+        return new FileStoreStatus(Name) { Adoption = await ReadAdoptionAsync().ConfigureAwait(false) }.ReadOnlyReason;
     }
 
     /// <exception cref="HostException">The store failed, or this database is retired.</exception>
-    public async Task ExpectChangeableAsync()
+    public async Task EnsureWritableAsync()
     {
-        if (await WhyNoChangeAsync().ConfigureAwait(false) is { } reason)
+        if (await FindReadOnlyReasonAsync().ConfigureAwait(false) is { } reason)
             throw HostException.OfFileStore(Name, reason);
     }
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
     {
-        await ExpectChangeableAsync().ConfigureAwait(false);
+        await EnsureWritableAsync().ConfigureAwait(false);
         await GuardAsync(key, () => store.WriteAsync(key, content, length, cancel), cancel).ConfigureAwait(false);
         if (_lastFailure is { } last)
             last.IsResolved = true;
@@ -205,7 +205,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
                 key,
                 async () =>
                     content = await store
-                        .OpenAsync(Checked(key), offset, length, cancel)
+                        .OpenAsync(ValidateKey(key), offset, length, cancel)
                         .WaitAsync(s_replyTimeout, cancel)
                         .ConfigureAwait(false),
                 cancel,
@@ -220,7 +220,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <summary>
     /// Records the failure of a stream that <see cref="OpenAsync"/> returned as the <see cref="Warning"/>.
     /// </summary>
-    public void BrokeOff(string key, Exception cause) =>
+    public void RecordReadFailure(string key, Exception cause) =>
         _lastFailure = new Failure(
             Describe($"cannot read the object {key}", cause),
             Stopwatch.GetTimestamp(),
@@ -231,10 +231,10 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <inheritdoc cref="OpenAsync" path="/exception" />
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
-        await ExpectChangeableAsync().ConfigureAwait(false);
+        await EnsureWritableAsync().ConfigureAwait(false);
         await GuardAsync(
                 key,
-                () => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_replyTimeout, cancel),
+                () => store.DeleteAsync(ValidateKey(key), cancel).WaitAsync(4 * s_replyTimeout, cancel),
                 cancel,
                 "delete"
             )
@@ -257,7 +257,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
                 .ConfigureAwait(false);
             if (!hasMore)
                 yield break;
-            if (IsOfFile(keys.Current))
+            if (IsFileKey(keys.Current))
                 yield return keys.Current;
         }
     }
@@ -265,27 +265,27 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <summary>
     /// Returns whether a key has the form of a file's object key, unlike a marker or an unrelated name.
     /// </summary>
-    public static bool IsOfFile(string key) => key.Length == 32 && key.All(char.IsAsciiHexDigitLower);
+    public static bool IsFileKey(string key) => key.Length == 32 && key.All(char.IsAsciiHexDigitLower);
 
     /// <summary>
     /// Returns the key if it is valid, and throws otherwise. Keys come from the database, and write access to the
     /// database must not give access to other paths.
     /// </summary>
-    public static string Checked(string key) =>
+    public static string ValidateKey(string key) =>
         key.Length is > 2 and <= 32 && key.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
             ? key
             : throw new InvalidDataException("The database refers to an object by an invalid key.");
 
-    private async Task<Heirship> ReadAdoptionAsync()
+    private async Task<AdoptionStatus> ReadAdoptionAsync()
     {
-        var adoption = Heirship.Undisputed;
+        var adoption = AdoptionStatus.Undisputed;
         await GuardAsync(
                 "heir",
                 async () => adoption = await _adoption.ReadAsync().WaitAsync(s_replyTimeout).ConfigureAwait(false),
                 default
             )
             .ConfigureAwait(false);
-        if (adoption == Heirship.Unconfirmed)
+        if (adoption == AdoptionStatus.Unconfirmed)
             await ProbeAsync().ConfigureAwait(false); // The token is also missing if the store is an empty mount point.
         return adoption;
     }
@@ -351,11 +351,11 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     {
         var reason = IsTimeout(cause)
             ? "It does not answer"
-            : StoreErrors.WithCauses(cause).Replace(", see inner exception", "").TrimEnd('.');
+            : StoreErrors.DescribeWithCauses(cause).Replace(", see inner exception", "").TrimEnd('.');
         var advice = IsTlsError(cause)
             ? " Check that its port speaks HTTPS, and that this machine trusts its certificate."
             : "";
-        if ((store as IListedFileStore)?.CodeOf(cause) is { } code)
+        if ((store as IListedFileStore)?.GetErrorCode(cause) is { } code)
             reason += $" ({code})";
         return $"The file store '{Name}' {problem}: {reason}.{advice}";
     }

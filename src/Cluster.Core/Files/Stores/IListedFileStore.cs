@@ -11,5 +11,5 @@ internal interface IListedFileStore : IFileStore
     /// <summary>
     /// Returns the status and error code that the store's server sent for a failure, or null if there are none.
     /// </summary>
-    string? CodeOf(Exception failure) => null;
+    string? GetErrorCode(Exception failure) => null;
 }

@@ -50,7 +50,7 @@ internal sealed class CheckedStream(
         if (!PieceChecksums.Match(piece.Span, checksums.Span))
         {
             onDamage();
-            throw DownloadException.OfDamage(source.Store);
+            throw DownloadException.ForDamage(source.Store);
         }
 
         var start = _consumedBytes == 0 ? range.Skipped : 0;

@@ -9,7 +9,7 @@ internal sealed class DownloadException(string message, Exception? cause = null)
     /// <summary>Whether the content has the expected length but does not match its hash or checksums.</summary>
     public bool IsDamage { get; private init; }
 
-    public static DownloadException OfDamage(string store) =>
+    public static DownloadException ForDamage(string store) =>
         new($"The file in the store '{store}' differs from what was uploaded.") { IsDamage = true };
 }
 
@@ -21,9 +21,14 @@ internal sealed class DownloadException(string message, Exception? cause = null)
 /// <param name="length">The number of bytes that the source must have.</param>
 /// <param name="store">The file store's name.</param>
 /// <param name="sha256">The expected hash, or empty to skip the comparison.</param>
-/// <param name="lost">Called if the source ends early or has a different hash.</param>
-internal sealed class DownloadStream(Stream source, long length, string store, string sha256 = "", Action? lost = null)
-    : ForwardStream
+/// <param name="onLoss">Called if the source ends early or has a different hash.</param>
+internal sealed class DownloadStream(
+    Stream source,
+    long length,
+    string store,
+    string sha256 = "",
+    Action? onLoss = null
+) : ForwardStream
 {
     private static readonly TimeSpan s_idleTimeout = TimeSpan.FromMinutes(1);
 
@@ -36,7 +41,7 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
     public bool MayEndEarly { get; init; }
 
     /// <summary>Called with the exception if the file store's stream fails.</summary>
-    public Action<Exception>? BrokeOff { get; init; }
+    public Action<Exception>? OnReadFailure { get; init; }
 
     /// <exception cref="DownloadException">The file store failed, or the content is truncated or damaged.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -54,10 +59,10 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
         }
         catch (Exception cause) when (!cancellationToken.IsCancellationRequested)
         {
-            BrokeOff?.Invoke(cause);
+            OnReadFailure?.Invoke(cause);
             var reason = timeout.IsCancellationRequested
                 ? "It sent no data for a minute."
-                : StoreErrors.WithCauses(cause);
+                : StoreErrors.DescribeWithCauses(cause);
             throw new DownloadException($"The file store '{store}' has broken off: {reason}", cause);
         }
 
@@ -69,10 +74,10 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
 
         if (read == 0 && MayEndEarly)
             return 0;
-        lost?.Invoke();
+        onLoss?.Invoke();
         throw read == 0
             ? new DownloadException($"The file store '{store}' lacks the last {_remainingBytes} bytes of the file.")
-            : DownloadException.OfDamage(store);
+            : DownloadException.ForDamage(store);
     }
 
     protected override void Dispose(bool disposing)

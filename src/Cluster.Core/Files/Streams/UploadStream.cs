@@ -13,7 +13,7 @@ internal sealed class UploadException(string message, bool isTooLong = false, Ex
 /// How long an upload may go without receiving a byte, for example after a network change that leaves the connection
 /// open.
 /// </summary>
-internal sealed record SilenceLimit(TimeSpan Longest, TimeProvider Clock);
+internal sealed record UploadIdleTimeout(TimeSpan Duration, TimeProvider Clock);
 
 /// <summary>
 /// Reads a user's upload and enforces its announced length. The last byte is returned only after the source has ended
@@ -22,7 +22,7 @@ internal sealed record SilenceLimit(TimeSpan Longest, TimeProvider Clock);
 /// <param name="source">The uploaded bytes. The stream is left open.</param>
 /// <param name="length">The announced length.</param>
 /// <param name="idleTimeout">The timeout of each read from the source, or null for none.</param>
-internal sealed class UploadStream(Stream source, long length, SilenceLimit? idleTimeout = null) : ForwardStream
+internal sealed class UploadStream(Stream source, long length, UploadIdleTimeout? idleTimeout = null) : ForwardStream
 {
     private ReadOnlyMemory<byte> _peeked;
     private long _received;
@@ -69,7 +69,7 @@ internal sealed class UploadStream(Stream source, long length, SilenceLimit? idl
     {
         if (idleTimeout is null)
             return await source.ReadAsync(buffer, cancel).ConfigureAwait(false);
-        using var timeout = new CancellationTokenSource(idleTimeout.Longest, idleTimeout.Clock);
+        using var timeout = new CancellationTokenSource(idleTimeout.Duration, idleTimeout.Clock);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         try
         {
@@ -77,7 +77,7 @@ internal sealed class UploadStream(Stream source, long length, SilenceLimit? idl
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested && timeout.IsCancellationRequested)
         {
-            throw new UploadException($"nothing came for {idleTimeout.Longest.TotalSeconds} s");
+            throw new UploadException($"nothing came for {idleTimeout.Duration.TotalSeconds} s");
         }
     }
 }

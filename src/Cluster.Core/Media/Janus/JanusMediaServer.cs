@@ -13,7 +13,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         "This node carries no media. Set Cluster:Media:Janus to the program of Janus, for example janus.";
 
     private readonly JanusRooms _rooms = new();
-    private readonly JanusKeeper? _supervisor;
+    private readonly JanusSupervisor? _supervisor;
     private readonly RelayPorts? _ports;
     private readonly ILogger _log;
     private readonly bool _allowsLoopback;
@@ -30,8 +30,8 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
             return;
         if (options.RelayAddress.Length > 0)
             _ports = new RelayPorts(options, log);
-        _supervisor = new JanusKeeper(
-            stop => JanusLife.BeginAsync(options, data, log, stop),
+        _supervisor = new JanusSupervisor(
+            stop => JanusInstance.StartAsync(options, data, log, stop),
             _rooms,
             _ports,
             times ?? new(),
@@ -54,14 +54,14 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                 _supervisor is null ? DisabledMessage : _supervisor.Trouble,
                 rooms.Count,
                 connections,
-                MediaLoad.Of(connections, rooms.SelectMany(room => room.People.Forwarded())),
+                MediaLoad.Of(connections, rooms.SelectMany(room => room.Participants.ForwardedKinds())),
                 MediaLoad.PerCore * Environment.ProcessorCount
             );
         }
     }
 
     /// <summary>The process id of Janus; 0 while no Janus that this node started is running.</summary>
-    public int Process => _supervisor?.Life?.Process ?? 0;
+    public int ProcessId => _supervisor?.Instance?.ProcessId ?? 0;
 
     public Task OpenRoomAsync(
         string room,
@@ -87,7 +87,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                 // A room that was still ending is removed, and the next pass opens a new one.
                 while (true)
                 {
-                    var janus = _supervisor?.Life
+                    var janus = _supervisor?.Instance
                         ?? throw new MediaException(
                             MediaFailure.Unavailable,
                             Status.Trouble ?? "Janus has just started. Ask again."
@@ -159,8 +159,8 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
     public Task ForwardAsync(string room, long receiver, IReadOnlyList<RelayTarget> targets) =>
         CallAsync(stop => _rooms[room].Outgoing.ForwardAsync(receiver, targets, stop), CancellationToken.None);
 
-    public Task RefreshAsync(string room, IReadOnlyCollection<string> sources) =>
-        CallAsync(stop => _rooms[room].Outgoing.RefreshAsync(sources, stop), CancellationToken.None);
+    public Task RequestKeyFramesAsync(string room, IReadOnlyCollection<string> sources) =>
+        CallAsync(stop => _rooms[room].Outgoing.RequestKeyFramesAsync(sources, stop), CancellationToken.None);
 
     public Task<IReadOnlyList<RelayTarget>> ReceiveAsync(
         string room,
@@ -184,7 +184,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         MediaWay way,
         IReadOnlyList<string> candidates,
         CancellationToken cancel = default
-    ) => CallAsync(stop => GetParticipant(room, person)[way].AddAsync(candidates, stop), cancel);
+    ) => CallAsync(stop => GetParticipant(room, person)[way].AddCandidatesAsync(candidates, stop), cancel);
 
     public Task MuteAsync(string room, MediaStream stream, bool isMuted, CancellationToken cancel = default) =>
         CallAsync(stop => _rooms[room].MuteAsync(stream, isMuted, stop), cancel);
@@ -196,7 +196,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         CallAsync(
             async stop =>
             {
-                if (_rooms[room].People.Remove(person) is not { } removed)
+                if (_rooms[room].Participants.Remove(person) is not { } removed)
                     return;
                 await Task.WhenAll(removed.Sender.StopAsync(stop), removed.Receiver.StopAsync(stop))
                     .ConfigureAwait(false);
@@ -211,10 +211,10 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         _ports?.Dispose();
     }
 
-    private JanusPerson GetParticipant(string room, string person)
+    private JanusParticipant GetParticipant(string room, string person)
     {
         MediaNames.Check(room, person);
-        return _rooms[room].People[person];
+        return _rooms[room].Participants[person];
     }
 
     private static Task CallAsync(Func<CancellationToken, Task> call, CancellationToken cancel) =>

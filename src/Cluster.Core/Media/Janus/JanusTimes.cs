@@ -7,7 +7,7 @@ internal sealed record JanusTimes
     /// Janus is unhealthy if a health check takes longer. It is checked twice a second, so that is known within 3 s of
     /// its last reply.
     /// </summary>
-    public TimeSpan AnswerMax { get; init; } = TimeSpan.FromSeconds(2);
+    public TimeSpan ReplyTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// Janus is killed if it has not replied for this long. It rarely recovers, and browsers have given up by then.

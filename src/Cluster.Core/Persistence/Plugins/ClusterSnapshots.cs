@@ -49,7 +49,7 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
     {
         var content = StoredBytes.Of(snapshot, _system);
         return WriteAsync(
-            snapshot is IReplacesOlder
+            snapshot is IReplacingSnapshot
                 ? _rows.Replace(metadata.PersistenceId, metadata.SequenceNr, metadata.Timestamp, content)
                 : _rows.Save(metadata.PersistenceId, metadata.SequenceNr, metadata.Timestamp, content),
             cancellationToken

@@ -54,7 +54,7 @@ internal sealed class WriteBatch(ExtendedActorSystem system)
         if (_entries.Count == 0)
             return null;
         var first = Untagged(_first!).Payload;
-        return new EventsWork(_first!.PersistenceId, _entries, first is IFollowsOn, cancel, _extraStatements)
+        return new EventsWork(_first!.PersistenceId, _entries, first is IRequiresPredecessor, cancel, _extraStatements)
         {
             Abandoned = first is IMayBeAbandoned writer ? writer.Abandoned : CancellationToken.None,
         };
@@ -68,7 +68,7 @@ internal sealed class WriteBatch(ExtendedActorSystem system)
         var (payload, tags) = Untagged(message);
         var (serializer, manifest, bytes) = StoredBytes.Of(payload, system);
         _entries.Add(new JournalEntry(message.SequenceNr, serializer, manifest, bytes, tags));
-        if (payload is IWritesBeside { Beside: { Count: > 0 } extraStatements })
+        if (payload is IHasExtraStatements { ExtraStatements: { Count: > 0 } extraStatements })
             (_extraStatements ??= []).AddRange(extraStatements);
     }
 }

@@ -51,9 +51,9 @@ internal sealed class QueryBatcher<T>(
     /// encoded.
     /// </summary>
     private static bool MayBeCausedByOneKey(Exception cause) =>
-        StoreErrors.Permanent(cause) is not null
+        StoreErrors.DescribePermanent(cause) is not null
         || cause is DbException { SqlState: ['2', '2', ..] }
-        || !StoreErrors.IsOfTheStore(cause);
+        || !StoreErrors.IsDatabaseFailure(cause);
 
     /// <summary>
     /// The callers continue on another thread, so that the next query does not wait for their deserializers.

@@ -49,7 +49,7 @@ internal static class StoredBytes
         }
         catch (Exception cause)
         {
-            return new UnknownWire(row.Manifest) { Fault = cause.Message };
+            return new UnknownWire(row.Manifest) { Error = cause.Message };
         }
     }
 }

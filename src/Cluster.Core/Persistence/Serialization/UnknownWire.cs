@@ -6,5 +6,5 @@ namespace ActorCluster.Persistence;
 internal sealed record UnknownWire(string Manifest) : IWire
 {
     /// <summary>Why a row with a known manifest cannot be read; null for an unknown manifest.</summary>
-    public string? Fault { get; init; }
+    public string? Error { get; init; }
 }

@@ -10,7 +10,7 @@ namespace ActorCluster.Persistence;
 internal static class JournalGaps
 {
     /// <summary>The parameter that <see cref="Rooms"/> needs. It excludes the rooms of warm-ups and probes.</summary>
-    public static readonly (string, object?) Rehearsal = ("warmUp", "room/\u0001%");
+    public static readonly (string, object?) WarmUpParameter = ("warmUp", "room/\u0001%");
 
     /// <summary>
     /// Returns the query for the rooms with gaps. Its columns are the persistence id, the lowest and highest sequence
@@ -43,6 +43,6 @@ internal static class JournalGaps
                 + {store.Sql.Greatest}(saved - high, 0) + {store.Sql.Greatest}(low - saved - 1, 0)), 0) AS BIGINT)
             FROM ({Rooms(store)}) gaps
             """,
-            Rehearsal
+            WarmUpParameter
         );
 }

@@ -57,6 +57,6 @@ internal static class JournalPositions
         var result = await reader
             .ReadAsync(statement, row => (IsStandby: row.GetBoolean(0), Writers: row.GetFieldValue<string[]>(1)))
             .ConfigureAwait(false);
-        return result[0].IsStandby ? throw new NpgsqlException(PostgresHosts.ReadOnly) : [.. result[0].Writers];
+        return result[0].IsStandby ? throw new NpgsqlException(PostgresHosts.ReadOnlyMessage) : [.. result[0].Writers];
     }
 }

@@ -30,7 +30,7 @@ internal sealed class JournalSequence(StoreAddress store)
 
     private string Highest => $"(SELECT max(ordering) FROM {_journal})";
 
-    public static bool IsOfTheGuard(PostgresException error) =>
+    public static bool IsGuardError(PostgresException error) =>
         error.SqlState == PostgresErrorCodes.InvalidTextRepresentation
         && error.MessageText.Contains(Marker, StringComparison.Ordinal);
 
@@ -54,7 +54,7 @@ internal sealed class JournalSequence(StoreAddress store)
             return false;
         if (!sequence.IsReadable)
             return null;
-        return await db.AskAsync($"SELECT last_value + CAST(is_called AS integer) <= {Highest} FROM {sequence.Name}")
+        return await db.ScalarAsync($"SELECT last_value + CAST(is_called AS integer) <= {Highest} FROM {sequence.Name}")
             .ConfigureAwait(false)
             is true;
     }
@@ -72,7 +72,7 @@ internal sealed class JournalSequence(StoreAddress store)
             return;
         try
         {
-            var raised = await db.AskAsync(
+            var raised = await db.ScalarAsync(
                     $"""
                     SELECT setval(name, {Highest})
                     FROM pg_get_serial_sequence(@journal, 'ordering') name
@@ -98,7 +98,7 @@ internal sealed class JournalSequence(StoreAddress store)
     private async Task<bool> IsBehindByTrialAsync(StoreSession db)
     {
         await using var transaction = await db.BeginAsync().ConfigureAwait(false);
-        return await db.AskAsync(
+        return await db.ScalarAsync(
                 $"""
                 WITH trial AS (
                     INSERT INTO {_journal}(persistence_id, sequence_number, created, message, deleted)

@@ -76,7 +76,7 @@ internal sealed class PostgresLane : IAsyncDisposable
                 return await TryInsertAsync(await SessionAsync().ConfigureAwait(false), writes).ConfigureAwait(false);
             }
             catch (PostgresException error)
-                when (attempt < AttemptsMax && (JournalSequence.IsOfTheGuard(error) || IsDuplicateInJournal(error)))
+                when (attempt < AttemptsMax && (JournalSequence.IsGuardError(error) || IsDuplicateInJournal(error)))
             {
                 // The position was already in use. Opening the next session raises the sequence.
                 await DisposeAsync().ConfigureAwait(false);
@@ -141,12 +141,12 @@ internal sealed class PostgresLane : IAsyncDisposable
     {
         try
         {
-            if (writes.TrueForAll(w => w.Beside.Count == 0))
+            if (writes.TrueForAll(w => w.ExtraStatements.Count == 0))
                 return await InsertAsync(db, writes).ConfigureAwait(false);
             await using var transaction = await db.BeginAsync().ConfigureAwait(false);
             if (!await InsertAsync(db, writes).ConfigureAwait(false))
                 return false;
-            await db.RunAllAsync(writes.SelectMany(w => w.Beside)).ConfigureAwait(false);
+            await db.RunAllAsync(writes.SelectMany(w => w.ExtraStatements)).ConfigureAwait(false);
             await transaction.CommitAsync().ConfigureAwait(false);
             return true;
         }
@@ -154,7 +154,7 @@ internal sealed class PostgresLane : IAsyncDisposable
         {
             // Only a violation of the key on id and sequence number means that another actor has written. That key may
             // have been recreated under any name, so its definition is checked.
-            var key = await db.AskAsync(
+            var key = await db.ScalarAsync(
                     "SELECT pg_get_indexdef(to_regclass(format('%I.%I', @schema, @key)))",
                     ("schema", _store.Schema),
                     ("key", duplicate.ConstraintName)
@@ -175,7 +175,7 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     private async Task<bool> InsertAsync(StoreSession db, List<EventsWork> writes)
     {
-        var command = _prepared ??= await db.AwaitAsync(() => PrepareAsync((NpgsqlConnection)db.Connection))
+        var command = _prepared ??= await db.RunWithTimeoutAsync(() => PrepareAsync((NpgsqlConnection)db.Connection))
             .ConfigureAwait(false);
         var rows = writes.Sum(w => w.Entries.Count);
         Fill(command, writes, rows);
@@ -183,7 +183,7 @@ internal sealed class PostgresLane : IAsyncDisposable
             .SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag))))
             .ToList();
         if (tags.Count == 0)
-            return await db.AwaitAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
+            return await db.RunWithTimeoutAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
 
         var tagged = new NpgsqlCommand(_insertTagged, command.Connection);
         foreach (NpgsqlParameter parameter in command.Parameters)
@@ -191,7 +191,7 @@ internal sealed class PostgresLane : IAsyncDisposable
         object[] tagColumns = [tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)];
         foreach (var values in tagColumns)
             tagged.Parameters.Add(new NpgsqlParameter { Value = values });
-        return (long)(await db.AwaitAsync(tagged.ExecuteScalarAsync).ConfigureAwait(false))! == rows;
+        return (long)(await db.RunWithTimeoutAsync(tagged.ExecuteScalarAsync).ConfigureAwait(false))! == rows;
     }
 
     private async Task<NpgsqlCommand> PrepareAsync(NpgsqlConnection connection)
@@ -223,7 +223,7 @@ internal sealed class PostgresLane : IAsyncDisposable
             }
         }
 
-        var withPredecessor = writes.FindAll(w => w.Follows > 0);
+        var withPredecessor = writes.FindAll(w => w.PredecessorSeq > 0);
         object[] values =
         [
             ids,
@@ -233,7 +233,7 @@ internal sealed class PostgresLane : IAsyncDisposable
             manifests,
             messages,
             withPredecessor.Select(w => w.Id).ToArray(),
-            withPredecessor.Select(w => w.Follows).ToArray(),
+            withPredecessor.Select(w => w.PredecessorSeq).ToArray(),
         ];
         for (var i = 0; i < values.Length; i++)
             command.Parameters[i].Value = values[i];

@@ -40,16 +40,16 @@ internal sealed class PostgresWriter : IStoreWriter
             if (_queue.Take() is not { } writes)
                 break;
             store.Health.CommitBegins();
-            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count == 0)])
+            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.ExtraStatements.Count == 0)])
                 .ConfigureAwait(false);
-            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count > 0)])
+            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.ExtraStatements.Count > 0)])
                 .ConfigureAwait(false);
             // Complete the events first, so that no message waits for bookkeeping such as read positions.
-            StoreQueue.Tell([.. writes.OfType<EventsWork>()]);
+            StoreQueue.CompleteAll([.. writes.OfType<EventsWork>()]);
             List<StatementWork> statements = [.. writes.OfType<StatementWork>()];
             await RunAsync(lane, statements).ConfigureAwait(false);
             store.Health.CommitEnded(StoreWork.FailureIn(writes));
-            StoreQueue.Tell([.. statements]);
+            StoreQueue.CompleteAll([.. statements]);
         }
 
         _queue.Close(); // This wakes the next lane, so that it stops too.
@@ -77,7 +77,7 @@ internal sealed class PostgresWriter : IStoreWriter
 
         if (writes.Count == 1)
         {
-            writes[0].Conflicts();
+            writes[0].FailWithConflict();
             return;
         }
 

@@ -23,7 +23,7 @@ internal sealed class SqliteWriter : IStoreWriter
     public SqliteWriter(StoreAddress store)
     {
         _store = store;
-        _turnstile = WriteTurnstile.Of(store);
+        _turnstile = WriteTurnstile.Open(store);
         new Thread(Loop) { IsBackground = true, Name = "journal" }.Start();
     }
 
@@ -45,7 +45,7 @@ internal sealed class SqliteWriter : IStoreWriter
             _store.Health.CommitBegins();
             Write(writes);
             _store.Health.CommitEnded(StoreWork.FailureIn(writes));
-            StoreQueue.Tell(writes);
+            StoreQueue.CompleteAll(writes);
         }
         Close();
         _turnstile.Dispose();
@@ -67,7 +67,7 @@ internal sealed class SqliteWriter : IStoreWriter
                 Run(conflict is null ? "COMMIT" : "ROLLBACK");
                 if (conflict is null)
                     return;
-                ((EventsWork)conflict).Conflicts();
+                ((EventsWork)conflict).FailWithConflict();
                 remaining = [.. remaining.Where(w => w != conflict)]; // Retry the others without it.
             }
             catch (Exception cause) // The disk is full or unavailable. The next commit reopens the file.
@@ -91,7 +91,7 @@ internal sealed class SqliteWriter : IStoreWriter
         {
             if (!TryInsert(write))
                 return false;
-            foreach (var statement in write.Beside)
+            foreach (var statement in write.ExtraStatements)
                 Run(statement);
             return true;
         }
@@ -109,10 +109,10 @@ internal sealed class SqliteWriter : IStoreWriter
 
     private bool TryInsert(EventsWork write)
     {
-        if (write.Follows > 0)
+        if (write.PredecessorSeq > 0)
         {
             raw.sqlite3_bind_text(_findEvent, 1, write.Id);
-            raw.sqlite3_bind_int64(_findEvent, 2, write.Follows);
+            raw.sqlite3_bind_int64(_findEvent, 2, write.PredecessorSeq);
             if (Step(_findEvent!) != raw.SQLITE_ROW)
                 return false;
         }

@@ -24,7 +24,7 @@ internal sealed class StoreQueue
             }
         }
         write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
-        write.Tell();
+        write.Complete();
     }
 
     /// <summary>Waits until there is something to write; call <see cref="Take"/> then.</summary>
@@ -46,12 +46,12 @@ internal sealed class StoreQueue
             if (_writes.Count > 0)
                 _hasWork.Release();
         }
-        if (taken.FindAll(w => w.IsGivenUp) is { Count: > 0 } abandoned)
+        if (taken.FindAll(w => w.IsCancelled) is { Count: > 0 } abandoned)
         {
             taken.RemoveAll(abandoned.Contains);
             foreach (var write in abandoned)
                 write.Failure = new OperationCanceledException("The caller has stopped waiting for the write.");
-            Tell(abandoned); // The actor's next incarnation waits until this write has completed.
+            CompleteAll(abandoned); // The actor's next incarnation waits until this write has completed.
         }
         return taken;
     }
@@ -69,14 +69,14 @@ internal sealed class StoreQueue
         }
         foreach (var write in remaining)
             write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
-        Tell(remaining);
+        CompleteAll(remaining);
     }
 
     /// <summary>
     /// Completes the tasks of these writes in one thread pool work item, so that their continuations do not delay the
     /// writer.
     /// </summary>
-    public static void Tell(List<StoreWork> done)
+    public static void CompleteAll(List<StoreWork> done)
     {
         if (done.Count == 0)
             return;
@@ -84,7 +84,7 @@ internal sealed class StoreQueue
             static writes =>
             {
                 foreach (var write in writes)
-                    write.Tell();
+                    write.Complete();
             },
             done,
             preferLocal: false

@@ -15,12 +15,12 @@ internal abstract class StoreWork(CancellationToken cancel)
     /// <summary>A second cancellation token with the same effect; see <see cref="IMayBeAbandoned"/>.</summary>
     public CancellationToken Abandoned { get; init; }
 
-    public bool IsGivenUp => cancel.IsCancellationRequested || Abandoned.IsCancellationRequested;
+    public bool IsCancelled => cancel.IsCancellationRequested || Abandoned.IsCancellationRequested;
 
     /// <summary>Completes when the work is durable. If the task fails, the work is not known to be committed.</summary>
     public Task Done => _done.Task;
 
-    /// <summary>The error, which is set before <see cref="Tell"/>; null if the work was committed.</summary>
+    /// <summary>The error, which is set before <see cref="Complete"/>; null if the work was committed.</summary>
     public Exception? Failure { get; set; }
 
     /// <summary>The number of rows that the work counts as, which limits the size of a commit.</summary>
@@ -33,7 +33,7 @@ internal abstract class StoreWork(CancellationToken cancel)
         writes.Find(write => write.Failure is not (null or JournalConflictException))?.Failure;
 
     /// <summary>Completes <see cref="Done"/>, and runs its continuations on this thread.</summary>
-    public void Tell()
+    public void Complete()
     {
         if (Failure is null)
             _done.TrySetResult();
@@ -59,34 +59,34 @@ internal readonly record struct JournalEntry(
 /// <summary>Events of one persistent actor, to be written together or not at all.</summary>
 /// <param name="id">The actor's persistence id.</param>
 /// <param name="entries">The events: at least one, numbered without a gap.</param>
-/// <param name="followsOn">
+/// <param name="requiresPredecessor">
 /// Whether to reject the events if the journal lacks the preceding one. The database may have lost commits that it had
 /// acknowledged.
 /// </param>
 /// <param name="cancel">Cancelled when the caller stops waiting.</param>
-/// <param name="beside">Further statements to run in the same commit.</param>
+/// <param name="extraStatements">Further statements to run in the same commit.</param>
 internal sealed class EventsWork(
     string id,
     IReadOnlyList<JournalEntry> entries,
-    bool followsOn,
+    bool requiresPredecessor,
     CancellationToken cancel,
-    IReadOnlyList<StoreStatement>? beside = null
+    IReadOnlyList<StoreStatement>? extraStatements = null
 ) : StoreWork(cancel)
 {
     public string Id { get; } = id;
 
-    public IReadOnlyList<StoreStatement> Beside { get; } = beside ?? [];
+    public IReadOnlyList<StoreStatement> ExtraStatements { get; } = extraStatements ?? [];
 
     public IReadOnlyList<JournalEntry> Entries => entries;
 
     /// <summary>The sequence number of the event that the journal must already have; 0 for none.</summary>
-    public long Follows { get; } = followsOn ? entries[0].Seq - 1 : 0;
+    public long PredecessorSeq { get; } = requiresPredecessor ? entries[0].Seq - 1 : 0;
 
     /// <inheritdoc />
     public override int Rows => Entries.Count;
 
     /// <summary>Fails the work because its events do not continue the actor's journal.</summary>
-    public void Conflicts() =>
+    public void FailWithConflict() =>
         Failure = new JournalConflictException(
             $"{Id}: event {Entries[0].Seq} is not the next one of the journal; the actor is running elsewhere, "
                 + "or its journal has lost events."

@@ -22,7 +22,7 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
     public async Task RunAsync(CancellationToken stop)
     {
         var health = journal.Address.Health;
-        for (; ; await Task.Delay(Beat.Until(s_pollInterval), stop).ConfigureAwait(false))
+        for (; ; await Task.Delay(TimerAlignment.UntilNextTick(s_pollInterval), stop).ConfigureAwait(false))
         {
             if (health.TakeRaisedSequence() is > 0 and var position)
                 log.SequenceRaised(position);
@@ -66,7 +66,7 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
             await journal.WriteAsync(new StatementWork(statements, stop)).WaitAsync(stop).ConfigureAwait(false);
             return null;
         }
-        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {
             return StoreErrors.Describe(cause);
         }

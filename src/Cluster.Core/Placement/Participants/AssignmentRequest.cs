@@ -6,8 +6,8 @@ namespace ActorCluster.Placement;
 /// </summary>
 /// <param name="Conference">The conference's name.</param>
 /// <param name="Home">The conference's home server.</param>
-/// <param name="People">All participants who use audio or video, the earliest first.</param>
-internal sealed record AssignmentRequest(string Conference, long Home, IReadOnlyList<Attendee> People)
+/// <param name="Attendees">All participants who use audio or video, the earliest first.</param>
+internal sealed record AssignmentRequest(string Conference, long Home, IReadOnlyList<Attendee> Attendees)
 {
     /// <summary>
     /// The servers whose media room is lost, or whose relays have failed. No participant stays on them.

@@ -23,7 +23,7 @@ internal sealed class ConferenceLayout
 
     public MediaNode? ServerOf(Attendee attendee) => _serverOf.GetValueOrDefault(attendee.Name);
 
-    public int CountOn(MediaNode node) => _parts.GetValueOrDefault(node.IncarnationId)?.Use.People ?? 0;
+    public int CountOn(MediaNode node) => _parts.GetValueOrDefault(node.IncarnationId)?.Use.Participants ?? 0;
 
     /// <summary>Assigns a participant to a server, or to none if the node is null.</summary>
     public void Put(Attendee attendee, MediaNode? node)
@@ -66,7 +66,7 @@ internal sealed class ConferenceLayout
                     part.Node.IncarnationId,
                     part.Node.Name,
                     part.Node.Zone,
-                    part.Use.People,
+                    part.Use.Participants,
                     UnitsOn(part.Node),
                     Sum(TrafficOf(part))
                 )),
@@ -105,9 +105,9 @@ internal sealed class ConferenceLayout
         _all = _all.Plus(attendee.Use, sign);
         part.Use = part.Use.Plus(attendee.Use, sign);
         part.Zones[attendee.Zone] = part.Zones.GetValueOrDefault(attendee.Zone).Plus(attendee.Use, sign);
-        if (part.Zones[attendee.Zone].People == 0)
+        if (part.Zones[attendee.Zone].Participants == 0)
             part.Zones.Remove(attendee.Zone);
-        if (part.Use.People == 0)
+        if (part.Use.Participants == 0)
             _parts.Remove(node.IncarnationId);
     }
 

@@ -16,7 +16,7 @@ internal sealed class ParticipantPlacer
 
     /// <summary>
     /// A conference that takes less than this share of a server's capacity is not split when that server is full.
-    /// <see cref="Balance"/> moves it as a whole.
+    /// <see cref="Rebalancer"/> moves it as a whole.
     /// </summary>
     private const double SmallShare = 0.25;
 
@@ -43,7 +43,7 @@ internal sealed class ParticipantPlacer
         _freeUnits = usable.ToDictionary(node => node.IncarnationId, node => view.FreeOn(node, request.Conference));
         _carriedForOthers = view.Links.Capacities.Keys.ToDictionary(
             link => link,
-            link => view.Carried(link, but: request.Conference)
+            link => view.Carried(link, except: request.Conference)
         );
         _accepting = usable.FindAll(node =>
             !request.Leaving.Contains(node.IncarnationId)
@@ -56,7 +56,7 @@ internal sealed class ParticipantPlacer
 
     private Assignment Decide()
     {
-        var attendees = _request.People;
+        var attendees = _request.Attendees;
         foreach (var attendee in attendees)
             _layout.Put(attendee, _usable.GetValueOrDefault(attendee.Server));
         foreach (var attendee in attendees.Where(attendee => _request.Leaving.Contains(attendee.Server)))
@@ -108,7 +108,7 @@ internal sealed class ParticipantPlacer
             return;
         var before = _layout.Traffic();
         var moves = _moves.Count;
-        var servedElsewhere = _request.People.Where(attendee =>
+        var servedElsewhere = _request.Attendees.Where(attendee =>
             attendee.Zone == zone && _layout.ServerOf(attendee) is { } server && server.Zone != zone
         );
         foreach (var attendee in servedElsewhere)
@@ -129,7 +129,7 @@ internal sealed class ParticipantPlacer
         if (LoadOf(node) <= 1 || IsSmallOn(node))
             return;
         var others = _accepting.FindAll(other => other != node);
-        foreach (var attendee in _request.People.Reverse().Where(attendee => _layout.ServerOf(attendee) == node))
+        foreach (var attendee in _request.Attendees.Reverse().Where(attendee => _layout.ServerOf(attendee) == node))
         {
             var fitting = EvaluateOptions(attendee, others, _layout.Traffic())
                 .Where(option => option is { Load: <= MoveLoadMax, OverloadsLink: false });
@@ -180,7 +180,7 @@ internal sealed class ParticipantPlacer
                 .Traffic()
                 .Where(link => link.Value > before.GetValueOrDefault(link.Key) + 1e-9)
                 .Select(link =>
-                    _view.Links.Overloaded(link.Key, link.Value + _carriedForOthers.GetValueOrDefault(link.Key))
+                    _view.Links.FindOverload(link.Key, link.Value + _carriedForOthers.GetValueOrDefault(link.Key))
                 )
                 .FirstOrDefault(reason => reason is not null);
 

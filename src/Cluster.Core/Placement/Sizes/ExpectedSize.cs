@@ -1,10 +1,10 @@
 namespace ActorCluster.Placement;
 
 /// <summary>The expected size of a conference, announced or estimated.</summary>
-/// <param name="People">The number of participants, 1 or more.</param>
+/// <param name="Participants">The number of participants, 1 or more.</param>
 /// <param name="Units">Their total load, in the units of <see cref="MediaUse"/>.</param>
 /// <param name="Source">Where the figure comes from, as a phrase for the decision's reason.</param>
-internal sealed record ExpectedSize(int People, double Units, string Source)
+internal sealed record ExpectedSize(int Participants, double Units, string Source)
 {
     /// <summary>Whether the caller or the conference's plan gave the size.</summary>
     public bool IsAnnounced { get; private init; }
@@ -13,7 +13,7 @@ internal sealed record ExpectedSize(int People, double Units, string Source)
     /// The units that must be free on a node. An estimate must not cause a rejection, so by default only two
     /// participants have to fit.
     /// </summary>
-    public double Needs { get; private init; } = MediaUse.Expected(2).Units;
+    public double RequiredUnits { get; private init; } = MediaUse.Expected(2).Units;
 
     /// <summary>
     /// Returns the size for a conference that can spread over several servers, whose home server needs capacity only
@@ -22,28 +22,31 @@ internal sealed record ExpectedSize(int People, double Units, string Source)
     public ExpectedSize Spreading() =>
         this with
         {
-            Needs = MediaUse.Expected(2).Units,
+            RequiredUnits = MediaUse.Expected(2).Units,
             Source = $"{Source}, on several servers",
         };
 
     /// <summary>Creates the size that the caller or the conference's plan has announced.</summary>
-    public static ExpectedSize Said(int participants, bool hasCameras = true, bool isWebinar = false)
+    public static ExpectedSize Announced(int participants, bool hasCameras = true, bool isWebinar = false)
     {
         var use = isWebinar
             ? MediaUse.ExpectedInWebinar(Math.Max(1, participants))
             : MediaUse.Expected(Math.Max(1, participants));
         var units = (hasCameras ? use : use with { Cameras = 0 }).Units;
-        return new(use.People, units, "as announced") { IsAnnounced = true, Needs = units };
+        return new(use.Participants, units, "as announced") { IsAnnounced = true, RequiredUnits = units };
     }
 
     /// <summary>
     /// Creates the size of an existing room that moves, or whose node is gone. Its participants move with it.
     /// </summary>
-    public static ExpectedSize OfPeopleIn(MediaRoom room, DateTimeOffset now) =>
+    public static ExpectedSize FromRoom(MediaRoom room, DateTimeOffset now) =>
         room.OpenedAt is null
-            ? new(room.People, room.Reserved, "as before") { Needs = room.SureAt(now, now) }
-            : new(Math.Max(1, room.MostPeople), room.UnitsAt(now, now), "as are there")
+            ? new(room.ExpectedParticipants, room.ReservedUnits, "as before")
             {
-                Needs = room.SureAt(now, now),
+                RequiredUnits = room.GuaranteedUnitsAt(now, now),
+            }
+            : new(Math.Max(1, room.PeakParticipants), room.UnitsAt(now, now), "as are there")
+            {
+                RequiredUnits = room.GuaranteedUnitsAt(now, now),
             };
 }

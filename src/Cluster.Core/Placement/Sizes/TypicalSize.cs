@@ -2,11 +2,11 @@ namespace ActorCluster.Placement;
 
 /// <summary>A moving average of the sizes that past conferences reached, in which recent ones count more.</summary>
 /// <param name="Count">The number of conferences in the average.</param>
-/// <param name="People">The average peak number of participants.</param>
+/// <param name="Participants">The average peak number of participants.</param>
 /// <param name="Units">
 /// The average peak load. It is averaged separately, because twice the participants cost up to four times as much.
 /// </param>
-internal sealed record TypicalSize(int Count, double People, double Units)
+internal sealed record TypicalSize(int Count, double Participants, double Units)
 {
     private const int WindowSize = 10;
 
@@ -17,7 +17,11 @@ internal sealed record TypicalSize(int Count, double People, double Units)
     public TypicalSize With(double participants, double units)
     {
         var share = 1.0 / Math.Min(Count + 1, WindowSize);
-        return new(Count + 1, People + (share * (participants - People)), Units + (share * (units - Units)));
+        return new(
+            Count + 1,
+            Participants + (share * (participants - Participants)),
+            Units + (share * (units - Units))
+        );
     }
 
     /// <summary>
@@ -34,14 +38,14 @@ internal sealed record TypicalSize(int Count, double People, double Units)
     {
         foreach (var room in view.Rooms)
         {
-            if (room.TellsAt(view.Now) is not { } sample)
+            if (room.SizeSampleAt(view.Now) is not { } sample)
                 continue;
-            ofAll = ofAll.With(sample.People, sample.Units);
+            ofAll = ofAll.With(sample.Participants, sample.Units);
             if (ConferenceSeries.Of(room.Conference) == series)
-                ofSeries = ofSeries.With(sample.People, sample.Units);
+                ofSeries = ofSeries.With(sample.Participants, sample.Units);
         }
         var weight = Math.Min(ofSeries.Count, WindowSize);
-        var participants = Mix(ofSeries.People, ofAll.People);
+        var participants = Mix(ofSeries.Participants, ofAll.Participants);
         var units = Mix(ofSeries.Units, ofAll.Units);
         var fallbackSource = ofAll.Count > 0 ? "as in other conferences" : "a guess";
         var source = ofSeries.Count > 0 ? $"as in {series}" : fallbackSource;

@@ -8,7 +8,7 @@ namespace ActorCluster.Placement;
 /// </summary>
 internal sealed class MediaRoomStore(StoreAddress store) : IAsyncDisposable
 {
-    private readonly StoreLine _connection = new(store);
+    private readonly StoreConnection _connection = new(store);
 
     /// <summary>
     /// Runs a transaction that excludes all other placement transactions in the cluster, so what it reads stays valid
@@ -17,7 +17,7 @@ internal sealed class MediaRoomStore(StoreAddress store) : IAsyncDisposable
     /// <exception cref="StoreUnavailableException">
     /// The database is unavailable, or another writer held the lock for too long. The transaction may have committed.
     /// </exception>
-    public Task<T> RunAloneAsync<T>(Func<StoreSession, Task<T>> work) =>
+    public Task<T> RunExclusiveAsync<T>(Func<StoreSession, Task<T>> work) =>
         _connection.TransactAsync(async db =>
         {
             foreach (var statement in store.Sql.RunAloneOn(store.Table(PlacementSchema.Rooms)))

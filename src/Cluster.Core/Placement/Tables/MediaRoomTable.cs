@@ -73,7 +73,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     public async Task WriteAsync(MediaRoom room, DateTimeOffset now)
     {
         var homes = new HomeTable(store, db, HomeTable.Conference);
-        await homes.KeepAsync($"SELECT conference FROM {_rooms}").ConfigureAwait(false);
+        await homes.DeleteAllExceptAsync($"SELECT conference FROM {_rooms}").ConfigureAwait(false);
         await homes.WriteAsync(new Home(room.Conference, room.Node, room.IncarnationId, "")).ConfigureAwait(false);
         await WriteRoomAsync(room, now).ConfigureAwait(false);
         await Parts.WriteAsync(room.Conference, room.Parts).ConfigureAwait(false);
@@ -97,20 +97,20 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
             ("conference", room.Conference),
             ("node", room.Node),
             ("life", room.IncarnationId),
-            ("people", room.People),
+            ("people", room.ExpectedParticipants),
             ("announced", room.IsAnnounced ? 1 : 0),
-            ("reserved", room.Reserved),
+            ("reserved", room.ReservedUnits),
             ("zones", room.Zones.ToString()),
             ("reason", room.Reason),
             ("now", now.ToUnixTimeMilliseconds()),
-            ("present", room.Present),
+            ("present", room.PresentUnits),
             ("opened", room.OpenedAt?.ToUnixTimeMilliseconds() ?? 0),
-            ("mostPeople", room.MostPeople),
-            ("most", room.Most)
+            ("mostPeople", room.PeakParticipants),
+            ("most", room.PeakUnits)
         );
 
     /// <summary>Writes the columns that a node's report changes.</summary>
-    public Task WriteSeenAsync(MediaRoom room) =>
+    public Task WriteReportedUseAsync(MediaRoom room) =>
         db.RunAsync(
             $"""
             UPDATE {_rooms}
@@ -118,10 +118,10 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
             WHERE conference = @conference
             """,
             ("conference", room.Conference),
-            ("present", room.Present),
+            ("present", room.PresentUnits),
             ("opened", room.OpenedAt?.ToUnixTimeMilliseconds() ?? 0),
-            ("mostPeople", room.MostPeople),
-            ("most", room.Most)
+            ("mostPeople", room.PeakParticipants),
+            ("most", room.PeakUnits)
         );
 
     public async Task DeleteAsync(string conference)
@@ -135,7 +135,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     /// Deletes the rooms that were placed more than a day ago and are empty or on a downed node. Their conferences have
     /// ended, or will ask for a room again.
     /// </summary>
-    public Task DeleteLostAsync(DateTimeOffset now) =>
+    public Task DeleteStaleRoomsAsync(DateTimeOffset now) =>
         db.RunAsync(
             $"""
             DELETE FROM {_rooms}
@@ -179,7 +179,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
     }
 
     /// <summary>Deletes the series that have not been updated for a year.</summary>
-    public Task DeleteForgottenAsync(DateTimeOffset now) =>
+    public Task DeleteStaleSeriesAsync(DateTimeOffset now) =>
         db.RunAsync(
             $"DELETE FROM {_series} WHERE learned_at < @before",
             ("before", now.AddDays(-365).ToUnixTimeMilliseconds())
@@ -197,7 +197,7 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
             """,
             ("series", series),
             ("conferences", size.Count),
-            ("people", size.People),
+            ("people", size.Participants),
             ("units", size.Units),
             ("now", now.ToUnixTimeMilliseconds())
         );
@@ -208,16 +208,16 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
             Conference = row.GetString(0),
             Node = row.GetString(1),
             IncarnationId = row.GetInt64(2),
-            People = row.GetInt32(3),
+            ExpectedParticipants = row.GetInt32(3),
             IsAnnounced = row.GetInt32(11) != 0,
-            Reserved = row.GetDouble(4),
+            ReservedUnits = row.GetDouble(4),
             PlacedAt = FromUnixMs(row.GetInt64(12)),
-            Zones = PeopleByZone.Parse(row.GetString(5)),
+            Zones = ZoneDistribution.Parse(row.GetString(5)),
             Reason = row.GetString(6),
-            Present = row.GetDouble(7),
+            PresentUnits = row.GetDouble(7),
             OpenedAt = row.GetInt64(8) is > 0 and var opened ? FromUnixMs(opened) : null,
-            MostPeople = row.GetInt32(9),
-            Most = row.GetDouble(10),
+            PeakParticipants = row.GetInt32(9),
+            PeakUnits = row.GetDouble(10),
         };
 
     private static DateTimeOffset FromUnixMs(long milliseconds) =>

@@ -37,7 +37,7 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     /// Returns the Mbit/s that a conference's server sends to the participants in another zone, each of whom receives
     /// all audio streams and up to nine videos.
     /// </summary>
-    public static double Mbit(int participants, PeopleByZone zones, string other) =>
+    public static double Mbit(int participants, ZoneDistribution zones, string other) =>
         zones.ShareOf(other) * MediaUse.Expected(participants).ReceivedIn(MediaUse.Expected(participants)).Mbit;
 
     /// <summary>Returns the Mbit/s on the link between two zones, in both directions together.</summary>
@@ -46,14 +46,18 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     public static double Carried((string One, string Other) link, IEnumerable<(string Zone, MediaRoom Room)> rooms) =>
         rooms.Sum(placed =>
             placed.Room.Parts.IsEmpty
-                ? TrafficOn(placed.Zone, other => Mbit(placed.Room.People, placed.Room.Zones, other), link)
+                ? TrafficOn(
+                    placed.Zone,
+                    other => Mbit(placed.Room.ExpectedParticipants, placed.Room.Zones, other),
+                    link
+                )
                 : placed.Room.Parts.Sum(part =>
                     TrafficOn(part.Zone, other => part.Traffic.GetValueOrDefault(other), link)
                 )
         );
 
     /// <summary>Returns the rejection reason if a link cannot carry this traffic, or null if it can.</summary>
-    public string? Overloaded((string One, string Other) link, double mbit) =>
+    public string? FindOverload((string One, string Other) link, double mbit) =>
         Capacities.TryGetValue(Key(link.One, link.Other), out var capacity) && mbit > capacity
             ? string.Create(
                 CultureInfo.InvariantCulture,
@@ -70,10 +74,10 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     /// <param name="participants">The expected number of participants.</param>
     /// <param name="zones">The participants' zones.</param>
     /// <param name="rooms">All placed rooms, each with the zone of its node.</param>
-    public string? Overloaded(
+    public string? FindOverload(
         string zone,
         int participants,
-        PeopleByZone zones,
+        ZoneDistribution zones,
         IEnumerable<(string Zone, MediaRoom Room)> rooms
     )
     {
@@ -82,7 +86,7 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
             if (other == zone || !Capacities.ContainsKey(Key(zone, other)))
                 continue;
             if (
-                Overloaded((zone, other), Carried((zone, other), rooms) + Mbit(participants, zones, other)) is
+                FindOverload((zone, other), Carried((zone, other), rooms) + Mbit(participants, zones, other)) is
                 { } rejection
             )
                 return rejection;

@@ -13,7 +13,7 @@ namespace ActorCluster.Rooms;
 /// conversation only hides it, and is not an event. So the database is queried for users who have hidden it: at the
 /// first message after the actor starts, and at the first after a leave. Other messages need no query.
 /// </remarks>
-internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, JournalStore store)
+internal sealed class ConversationNotices(string room, RoomActorSetup setup, JournalStore store)
 {
     /// <summary>
     /// For each user who left since the last message, the room's newest event at that time. The node that handled the
@@ -23,13 +23,13 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
     private bool _mayBeHidden = true;
 
     /// <summary>Creates an instance; null for a room that is not a direct conversation.</summary>
-    public static ConversationNotices? Of(string room, RoomOwnerSetup setup, JournalStore store) =>
+    public static ConversationNotices? Of(string room, RoomActorSetup setup, JournalStore store) =>
         RoomKey.KindOf(room) == RoomKind.Direct ? new(room, setup, store) : null;
 
     /// <summary>
     /// Called after the room has decided on a command. <paramref name="head"/> is the room's newest event.
     /// </summary>
-    public void Decided(RoomCommand command, long head)
+    public void OnDecided(RoomCommand command, long head)
     {
         if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User))
             _leftAt[command.User] = head;
@@ -37,12 +37,12 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
             _mayBeHidden = true; // A join through a 0.2.1 node leaves it hidden.
     }
 
-    public void Committed(StoredEvent stored, long seq)
+    public void OnCommitted(StoredEvent stored, long seq)
     {
         // Without a command id, a message has made its author a member. After a join command, the node that handled it
         // notifies the user.
         if (stored.Event is CreatedEvent or JoinedEvent && stored.Command == default)
-            setup.Notice(stored.Event.User);
+            setup.NotifyRoomsChanged(stored.Event.User);
         switch (stored.Event)
         {
             case CreatedEvent:
@@ -50,7 +50,7 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
                 _mayBeHidden = false;
                 break;
             case BlockedEvent blocked: // The other user's invitations disappear from the list, or reappear.
-                setup.Notice(blocked.User);
+                setup.NotifyRoomsChanged(blocked.User);
                 break;
             case SaidEvent when _mayBeHidden || _leftAt.Count > 0:
                 var left = _leftAt.Where(leave => leave.Value < seq).Select(leave => leave.Key).ToList();
@@ -68,21 +68,21 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
     private async Task UnhideAsync(long seq, List<string> left)
     {
         var conversations = setup.Journal.Conversations;
-        IReadOnlyList<string> hiders = RoomKey.PeopleOf(room);
+        IReadOnlyList<string> hiders = RoomKey.UsersOf(room);
         try
         {
-            hiders = await conversations.HidersAsync(room, seq).ConfigureAwait(false);
+            hiders = await conversations.UsersWhoHidAsync(room, seq).ConfigureAwait(false);
             // The new message alone makes lists show the conversation, but only until the retention deletes it.
             foreach (var user in hiders)
                 await store
                     .WriteAsync(new StatementWork(conversations.Show(room, user, seq), CancellationToken.None))
                     .ConfigureAwait(false);
         }
-        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {
             // Both users may then be notified. A needless notification does no harm.
         }
         foreach (var user in hiders.Union(left))
-            setup.Notice(user);
+            setup.NotifyRoomsChanged(user);
     }
 }

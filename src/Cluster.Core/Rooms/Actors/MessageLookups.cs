@@ -32,7 +32,7 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
 
     /// <summary>
     /// Starts the next lookup, unless one is running or the previous command is uncommitted. The actor then receives a
-    /// <see cref="Found"/>.
+    /// <see cref="Result"/>.
     /// </summary>
     public void ReadNext(long committed)
     {
@@ -40,29 +40,31 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
             return;
         _isReading = true;
         ReadAsync(next.Call.Command)
-            .PipeTo(actor, actor, failure: cause => new Found(next.Call.Command) { Cause = cause });
+            .PipeTo(actor, actor, failure: cause => new Result(next.Call.Command) { Cause = cause });
     }
 
-    /// <summary>Dequeues the oldest call, which is the one that a <see cref="Found"/> belongs to.</summary>
+    /// <summary>Dequeues the oldest call, which is the one that a <see cref="Result"/> belongs to.</summary>
     public bool TryTake(out (RoomCall Call, IActorRef Caller) oldest)
     {
         _isReading = false;
         return _waiting.TryDequeue(out oldest);
     }
 
-    private async Task<Found> ReadAsync(RoomCommand command)
+    private async Task<Result> ReadAsync(RoomCommand command)
     {
         if (command is SayCommand say)
-            return new Found(
+            return new Result(
                 say with
                 {
-                    Found = await journal.Files.WaitingAsync(room, say.User, say.Files).ConfigureAwait(false),
+                    AttachableFiles = await journal
+                        .Files.FindAttachableAsync(room, say.User, say.Files)
+                        .ConfigureAwait(false),
                 }
             );
         var change = (ChangeCommand)command;
-        var row = await journal.FindAsync(room, change.Of).ConfigureAwait(false);
+        var row = await journal.FindAsync(room, change.MessageSeq).ConfigureAwait(false);
         change = change with { Original = row?.Event as SaidEvent };
-        return new Found(change is EndStreamCommand end ? await WithDraftAsync(end).ConfigureAwait(false) : change)
+        return new Result(change is EndStreamCommand end ? await WithDraftAsync(end).ConfigureAwait(false) : change)
         {
             Message = row,
         };
@@ -70,7 +72,7 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
 
     private async Task<EndStreamCommand> WithDraftAsync(EndStreamCommand end)
     {
-        if (await journal.Drafts.FindAsync(room, end.Of).ConfigureAwait(false) is [var draft])
+        if (await journal.Drafts.FindAsync(room, end.MessageSeq).ConfigureAwait(false) is [var draft])
             end = end with { Draft = draft };
         if (end is not { How: ChatRooms.StreamState.Stopped, Original.Reply: > 0 })
             return end;
@@ -80,7 +82,7 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
 
     /// <summary>The result of a lookup.</summary>
     /// <param name="Command">The command, completed with the data that was looked up.</param>
-    public sealed record Found(RoomCommand Command) : INoSerializationVerificationNeeded, IDeadLetterSuppression
+    public sealed record Result(RoomCommand Command) : INoSerializationVerificationNeeded, IDeadLetterSuppression
     {
         /// <summary>The row of the message that is to change; null for none.</summary>
         public StoredEvent? Message { get; init; }

@@ -12,7 +12,7 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal abstract class RoomActor : EntityActor
 {
-    private readonly RoomOwnerSetup _setup;
+    private readonly RoomActorSetup _setup;
     private readonly RoomJournal _journal;
     private readonly RoomMemory _memory;
     private readonly ConversationNotices? _conversation;
@@ -23,10 +23,10 @@ internal abstract class RoomActor : EntityActor
     /// <param name="room">The room's key.</param>
     /// <param name="setup">The dependencies that all rooms on this node share.</param>
     /// <param name="rules">The rules for this kind of room, in their initial state.</param>
-    protected RoomActor(string room, RoomOwnerSetup setup, IRoomRules rules)
+    protected RoomActor(string room, RoomActorSetup setup, IRoomRules rules)
         : this(room, setup, new RoomMemory(rules)) { }
 
-    private RoomActor(string room, RoomOwnerSetup setup, RoomMemory memory)
+    private RoomActor(string room, RoomActorSetup setup, RoomMemory memory)
         : base(room, RoomJournal.IdOf(room), setup.Entities, memory)
     {
         _setup = setup;
@@ -49,12 +49,12 @@ internal abstract class RoomActor : EntityActor
             case RoomCall call:
                 Execute(call, sender);
                 break;
-            case MessageLookups.Found found:
+            case MessageLookups.Result found:
                 Execute(found);
                 break;
             case RoomQuery query when Admit(query, sender):
-                var status = _memory.Standing(query.User, query.WithState, query.Part);
-                ReplyAfterConfirmation(sender, new EntityAnswer(query.Number, status));
+                var status = _memory.StatusOf(query.User, query.WithState, query.Part);
+                ReplyAfterConfirmation(sender, new CallReply(query.Number, status));
                 break;
             case RoomTyping typing when _memory.MayType(typing.User):
                 Outbox.Broadcast(typing);
@@ -90,35 +90,35 @@ internal abstract class RoomActor : EntityActor
         foreach (var change in committed.Changes)
         {
             if (change.User.Length > 0 && change.User != committed.Event.User)
-                _setup.Notice(change.User);
+                _setup.NotifyRoomsChanged(change.User);
             foreach (var user in change.Affected ?? [])
-                _setup.Notice(user);
+                _setup.NotifyRoomsChanged(user);
         }
 
-        _conversation?.Committed(committed, seq);
-        if (committed.Dropped.Count > 0)
-            _ = _journal.Files.DropAsync(committed.Dropped);
+        _conversation?.OnCommitted(committed, seq);
+        if (committed.DeletedFiles.Count > 0)
+            _ = _journal.Files.DropAsync(committed.DeletedFiles);
         _lookups?.ReadNext(seq);
     }
 
     protected sealed override void OnRejecting(EntityFailure reason)
     {
         while (_lookups is not null && _lookups.TryTake(out var next))
-            Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, reason));
+            Outbox.Reply(next.Caller, CallReply.Failed(next.Call.Number, reason));
     }
 
     /// <summary>Executes a command that the room issues itself. It has no caller and no reply.</summary>
-    protected void Act(RoomCommand command, StoredEvent? message = null)
+    protected void ExecuteOwn(RoomCommand command, StoredEvent? message = null)
     {
-        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored)
+        if (IsServing() && _memory.HandleOwn(command, NowUnixMs) is { } stored)
             Write(WithRows(stored, _memory.Head, message));
     }
 
     /// <summary>
-    /// Like <see cref="Act"/>, after the message has been looked up. The command is dropped if the lookup fails or its
-    /// queue is full.
+    /// Like <see cref="ExecuteOwn"/>, after the message has been looked up. The command is dropped if the lookup fails
+    /// or its queue is full.
     /// </summary>
-    protected void ActOnMessage(ChangeCommand change)
+    protected void ExecuteOwnChange(ChangeCommand change)
     {
         if (_lookups?.Has(change) != true)
             LookUp(new RoomCall(Key, 0, change, default, EntityCall.Unordered), ActorRefs.Nobody);
@@ -137,22 +137,22 @@ internal abstract class RoomActor : EntityActor
         }
 
         var text = $"{Description} has {MessageLookups.WaitingMax} pending changes of messages. Retry later.";
-        Outbox.Answer(caller, EntityAnswer.Failed(call.Number, new EntityFailure(HostFailure.Busy, text)));
+        Outbox.Reply(caller, CallReply.Failed(call.Number, new EntityFailure(HostFailure.Busy, text)));
     }
 
-    private void Execute(MessageLookups.Found found)
+    private void Execute(MessageLookups.Result found)
     {
         if (_lookups is null || !_lookups.TryTake(out var next))
             return;
         if (found.Cause is { } cause)
         {
-            Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, EntityFailure.OfStore(cause)));
+            Outbox.Reply(next.Caller, CallReply.Failed(next.Call.Number, EntityFailure.OfStore(cause)));
         }
         else
         {
             var command = WithMemory(found.Command);
             if (next.Caller.IsNobody())
-                Act(command, found.Message);
+                ExecuteOwn(command, found.Message);
             else
                 Execute(next.Call with { Command = command }, next.Caller, found.Message);
             _lookups.DecidedAt = _memory.Head;
@@ -168,15 +168,15 @@ internal abstract class RoomActor : EntityActor
     {
         if (!Admit(call, caller))
             return;
-        var turn = _memory.Take(call.Command, call.Id, call.After, NowUnixMs);
-        _conversation?.Decided(call.Command, _memory.Head);
-        var reply = new EntityAnswer(call.Number, turn.Reply, turn.Failure);
+        var turn = _memory.Handle(call.Command, call.Id, call.After, NowUnixMs);
+        _conversation?.OnDecided(call.Command, _memory.Head);
+        var reply = new CallReply(call.Number, turn.Reply, turn.Failure);
         if (turn.Stored is { } stored)
         {
-            if (turn.Several is null)
+            if (turn.AllEvents is null)
                 Write(WithRows(stored, _memory.Head, message));
             else
-                foreach (var each in turn.Several)
+                foreach (var each in turn.AllEvents)
                     Write(WithRows(each, _memory.Head, message: null));
             ReplyAfterCommit(
                 caller,
@@ -184,7 +184,7 @@ internal abstract class RoomActor : EntityActor
                 writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent
             );
         }
-        else if (turn.IsSure)
+        else if (turn.NeedsNoConfirmation)
         {
             ReplyAfterCommit(caller, reply);
         }
@@ -198,10 +198,10 @@ internal abstract class RoomActor : EntityActor
     private StoredEvent WithRows(StoredEvent stored, long seq, StoredEvent? message)
     {
         stored = WithRoomRows(stored, seq, message);
-        return _journal.Drafts.With(Key, stored.Event, seq, message?.Event) is { } draft
+        return _journal.Drafts.StatementFor(Key, stored.Event, seq, message?.Event) is { } draft
             ? stored with
             {
-                Beside = [.. stored.Beside, draft],
+                ExtraStatements = [.. stored.ExtraStatements, draft],
             }
             : stored;
     }
@@ -217,25 +217,25 @@ internal abstract class RoomActor : EntityActor
             var rewritten = message with
             {
                 Event = changed.Apply(original, seq),
-                Mark = changed.RemovesText ? 0 : message.Mark,
+                Fingerprint = changed.RemovesText ? 0 : message.Fingerprint,
             };
-            var rewrite = _journal.Rows.Rewrite(Key, changed.Of, rewritten);
+            var rewrite = _journal.Rows.Rewrite(Key, changed.MessageSeq, rewritten);
             return changed is DeletedEvent && original.Files.Count > 0
                 ? stored with
                 {
-                    Beside = [rewrite, _journal.Files.Delete(Key, changed.Of)],
-                    Dropped = original.Files,
+                    ExtraStatements = [rewrite, _journal.Files.Delete(Key, changed.MessageSeq)],
+                    DeletedFiles = original.Files,
                 }
                 : stored with
                 {
-                    Beside = [rewrite],
+                    ExtraStatements = [rewrite],
                 };
         }
 
-        var rows = _journal.Rows.With(Key, stored, seq);
+        var rows = _journal.Rows.StatementsFor(Key, stored, seq);
         if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
-            return stored with { Beside = [_journal.Files.Say(Key, seq, files), .. rows] };
-        return rows.Count > 0 ? stored with { Beside = rows } : stored;
+            return stored with { ExtraStatements = [_journal.Files.Attach(Key, seq, files), .. rows] };
+        return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;
     }
 
     /// <summary>The retention runs at most once for each <see cref="SnapshotRule.TailMax"/> events.</summary>
@@ -252,7 +252,7 @@ internal abstract class RoomActor : EntityActor
         if (!_setup.Retention.IsSet)
             return;
         _journal
-            .RetiredAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
+            .FindDeletableAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
             .PipeTo(Self, Self, upTo => new DeletableEvents(upTo), _ => new DeletableEvents(0));
     }
 

@@ -22,7 +22,7 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <summary>
     /// Maps room names of the classic engine to keys, for names that have the same normal form as another.
     /// </summary>
-    IReadOnlyDictionary<string, string> FormerNames { get; }
+    IReadOnlyDictionary<string, string> ClassicNames { get; }
 
     /// <summary>
     /// Sends a command to its room, and retries it with the same id until there is a reply. Its effect is durable when
@@ -65,20 +65,20 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <summary>
     /// Stores a member's read position, and notifies their connections. Returns false if the database is unavailable.
     /// </summary>
-    Task<bool> MarkReadAsync(ReadMark position);
+    Task<bool> MarkReadAsync(ReadPositionUpdate position);
 
     /// <summary>
     /// Notifies a user's connections that their list of rooms has changed. The notification may get lost.
     /// </summary>
-    void Notice(string user);
+    void NotifyRoomsChanged(string user);
 
     /// <summary>Notifies the room's subscribers that a member is typing. The notification may get lost.</summary>
-    void Type(string room, string user);
+    void NotifyTyping(string room, string user);
 
     /// <summary>
     /// Asks a room to send the whole text of a message that is being streamed. The request may get lost.
     /// </summary>
-    void AskForDraft(string room, long of);
+    void AskForDraft(string room, long messageSeq);
 
     /// <summary>
     /// Raised for a user who is connected to this node and whose list of rooms has changed. A notification may get
@@ -90,7 +90,7 @@ internal interface IRoomHost : IEntitySubscriptions
     /// Raised for the read positions that any node has stored, whether or not their users are connected here. A
     /// notification may get lost.
     /// </summary>
-    event Action<ReadMark>? MarkedRead;
+    event Action<ReadPositionUpdate>? MarkedRead;
 
     /// <summary>
     /// Raised when a user's rows were erased. A handler must drop its cached data of that user before it returns.

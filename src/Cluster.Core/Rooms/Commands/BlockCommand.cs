@@ -10,7 +10,7 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal sealed record BlockCommand(string User, bool IsOff = false) : RoomCommand(User)
 {
-    public override uint Mark => MarkOf(IsOff ? "unblock" : "block");
+    public override uint ContentFingerprint => ComputeFingerprint(IsOff ? "unblock" : "block");
 
     public override RoomEffects Effects => RoomEffects.None;
 

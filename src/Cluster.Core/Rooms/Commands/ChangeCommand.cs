@@ -6,8 +6,8 @@ namespace ActorCluster.Rooms;
 /// A command about an earlier message. The room's actor looks the message up before the rules decide.
 /// </summary>
 /// <param name="User">The user who acts.</param>
-/// <param name="Of">The message's sequence number.</param>
-internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
+/// <param name="MessageSeq">The message's sequence number.</param>
+internal abstract record ChangeCommand(string User, long MessageSeq) : RoomCommand(User)
 {
     /// <summary>The message in its current state, as the actor has looked it up; null if there is none.</summary>
     public SaidEvent? Original { get; init; }
@@ -22,8 +22,8 @@ internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
 /// An event that changes an earlier message. The message's row in the journal is rewritten in the same commit.
 /// </summary>
 /// <param name="User">The user who changed it.</param>
-/// <param name="Of">The message's sequence number.</param>
-internal abstract record ChangedEvent(string User, long Of) : RoomEvent(User)
+/// <param name="MessageSeq">The message's sequence number.</param>
+internal abstract record ChangedEvent(string User, long MessageSeq) : RoomEvent(User)
 {
     /// <summary>
     /// Whether the change removes the message's previous text. Its fingerprint is then removed too, because a short

@@ -24,7 +24,7 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     /// <inheritdoc cref="JoinCommand.Device" />
     public ulong Device { get; init; }
 
-    public override uint Mark => MarkOf("create");
+    public override uint ContentFingerprint => ComputeFingerprint("create");
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 

@@ -5,15 +5,15 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Rooms;
 
 /// <summary>Deletes the user's own message or, for a moderator, any message.</summary>
-internal sealed record DeleteCommand(string User, long Of) : ChangeCommand(User, Of)
+internal sealed record DeleteCommand(string User, long MessageSeq) : ChangeCommand(User, MessageSeq)
 {
-    public override uint Mark => MarkOf("delete", number: Of);
+    public override uint ContentFingerprint => ComputeFingerprint("delete", number: MessageSeq);
 
     public override Rejection? Validate(RoomKind kind) => null;
 }
 
 /// <summary>A message was deleted, which removes its text, data, reactions and files.</summary>
-internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, Of)
+internal sealed record DeletedEvent(string User, long MessageSeq) : ChangedEvent(User, MessageSeq)
 {
     public override string Kind => "deleted";
 
@@ -33,17 +33,22 @@ internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, O
         };
     }
 
-    public override EventFacts Describe() => new(RoomEntryKind.Deleted) { Of = Of };
+    public override EventFacts Describe() => new(RoomEntryKind.Deleted) { MessageSeq = MessageSeq };
 }
 
 internal sealed class DeleteCodec : IRoomCodec
 {
     public void Register(RoomCodecs codecs)
     {
-        codecs.Command<DeleteCommand>(8, "Delete", delete => new() { Of = delete.Of }, wire => new(wire.User, wire.Of));
+        codecs.Command<DeleteCommand>(
+            8,
+            "Delete",
+            delete => new() { Of = delete.MessageSeq },
+            wire => new(wire.User, wire.Of)
+        );
         codecs.Event<DeletedEvent>(
             RoomWire.Deleted,
-            deleted => new() { Of = deleted.Of },
+            deleted => new() { Of = deleted.MessageSeq },
             wire => new(wire.User, wire.Of)
         );
     }

@@ -5,12 +5,12 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Rooms;
 
 /// <summary>Replaces the text of the user's own message. With an empty user, it edits a system message.</summary>
-internal sealed record EditCommand(string User, long Of, string Text) : ChangeCommand(User, Of)
+internal sealed record EditCommand(string User, long MessageSeq, string Text) : ChangeCommand(User, MessageSeq)
 {
     /// <summary>The message's new data; empty to keep the current data.</summary>
     public string Data { get; init; } = "";
 
-    public override uint Mark => MarkOf("edit", Text, Data, Of);
+    public override uint ContentFingerprint => ComputeFingerprint("edit", Text, Data, MessageSeq);
 
     public override string? Capability =>
         User.Length == 0 ? StreamCodec.Capability
@@ -27,12 +27,12 @@ internal sealed record EditCommand(string User, long Of, string Text) : ChangeCo
 
 /// <summary>A message's text was replaced.</summary>
 /// <param name="User">The message's author.</param>
-/// <param name="Of">The message's sequence number.</param>
+/// <param name="MessageSeq">The message's sequence number.</param>
 /// <param name="Text">
 /// The new text; null if another change followed. The journal keeps a text only in the message's own row, so that it
 /// can be deleted.
 /// </param>
-internal sealed record EditedEvent(string User, long Of, string? Text) : ChangedEvent(User, Of)
+internal sealed record EditedEvent(string User, long MessageSeq, string? Text) : ChangedEvent(User, MessageSeq)
 {
     /// <summary>The message's new data; empty if it has none, or if <see cref="Text"/> is null.</summary>
     public string Data { get; init; } = "";
@@ -78,7 +78,7 @@ internal sealed record EditedEvent(string User, long Of, string? Text) : Changed
     public override EventFacts Describe() =>
         new(RoomEntryKind.Edited)
         {
-            Of = Of,
+            MessageSeq = MessageSeq,
             Text = Text,
             Data = Data,
             Stream = Stream,
@@ -95,7 +95,7 @@ internal sealed class EditCodec : IRoomCodec
             edit =>
                 new()
                 {
-                    Of = edit.Of,
+                    Of = edit.MessageSeq,
                     Text = edit.Text,
                     Data = edit.Data,
                 },
@@ -105,10 +105,10 @@ internal sealed class EditCodec : IRoomCodec
             RoomWire.Edited,
             edited =>
                 edited.Text is null
-                    ? new() { Of = edited.Of, Stream = (int)edited.Stream }
+                    ? new() { Of = edited.MessageSeq, Stream = (int)edited.Stream }
                     : new()
                     {
-                        Of = edited.Of,
+                        Of = edited.MessageSeq,
                         Stream = (int)edited.Stream,
                         Text = edited.Text,
                         Data = edited.Data,

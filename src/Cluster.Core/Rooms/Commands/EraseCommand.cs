@@ -8,7 +8,7 @@ namespace ActorCluster.Rooms;
 /// The rights that a user id has gained in a room since its user was erased. The numbers are sent between nodes.
 /// </summary>
 [Flags]
-internal enum Gains
+internal enum GainedRights
 {
     None = 0,
 
@@ -34,17 +34,17 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
     /// <summary>
     /// The rights that belong to a later user of the id, because they were gained after <see cref="UpTo"/>.
     /// </summary>
-    public Gains Kept { get; init; }
+    public GainedRights Kept { get; init; }
 
-    public override uint Mark => MarkOf("erase", number: UpTo);
+    public override uint ContentFingerprint => ComputeFingerprint("erase", number: UpTo);
 
-    public bool Keeps(Gains any) => (Kept & any) != 0;
+    public bool Keeps(GainedRights any) => (Kept & any) != 0;
 
     /// <summary>
     /// Returns whether a membership belongs to a later user of the id. It may have begun after <see cref="Kept"/> was
     /// read from the journal.
     /// </summary>
-    public bool KeepsMembership(long since) => Keeps(Gains.Membership) || (UpTo > 0 && since > UpTo);
+    public bool KeepsMembership(long since) => Keeps(GainedRights.Membership) || (UpTo > 0 && since > UpTo);
 }
 
 /// <summary>The user was erased, and the room has dropped the rights that would outlive a leave.</summary>
@@ -71,7 +71,7 @@ internal sealed class EraseCodec : IRoomCodec
             30,
             "Erase",
             erase => new() { Of = erase.UpTo, Act = (int)erase.Kept },
-            wire => new(wire.User) { UpTo = wire.Of, Kept = (Gains)wire.Act },
+            wire => new(wire.User) { UpTo = wire.Of, Kept = (GainedRights)wire.Act },
             Capability
         );
         codecs.Event<ErasedEvent>(

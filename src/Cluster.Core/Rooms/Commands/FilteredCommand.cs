@@ -8,7 +8,7 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal sealed record FilteredCommand(string User) : RoomCommand(User)
 {
-    public override uint Mark => MarkOf("filtered");
+    public override uint ContentFingerprint => ComputeFingerprint("filtered");
 }
 
 internal sealed class FilteredCodec : IRoomCodec

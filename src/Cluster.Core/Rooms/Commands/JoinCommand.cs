@@ -21,7 +21,7 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// <summary>The generation of the guest link that the user followed; null for a user of the application.</summary>
     public long? GuestLink { get; init; }
 
-    public override uint Mark => MarkOf("join");
+    public override uint ContentFingerprint => ComputeFingerprint("join");
 
     /// <summary>
     /// Includes reading, because on a WebSocket a join also subscribes, and a join must have the same outcome on every

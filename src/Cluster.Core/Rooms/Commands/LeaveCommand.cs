@@ -7,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// <summary>Ends a membership, or declines an invitation.</summary>
 internal sealed record LeaveCommand(string User) : RoomCommand(User)
 {
-    public override uint Mark => MarkOf("leave");
+    public override uint ContentFingerprint => ComputeFingerprint("leave");
 
     public override RoomEffects Effects => RoomEffects.None;
 }

@@ -14,7 +14,7 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
     /// <summary>Whether an invitation replaces the user's current one, which is hidden from them.</summary>
     public bool Renews { get; init; }
 
-    public override uint Mark => MarkOf("manage", Text, Whom, (long)Act);
+    public override uint ContentFingerprint => ComputeFingerprint("manage", Text, Whom, (long)Act);
 
     public override RoomEffects Effects => Act == RoomAct.Invite ? RoomEffects.Invite : RoomEffects.Moderate;
 

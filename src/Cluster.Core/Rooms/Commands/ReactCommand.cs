@@ -5,9 +5,11 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Rooms;
 
 /// <summary>Adds an emoji to a message or, with <c>IsOff</c>, removes it.</summary>
-internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsOff = false) : ChangeCommand(User, Of)
+internal sealed record ReactCommand(string User, long MessageSeq, string Emoji, bool IsOff = false)
+    : ChangeCommand(User, MessageSeq)
 {
-    public override uint Mark => MarkOf(IsOff ? "unreact" : "react", Emoji, number: Of);
+    public override uint ContentFingerprint =>
+        ComputeFingerprint(IsOff ? "unreact" : "react", Emoji, number: MessageSeq);
 
     public override int TextLength => Emoji.Length;
 
@@ -22,7 +24,8 @@ internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsO
 }
 
 /// <summary>The user added an emoji to a message or, with <c>IsOff</c>, removed it.</summary>
-internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsOff) : ChangedEvent(User, Of)
+internal sealed record ReactedEvent(string User, long MessageSeq, string Emoji, bool IsOff)
+    : ChangedEvent(User, MessageSeq)
 {
     public override string Kind => "reacted";
 
@@ -47,7 +50,7 @@ internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsO
     public override EventFacts Describe() =>
         new(RoomEntryKind.Reacted)
         {
-            Of = Of,
+            MessageSeq = MessageSeq,
             Text = Emoji.Length > 0 ? Emoji : null,
             IsOff = IsOff,
         };
@@ -66,7 +69,7 @@ internal sealed class ReactCodec : IRoomCodec
             react =>
                 new()
                 {
-                    Of = react.Of,
+                    Of = react.MessageSeq,
                     Text = react.Emoji,
                     Off = react.IsOff,
                 },
@@ -77,7 +80,7 @@ internal sealed class ReactCodec : IRoomCodec
             reacted =>
                 new()
                 {
-                    Of = reacted.Of,
+                    Of = reacted.MessageSeq,
                     Text = reacted.Emoji,
                     Off = reacted.IsOff,
                 },

@@ -14,7 +14,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     public IReadOnlyList<string> Files { get; init; } = [];
 
     /// <summary>Those of <see cref="Files"/> that the user may attach. The room's actor looks them up.</summary>
-    public IReadOnlyList<RoomFile> Found { get; init; } = [];
+    public IReadOnlyList<RoomFile> AttachableFiles { get; init; } = [];
 
     /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
     public string Type { get; init; } = "";
@@ -29,8 +29,8 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 
     public bool IsSystem => User.Length == 0;
 
-    public override uint Mark =>
-        MarkOf(
+    public override uint ContentFingerprint =>
+        ComputeFingerprint(
             IsStreamed ? "stream" : "say",
             Text,
             HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files),
@@ -60,7 +60,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
         new(User, Text)
         {
             Reply = Reply,
-            Files = Found,
+            Files = AttachableFiles,
             Type = Type,
             Data = Data,
             Stream = IsStreamed ? StreamState.Open : StreamState.None,

@@ -7,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// <summary>Replaces the room's type and data.</summary>
 internal sealed record SetDataCommand(string User, string Type, string Data) : RoomCommand(User)
 {
-    public override uint Mark => MarkOf("data", Data, Type);
+    public override uint ContentFingerprint => ComputeFingerprint("data", Data, Type);
 
     public override int TextLength => Type.Length + Data.Length;
 

@@ -6,10 +6,10 @@ namespace ActorCluster.Rooms;
 /// <param name="Item">The message.</param>
 internal sealed record JournalMessage(long Position, string Id, RoomItem Item)
 {
-    public SaidEvent Said => (SaidEvent)Item.Event;
+    public SaidEvent Content => (SaidEvent)Item.Event;
 
     /// <summary>The sequence number of the event that last set the message's text.</summary>
-    public long WrittenAt => Math.Max(Item.Seq, Said.EditedBy);
+    public long WrittenAt => Math.Max(Item.Seq, Content.EditedBy);
 }
 
 /// <summary>A mention of a user in a message.</summary>

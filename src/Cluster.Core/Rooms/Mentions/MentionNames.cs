@@ -27,9 +27,9 @@ internal sealed class MentionNames
     public static string Fold(string text)
     {
         var folded = new StringBuilder(text.Length);
-        foreach (var rune in NameForm.Of(text).EnumerateRunes())
+        foreach (var rune in NameForm.Normalize(text).EnumerateRunes())
             folded.Append(Fold(rune).ToString());
-        return NameForm.Of(folded.ToString()); // Some letters are composed only in lower case.
+        return NameForm.Normalize(folded.ToString()); // Some letters are composed only in lower case.
     }
 
     /// <summary>Returns the users who have this folded name; null for none.</summary>

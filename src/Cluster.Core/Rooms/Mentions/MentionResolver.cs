@@ -61,13 +61,16 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         var byUser = members.ToDictionary(member => member.User, StringComparer.Ordinal);
         foreach (var message in messages)
         {
-            var candidates = MentionParser.CandidatesIn(message.Said.Text, all).Distinct().Select(user => byUser[user]);
+            var candidates = MentionParser
+                .CandidatesIn(message.Content.Text, all)
+                .Distinct()
+                .Select(user => byUser[user]);
             var present = candidates.Where(member => member.Since <= message.WrittenAt).ToList();
             if (present.Count == 0)
                 continue;
-            foreach (var user in MentionParser.UsersIn(message.Said.Text, NamesOf(present)))
+            foreach (var user in MentionParser.UsersIn(message.Content.Text, NamesOf(present)))
             {
-                if (user != message.Said.User)
+                if (user != message.Content.User)
                     yield return new Mention(message, user);
             }
         }
@@ -107,9 +110,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
             ("head", large.Head)
         );
         var joined = await reader
-            .ReadAsync(joins, row => RoomWire.ReadEvent(RoomWire.Joined, row.GetFieldValue<byte[]>(0)).Event.User)
+            .ReadAsync(joins, row => EventRow.At(row, RoomWire.Joined, 0).Decode().Event.User)
             .ConfigureAwait(false);
-        var users = room.SelectMany(message => MentionParser.CandidatesIn(message.Said.Text, large.Names))
+        var users = room.SelectMany(message => MentionParser.CandidatesIn(message.Content.Text, large.Names))
             .Union(joined)
             .ToList();
         if (users.Count == 0)

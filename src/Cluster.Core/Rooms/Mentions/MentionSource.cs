@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Text.Json.Nodes;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
-using Google.Protobuf;
 
 namespace ActorCluster.Rooms;
 
@@ -166,7 +165,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
                     var id = rows.GetString(1);
                     var item = RoomTraits.OfId(id).HasPlainMessages ? null : ItemOf(rows);
                     if (item?.Event is ChangedEvent change)
-                        edited.Add((id, change.Of));
+                        edited.Add((id, change.MessageSeq));
                     else if (item?.Event is SaidEvent posted && isRelevant(posted.Text))
                         messages[rows.GetInt64(0)] = new(rows.GetInt64(0), id, item);
                 }
@@ -178,7 +177,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         var changed = await FindAsync(edited).ConfigureAwait(false);
         foreach (var message in changed)
         {
-            if (isRelevant(message.Said.Text))
+            if (isRelevant(message.Content.Text))
                 messages[message.Position] = message;
             else
                 messages.Remove(message.Position);
@@ -187,15 +186,6 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         return new MentionChanges([.. messages.Values], changed.ConvertAll(message => message.Position));
     }
 
-    private static RoomItem? ItemOf(DbDataReader row)
-    {
-        try
-        {
-            return RoomWire.ReadEvent(row.GetString(3), row.GetFieldValue<byte[]>(4)).ToItem(row.GetInt64(2));
-        }
-        catch (InvalidProtocolBufferException)
-        {
-            return null;
-        }
-    }
+    private static RoomItem? ItemOf(DbDataReader row) =>
+        EventRow.At(row, 3).DecodeUnlessDamaged()?.ToItem(row.GetInt64(2));
 }

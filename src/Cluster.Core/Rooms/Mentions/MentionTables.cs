@@ -121,7 +121,7 @@ internal sealed class MentionTables(StoreAddress store)
             message.Id,
             message.Item.Seq,
             message.WrittenAt,
-            message.Said.User
+            message.Content.User
         );
     }
 }

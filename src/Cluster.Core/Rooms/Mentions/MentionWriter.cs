@@ -88,7 +88,7 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// Deletes the rows of expired messages and of ended memberships, in the next slice of the table.
     /// </summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task TidyAsync(CancellationToken stop)
+    public async Task CleanUpAsync(CancellationToken stop)
     {
         var slice = await _reader
             .ReadAsync(

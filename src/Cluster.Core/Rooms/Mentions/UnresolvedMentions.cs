@@ -51,7 +51,7 @@ internal sealed class UnresolvedMentions(
     /// <param name="user">The mentioned user.</param>
     /// <param name="rooms">The events to search: a span for each room, the most active room first.</param>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<MentionTail> OfAsync(string user, List<EventSpan> rooms)
+    public async Task<MentionTail> FindAsync(string user, List<EventSpan> rooms)
     {
         var began = time.GetTimestamp();
         var progress = new StoreStatement(
@@ -66,7 +66,7 @@ internal sealed class UnresolvedMentions(
             return new MentionTail(position, [], [], IsPartial: false);
 
         var ownNames = new MentionNames([
-            (await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, "")),
+            (await names.ReadAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, "")),
         ]);
         var afterOf = rooms.ToDictionary(room => room.Id, room => room.After);
         Dictionary<long, JournalMessage> found = [];

@@ -136,7 +136,7 @@ internal sealed class UserMentions
             .OfType<JournalMessage>()
             .Concat(tail.Found)
             .Where(message => message.Position >= floor && message.Position < before)
-            .Where(message => !message.Said.IsDeleted && message.Item.Seq >= readable[message.Id])
+            .Where(message => !message.Content.IsDeleted && message.Item.Seq >= readable[message.Id])
             .OrderByDescending(message => message.Position)
             .ToList();
         return found.Count > limit
@@ -148,7 +148,7 @@ internal sealed class UserMentions
     public async Task<List<string>> UnreadByAsync(string room, long seq)
     {
         var found = await _source.FindAsync([(RoomJournal.IdOf(room), seq)]).ConfigureAwait(false);
-        if (found is not [{ Said.IsDeleted: false } message])
+        if (found is not [{ Content.IsDeleted: false } message])
             return [];
 
         // The first column tells whether the table of mentions reflects the message's current text.
@@ -171,7 +171,7 @@ internal sealed class UserMentions
         var users = stored is [{ IsResolved: true }, ..]
             ? stored.Select(row => row.User).OfType<string>()
             : (await Resolver.ResolveAsync([message]).ConfigureAwait(false)).Select(mention => mention.User);
-        return await UnreadByAsync(room, seq, [.. users], notBlocking: message.Said.User).ConfigureAwait(false);
+        return await UnreadByAsync(room, seq, [.. users], notBlocking: message.Content.User).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -210,7 +210,7 @@ internal sealed class UserMentions
     /// <summary>Returns the mentions that are not stored yet, without those by blocked users.</summary>
     private async Task<MentionTail> TailAsync(string user, List<EventSpan> rooms)
     {
-        var tail = await Unresolved.OfAsync(user, rooms).ConfigureAwait(false);
+        var tail = await Unresolved.FindAsync(user, rooms).ConfigureAwait(false);
         if (tail.Found.Count == 0)
             return tail;
         var authors = await _reader
@@ -221,12 +221,12 @@ internal sealed class UserMentions
                     WHERE {IsNotBlocked("@user", "a.author")}
                     """,
                     ("user", user),
-                    ("authors", _store.Sql.List(tail.Found.Select(message => message.Said.User).Distinct()))
+                    ("authors", _store.Sql.List(tail.Found.Select(message => message.Content.User).Distinct()))
                 ),
                 row => row.GetString(0)
             )
             .ConfigureAwait(false);
         var unblockedAuthors = authors.ToHashSet(StringComparer.Ordinal);
-        return tail with { Found = tail.Found.FindAll(message => unblockedAuthors.Contains(message.Said.User)) };
+        return tail with { Found = tail.Found.FindAll(message => unblockedAuthors.Contains(message.Content.User)) };
     }
 }

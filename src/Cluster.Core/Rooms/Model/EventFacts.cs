@@ -11,7 +11,7 @@ namespace ActorCluster.Rooms;
 internal readonly record struct EventFacts(RoomEntryKind Kind)
 {
     /// <summary>The sequence number of the message that the event changes; 0 for none.</summary>
-    public long Of { get; init; }
+    public long MessageSeq { get; init; }
 
     /// <summary>A <see cref="RoomAct"/>, or an action of another kind of room; null for none.</summary>
     public Enum? Act { get; init; }
@@ -56,8 +56,8 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
     /// </summary>
     public void Write(Utf8JsonWriter json)
     {
-        if (Of > 0)
-            json.WriteNumber("of"u8, Of);
+        if (MessageSeq > 0)
+            json.WriteNumber("of"u8, MessageSeq);
         if (Act is not null)
             json.WriteString("act"u8, EnumNames.Of(Act));
         if (Whom.Length > 0)

@@ -19,7 +19,7 @@ internal sealed record EventRetention(TimeSpan Age, long Rows)
     /// <param name="at">When the event was written.</param>
     /// <param name="head">The sequence number of the room's newest event, or of one shortly before.</param>
     /// <param name="now">The current wall-clock time.</param>
-    public bool LetsGo(long seq, DateTimeOffset at, long head, DateTimeOffset now)
+    public bool MayDelete(long seq, DateTimeOffset at, long head, DateTimeOffset now)
     {
         var age = now - at;
         var exceedsAge = Age > TimeSpan.Zero && age > Age;

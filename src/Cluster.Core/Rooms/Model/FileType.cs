@@ -18,7 +18,7 @@ internal static class FileType
 
     /// <summary>Returns the media type of a file.</summary>
     /// <param name="head">The file's first <see cref="HeadBytes"/> bytes or more, or all of a shorter file.</param>
-    public static string Of(ReadOnlySpan<byte> head)
+    public static string Detect(ReadOnlySpan<byte> head)
     {
         if (head.StartsWith(PngSignature))
             return "image/png";

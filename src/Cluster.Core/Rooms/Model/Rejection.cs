@@ -59,7 +59,7 @@ internal sealed record Rejection(string Code, string Message)
     public static Rejection? UnlessText(string text, string parameter)
     {
         ArgumentNullException.ThrowIfNull(text, parameter);
-        return ChatNames.HasHalfPair(text)
+        return ChatNames.HasUnpairedSurrogate(text)
             ? Invalid(
                 parameter,
                 $"The {parameter} has half a surrogate pair, which is no character; split text only between characters."

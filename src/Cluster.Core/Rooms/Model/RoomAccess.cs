@@ -77,8 +77,8 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     /// <summary>
     /// Returns an event as the user may see it: an edit lacks its new text if the user may not read the message.
     /// </summary>
-    public RoomItem Shown(RoomItem item) =>
-        item.Event is EditedEvent edited && edited.Of < From
+    public RoomItem Redact(RoomItem item) =>
+        item.Event is EditedEvent edited && edited.MessageSeq < From
             ? item with
             {
                 Event = edited.WithoutContent(),

@@ -15,22 +15,22 @@ internal abstract record RoomCommand(string User)
     /// A hash of the command's content, which distinguishes a retry from another command with the same id. It is never
     /// 0, and the same in every release.
     /// </summary>
-    public abstract uint Mark { get; }
+    public abstract uint ContentFingerprint { get; }
 
     /// <summary>
-    /// Replaces <see cref="Mark"/> if the caller sent different content, such as a text that a filter has rewritten
-    /// since; 0 for none.
+    /// Replaces <see cref="ContentFingerprint"/> if the caller sent different content, such as a text that a filter has
+    /// rewritten since; 0 for none.
     /// </summary>
-    public uint MarkAsSent { get; init; }
+    public uint FingerprintAsSent { get; init; }
 
     /// <summary>
     /// Whether the command's id comes from an idempotency key that the caller chose, and may reuse. A connection
     /// numbers its commands instead.
     /// </summary>
-    public bool HasKey { get; init; }
+    public bool HasIdempotencyKey { get; init; }
 
     /// <summary>The fingerprint that the room stores for the command.</summary>
-    public uint Fingerprint => MarkAsSent == 0 ? Mark : MarkAsSent;
+    public uint Fingerprint => FingerprintAsSent == 0 ? ContentFingerprint : FingerprintAsSent;
 
     /// <summary>
     /// The capability that all members must announce because of the fields that the command uses; null for none.
@@ -56,7 +56,7 @@ internal abstract record RoomCommand(string User)
     /// <summary>
     /// Computes an FNV-1a hash of the parts. The result is stored, so the calculation must not change.
     /// </summary>
-    private protected static uint MarkOf(string kind, string text = "", string whom = "", long number = 0)
+    private protected static uint ComputeFingerprint(string kind, string text = "", string whom = "", long number = 0)
     {
         var hash = FnvOffsetBasis;
         foreach (var part in (ReadOnlySpan<string>)[kind, text, whom])

@@ -8,18 +8,18 @@ namespace ActorCluster.Rooms;
 /// <param name="Stored">The event, which must be committed before the reply is sent; null for none.</param>
 /// <param name="Reply">The reply; null if there is a failure.</param>
 /// <param name="Failure">The reason why there is no reply; otherwise null.</param>
-/// <param name="IsSure">
+/// <param name="NeedsNoConfirmation">
 /// Whether the reply is valid even if another node has taken the room over, so that the journal need not confirm it.
 /// </param>
 internal readonly record struct RoomTurn(
     StoredEvent? Stored,
     RoomReply? Reply,
     EntityFailure? Failure = null,
-    bool IsSure = false
+    bool NeedsNoConfirmation = false
 )
 {
     /// <summary>All events of a decision that has several, in order; otherwise null.</summary>
-    public IReadOnlyList<StoredEvent>? Several { get; init; }
+    public IReadOnlyList<StoredEvent>? AllEvents { get; init; }
 }
 
 /// <summary>
@@ -48,7 +48,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public int Size => Members + _window.Count;
 
     /// <summary>Decides on a command, and applies its events.</summary>
-    public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
+    public RoomTurn Handle(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var turn = Decide(command, id, after, nowUnixMs);
         if (command is not JoinCommand || turn.Reply is not { Refusal: RoomRefusal.None } joined)
@@ -68,7 +68,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         return true;
     }
 
-    IReplacesOlder IEntityMemory.Save(long nowUnixMs) => Save(nowUnixMs);
+    IReplacingSnapshot IEntityMemory.Save(long nowUnixMs) => Save(nowUnixMs);
 
     private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
@@ -80,7 +80,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
                     null,
                     null,
                     new EntityFailure(HostFailure.IdUsed, DescribeReusedId(command, executed)),
-                    IsSure: true
+                    NeedsNoConfirmation: true
                 );
             case CommandKnowledge.Retry:
                 return ReplyToRetry(command, executed);
@@ -97,7 +97,11 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         if (decision.Event is not { } roomEvent)
         {
             _window.NoteHandled(id);
-            return new RoomTurn(null, WithoutEffect(decision), IsSure: decision.Refusal == RoomRefusal.TextTooLong);
+            return new RoomTurn(
+                null,
+                WithoutEffect(decision),
+                NeedsNoConfirmation: decision.Refusal == RoomRefusal.TextTooLong
+            );
         }
         if (isOvertaken)
             return TooOld(id);
@@ -115,7 +119,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         // The reply to a join opens the room's stream, so the journal must confirm that the user is still a member.
         return command is JoinCommand or CreateCommand
             ? new RoomTurn(null, reply with { Since = _room.JoinedSeq(command.User) })
-            : new RoomTurn(null, reply, IsSure: true);
+            : new RoomTurn(null, reply, NeedsNoConfirmation: true);
     }
 
     /// <summary>
@@ -139,7 +143,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var stored = Record(roomEvent, id, fingerprint, nowUnixMs);
         var seq = Head;
         all.AddRange([stored, .. (decision.Then ?? []).Select(later => Record(later, default, 0, nowUnixMs))]);
-        return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { Several = all };
+        return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { AllEvents = all };
     }
 
     /// <summary>
@@ -150,9 +154,9 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     /// </summary>
     private bool IsRetry(RoomCommand command, ExecutedCommand executed)
     {
-        if (executed.Mark != 0)
-            return executed.Mark == command.Fingerprint;
-        if (command.HasKey)
+        if (executed.Fingerprint != 0)
+            return executed.Fingerprint == command.Fingerprint;
+        if (command.HasIdempotencyKey)
             return false;
         return command switch
         {
@@ -165,10 +169,10 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 
     private static string DescribeReusedId(RoomCommand command, ExecutedCommand executed)
     {
-        if (!command.HasKey)
+        if (!command.HasIdempotencyKey)
             return $"Command {executed.Sequence} was another one. This client shares its token with a second one; "
                 + "reconnect without the token.";
-        if (executed.Mark != 0)
+        if (executed.Fingerprint != 0)
             return "This idempotency key was used for another request. Give each request a key of its own.";
         return $"This idempotency key was used for item {executed.Seq}, which has been edited or deleted since. "
             + "A new request needs a new key.";
@@ -191,11 +195,11 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     /// <summary>
     /// Decides on a command that the room issues itself, and applies its event. Returns null if there is no event.
     /// </summary>
-    public StoredEvent? Act(RoomCommand command, long nowUnixMs) =>
+    public StoredEvent? HandleOwn(RoomCommand command, long nowUnixMs) =>
         _room.Decide(command, nowUnixMs).Event is { } roomEvent ? Record(roomEvent, default, 0, nowUnixMs) : null;
 
     /// <summary>Returns a user's membership status.</summary>
-    public MembershipStatus Standing(string user, bool withState = false, StatePart part = default) =>
+    public MembershipStatus StatusOf(string user, bool withState = false, StatePart part = default) =>
         new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user, part) : null)
         {
             ReadsFrom = _room.ReadsFrom(user),
@@ -210,7 +214,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     {
         if (seq != Head + 1)
             throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
-        Apply(stored.Event, seq, stored.Command, stored.Mark, stored.AtUnixMs);
+        Apply(stored.Event, seq, stored.Command, stored.Fingerprint, stored.AtUnixMs);
         _messageCount = stored.Messages ?? _messageCount;
     }
 
@@ -236,7 +240,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         return new StoredEvent(roomEvent, nowUnixMs, id, Members)
         {
             Messages = _messageCount,
-            Mark = fingerprint,
+            Fingerprint = fingerprint,
             Changes = changes,
         };
     }
@@ -255,7 +259,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         if (roomEvent is SaidEvent)
             _messageCount++;
         else if (roomEvent is ChangedEvent { RemovesText: true } changed)
-            _window.Unmark(changed.Of);
+            _window.ForgetFingerprint(changed.MessageSeq);
         if (id != default)
             _window.NoteExecuted(id, seq, Members, atUnixMs, fingerprint);
         return changes;

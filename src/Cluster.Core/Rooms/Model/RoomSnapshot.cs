@@ -13,10 +13,10 @@ internal sealed record RoomSnapshot(
     IReadOnlyList<RoomMember> Members,
     IReadOnlyList<ClientCommands> Clients,
     IRoomState? State = null
-) : IWire, IReplacesOlder
+) : IWire, IReplacingSnapshot
 {
     /// <summary>The further state of a chat room, such as its bans and invitations.</summary>
-    public RoomCharter Charter { get; init; } = RoomCharter.None;
+    public ChatRoomMetadata Metadata { get; init; } = ChatRoomMetadata.None;
 
     /// <inheritdoc cref="StoredEvent.Messages" />
     public long Messages { get; init; }

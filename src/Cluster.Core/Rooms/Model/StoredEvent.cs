@@ -20,7 +20,7 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
     /// <summary>
     /// The <see cref="RoomCommand.Fingerprint"/> of the command; 0 if there is none, or it was removed.
     /// </summary>
-    public uint Mark { get; init; }
+    public uint Fingerprint { get; init; }
 
     /// <summary>The changes that the event makes to users' lists of rooms. They are not serialized.</summary>
     public IReadOnlyList<MemberChange> Changes { get; init; } = [];
@@ -28,7 +28,7 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
     /// <summary>
     /// The files that the event deletes, whose contents are removed after the commit. They are not serialized.
     /// </summary>
-    public IReadOnlyList<RoomFile> Dropped { get; init; } = [];
+    public IReadOnlyList<RoomFile> DeletedFiles { get; init; } = [];
 
     public override RoomItem ToItem(long seq) => new(seq, Event, AtUnixMs) { MembersAfter = Members };
 }

@@ -15,7 +15,9 @@ internal readonly record struct EventRow(string Manifest, byte[] Bytes)
     public static EventRow At(DbDataReader row, int manifestColumn) =>
         new(row.GetString(manifestColumn), row.GetFieldValue<byte[]>(manifestColumn + 1));
 
-    /// <summary>Reads <c>message</c> from the given column, for a query that selects rows of only one manifest.</summary>
+    /// <summary>
+    /// Reads <c>message</c> from the given column, for a query that selects rows of only one manifest.
+    /// </summary>
     public static EventRow At(DbDataReader row, string manifest, int messageColumn) =>
         new(manifest, row.GetFieldValue<byte[]>(messageColumn));
 

@@ -25,11 +25,11 @@ internal static class LinkWire
         WireType.Of<DraftWanted, Wire.RoomDraft>(
             "room.draft-wanted.v1",
             Wire.RoomDraft.Parser,
-            wanted => new() { Room = wanted.Key, Of = wanted.Of },
+            wanted => new() { Room = wanted.Key, Of = wanted.MessageSeq },
             wire => new(wire.Room, wire.Of)
         ),
         WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
-        WireType.Of<EntityAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
+        WireType.Of<CallReplies, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
         WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
         WireType.Of<EntityBatch, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
         WireType.Of<LocateEntity, Wire.RoomNamed>(
@@ -58,7 +58,7 @@ internal static class LinkWire
                     {
                         News = (Wire.RoomNews)(events.Encoded ??= ToWire(events)),
                     },
-                    EntityAnswers replies => new() { Answers = ToWire(replies) },
+                    CallReplies replies => new() { Answers = ToWire(replies) },
                     EntityCall call => new() { Call = CallToWire(call) },
                     JsonQuery query => new() { Query = JsonWire.ToWire(query) },
                     EntityCallBundle calls => new() { Calls = ToWire(calls) },
@@ -165,7 +165,7 @@ internal static class LinkWire
         new()
         {
             Room = draft.Key,
-            Of = draft.Of,
+            Of = draft.MessageSeq,
             Head = draft.Head,
             Version = draft.Piece.Version,
             Keep = draft.Piece.Keep,
@@ -189,7 +189,7 @@ internal static class LinkWire
 
     private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
 
-    private static Wire.RoomAnswers ToWire(EntityAnswers replies)
+    private static Wire.RoomAnswers ToWire(CallReplies replies)
     {
         var wire = new Wire.RoomAnswers { Items = { Capacity = replies.Items.Count } };
         for (var i = 0; i < replies.Items.Count; i++)
@@ -197,12 +197,12 @@ internal static class LinkWire
         return wire;
     }
 
-    private static EntityAnswers From(Wire.RoomAnswers wire)
+    private static CallReplies From(Wire.RoomAnswers wire)
     {
-        var items = new EntityAnswer[wire.Items.Count];
+        var items = new CallReply[wire.Items.Count];
         for (var i = 0; i < items.Length; i++)
             items[i] = From(wire.Items[i]);
-        return new EntityAnswers(items);
+        return new CallReplies(items);
     }
 
     private static Wire.RoomCall ToWire(RoomCall call)
@@ -219,8 +219,8 @@ internal static class LinkWire
         wire.ClientSeq = call.Id.Sequence;
         wire.After = call.After;
         wire.Trace = call.Trace;
-        wire.Fingerprint = call.Command.MarkAsSent;
-        wire.HasKey = call.Command.HasKey;
+        wire.Fingerprint = call.Command.FingerprintAsSent;
+        wire.HasKey = call.Command.HasIdempotencyKey;
         return wire;
     }
 
@@ -229,11 +229,16 @@ internal static class LinkWire
         var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
         var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
         if (wire.Admin || wire.Fingerprint != 0)
-            command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
+            command = command with
+            {
+                IsAdmin = wire.Admin,
+                FingerprintAsSent = wire.Fingerprint,
+                HasIdempotencyKey = wire.HasKey,
+            };
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 
-    private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer callReply) =>
+    private static Wire.RoomAnswers.Types.Item ToWire(CallReply callReply) =>
         callReply switch
         {
             { Result: RoomReply reply } => ToWire(callReply.Number, reply),
@@ -288,15 +293,15 @@ internal static class LinkWire
         return wire;
     }
 
-    private static EntityAnswer From(Wire.RoomAnswers.Types.Item wire)
+    private static CallReply From(Wire.RoomAnswers.Types.Item wire)
     {
         if (wire.Failure > 0)
-            return EntityAnswer.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text));
+            return CallReply.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text));
         if (wire.Entity is { } json)
-            return new EntityAnswer(wire.Number, JsonWire.From(json));
+            return new CallReply(wire.Number, JsonWire.From(json));
         return wire.IsStanding
-            ? new EntityAnswer(wire.Number, StatusFrom(wire))
-            : new EntityAnswer(wire.Number, ReplyFrom(wire));
+            ? new CallReply(wire.Number, StatusFrom(wire))
+            : new CallReply(wire.Number, ReplyFrom(wire));
     }
 
     private static MembershipStatus StatusFrom(Wire.RoomAnswers.Types.Item wire) =>

@@ -28,7 +28,7 @@ internal static class RoomWire
             [.. RoomCodecs.All.EventManifests],
             stored => ManifestOf(((StoredEvent)stored).Event),
             stored => ToWire((StoredEvent)stored).ToByteArray(),
-            ReadEvent
+            (manifest, bytes) => new EventRow(manifest, bytes).Decode()
         ),
         WireType.Of<RoomSnapshot, Wire.RoomSnapshot>(Snapshot, Wire.RoomSnapshot.Parser, ToWire, From),
         .. LinkWire.Types,
@@ -36,11 +36,7 @@ internal static class RoomWire
 
     private static readonly FrozenDictionary<Type, WireType> s_byType = Types.ToFrozenDictionary(type => type.Type);
 
-    /// <summary>Reads a row of the journal.</summary>
-    /// <exception cref="InvalidDataException">A newer release wrote it.</exception>
-    public static StoredEvent ReadEvent(string manifest, byte[] bytes) =>
-        From(manifest, Wire.RoomEvent.Parser.ParseFrom(bytes));
-
+    /// <summary>Decodes a row of the snapshot table.</summary>
     /// <exception cref="InvalidDataException">A newer release wrote it.</exception>
     public static RoomSnapshot ReadSnapshot(string manifest, byte[] bytes) =>
         manifest == Snapshot
@@ -48,7 +44,7 @@ internal static class RoomWire
             : throw new InvalidDataException($"A room knows no snapshot '{manifest}'; update this node.");
 
     /// <summary>Serializes an event or a snapshot into the columns of its row.</summary>
-    public static (int Serializer, string Manifest, byte[] Bytes) Stored(IWire value)
+    public static (int Serializer, string Manifest, byte[] Bytes) Serialize(IWire value)
     {
         var type = s_byType[value.GetType()];
         return (WireSerializer.Number, type.ManifestOf(value), type.Write(value));
@@ -65,7 +61,7 @@ internal static class RoomWire
         )
         {
             Messages = wire.HasMessages ? wire.Messages : null,
-            Mark = wire.Mark,
+            Fingerprint = wire.Mark,
         };
 
     private static Wire.RoomEvent ToWire(StoredEvent stored)
@@ -74,7 +70,7 @@ internal static class RoomWire
         wire.ClientHigh = ClientWire.High(stored.Command.Client);
         wire.ClientLow = ClientWire.Low(stored.Command.Client);
         wire.ClientSeq = stored.Command.Sequence;
-        wire.Mark = stored.Mark;
+        wire.Mark = stored.Fingerprint;
         if (stored.Messages is { } messages)
             wire.Messages = messages;
         if (stored.Event is not EditedEvent)
@@ -114,7 +110,7 @@ internal static class RoomWire
         else
             wire.State = state;
         wire.Messages = snapshot.Messages;
-        if (snapshot.Charter is var metadata && metadata != RoomCharter.None)
+        if (snapshot.Metadata is var metadata && metadata != ChatRoomMetadata.None)
         {
             wire.Charter = new()
             {
@@ -154,10 +150,10 @@ internal static class RoomWire
         )
         {
             Messages = wire.Messages,
-            Charter = wire.Charter is { } metadata ? From(metadata) : RoomCharter.None,
+            Metadata = wire.Charter is { } metadata ? From(metadata) : ChatRoomMetadata.None,
         };
 
-    private static RoomCharter From(Wire.RoomSnapshot.Types.Charter wire) =>
+    private static ChatRoomMetadata From(Wire.RoomSnapshot.Types.Charter wire) =>
         new(wire.Owned, wire.Closed, [.. wire.Banned], [.. wire.Invited])
         {
             InvitedBy = [.. wire.InvitedBy],

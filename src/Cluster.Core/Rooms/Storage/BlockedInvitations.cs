@@ -59,7 +59,7 @@ internal sealed class BlockedInvitations
     /// given, only that room is checked.
     /// </summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<List<string>> OfAsync(string user, string? room = null)
+    public async Task<List<string>> FindAsync(string user, string? room = null)
     {
         // The length-prefixed name without a field tag, as it appears in any string field of a serialized event.
         var field = new StringValue { Value = user }.ToByteArray()[1..];
@@ -98,7 +98,7 @@ internal sealed class BlockedInvitations
     {
         if (row.IsDBNull(1))
             return null;
-        var roomEvent = RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event;
+        var roomEvent = EventRow.At(row, 1).Decode().Event;
         return roomEvent.Invites(user) ? roomEvent.User : null;
     }
 }

@@ -41,9 +41,9 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
         var blocks = store.Table(RoomSchema.Blocks);
         return $"""
             {id} IN (
-                SELECT 'direct/' || user_name || '{RoomKey.Between}' || blocked FROM {blocks} WHERE user_name = @user
+                SELECT 'direct/' || user_name || '{RoomKey.UserSeparator}' || blocked FROM {blocks} WHERE user_name = @user
                 UNION ALL
-                SELECT 'direct/' || blocked || '{RoomKey.Between}' || user_name FROM {blocks} WHERE user_name = @user)
+                SELECT 'direct/' || blocked || '{RoomKey.UserSeparator}' || user_name FROM {blocks} WHERE user_name = @user)
             """;
     }
 
@@ -64,15 +64,15 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
 
     /// <summary>Returns the users who hid a conversation before the event with this sequence number.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<string>> HidersAsync(string room, long before = long.MaxValue) =>
+    public Task<List<string>> UsersWhoHidAsync(string room, long before = long.MaxValue) =>
         reader.ReadAsync(
             new StoreStatement(
                 $"""
                 SELECT user_name FROM {_hidden}
                 WHERE user_name IN (@one, @other) AND room = @room AND up_to < @before
                 """,
-                ("one", RoomKey.PeopleOf(room)[0]),
-                ("other", RoomKey.PeopleOf(room)[^1]),
+                ("one", RoomKey.UsersOf(room)[0]),
+                ("other", RoomKey.UsersOf(room)[^1]),
                 ("room", RoomJournal.IdOf(room)),
                 ("before", before)
             ),

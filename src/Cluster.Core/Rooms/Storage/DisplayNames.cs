@@ -22,7 +22,7 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
 
     /// <summary>Returns the display names of those users who have one.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<(string User, string Name)>> OfAsync(IEnumerable<string> users) =>
+    public Task<List<(string User, string Name)>> ReadAsync(IEnumerable<string> users) =>
         reader.ReadAsync(
             new StoreStatement(
                 $"SELECT user_name, display_name FROM {_table} WHERE {store.Sql.Among("user_name", "users")}",

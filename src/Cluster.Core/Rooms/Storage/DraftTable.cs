@@ -37,7 +37,7 @@ internal sealed class DraftTable(StoreAddress store, StoreReader reader)
     /// <param name="message">
     /// If the event changes a message: that message before the change, or null if it is not stored.
     /// </param>
-    public StoreStatement? With(string room, RoomEvent roomEvent, long seq, RoomEvent? message) =>
+    public StoreStatement? StatementFor(string room, RoomEvent roomEvent, long seq, RoomEvent? message) =>
         (roomEvent, message) switch
         {
             (SaidEvent { Stream: StreamState.Open } opened, _) => new(
@@ -50,7 +50,7 @@ internal sealed class DraftTable(StoreAddress store, StoreReader reader)
             (ChangedEvent { EndsStream: true } end, _) when MayHaveDraft(message) => new(
                 $"DELETE FROM {_table} WHERE room = @room AND seq = @seq",
                 ("room", RoomJournal.IdOf(room)),
-                ("seq", end.Of)
+                ("seq", end.MessageSeq)
             ),
             _ => null,
         };

@@ -64,7 +64,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
             $"""
             SELECT coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = @id), 0),
                 (SELECT sequence_number - 1 FROM {_journal}
-                    WHERE persistence_id = @id AND (created >= @oldest OR NOT ({RoomSchema.IsFed(store)}))
+                    WHERE persistence_id = @id AND (created >= @oldest OR NOT ({RoomSchema.IsProcessedByFeeds(store)}))
                     ORDER BY sequence_number LIMIT 1),
                 coalesce(max(sequence_number), 0), coalesce(max(created), 0)
             FROM {_snapshots} WHERE persistence_id = @id
@@ -115,7 +115,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
                 ("after", after),
                 ("upTo", upTo)
             ),
-            row => (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)))
+            row => (row.GetInt64(0), EventRow.At(row, 1).Decode())
         );
 
     /// <summary>
@@ -147,7 +147,9 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
             ("upTo", seq),
             (
                 "message",
-                RoomWire.Stored(newest with { Event = new DeletedEvent("", 0), Command = default, Mark = 0 }).Bytes
+                RoomWire
+                    .Serialize(newest with { Event = new DeletedEvent("", 0), Command = default, Fingerprint = 0 })
+                    .Bytes
             )
         );
 

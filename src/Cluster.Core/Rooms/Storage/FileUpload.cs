@@ -19,11 +19,11 @@ internal sealed record FileUpload(string Room, string User, string Name, long By
         IRoomFiles files,
         Stream source,
         CancellationToken cancel,
-        SilenceLimit? silence = null
+        UploadIdleTimeout? silence = null
     )
     {
         var content = new UploadStream(source, Bytes, silence);
-        var type = FileType.Of((await content.PeekAsync(FileType.HeadBytes, cancel).ConfigureAwait(false)).Span);
+        var type = FileType.Detect((await content.PeekAsync(FileType.HeadBytes, cancel).ConfigureAwait(false)).Span);
         var file = new RoomFile(RandomNumberGenerator.GetHexString(32, lowercase: true), Name, type, Bytes);
         if (!await files.BeginAsync(file, Room, User).ConfigureAwait(false))
             return null;

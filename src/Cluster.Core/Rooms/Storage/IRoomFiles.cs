@@ -28,7 +28,7 @@ internal interface IRoomFiles
     /// <summary>
     /// Returns those of the files that the user may now attach to a message in the room, in the same order.
     /// </summary>
-    Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids);
+    Task<IReadOnlyList<RoomFile>> FindAttachableAsync(string room, string user, IReadOnlyList<string> ids);
 
     /// <summary>
     /// Returns a file that is attached to a message in the room, with that message's sequence number; null for none.

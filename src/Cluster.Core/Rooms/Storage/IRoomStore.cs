@@ -24,7 +24,7 @@ internal interface IRoomStore
     /// <summary>Returns the stored draft of a user's open message; an empty list if there is none.</summary>
     Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user);
 
-    /// <summary>Returns a user's rooms like <see cref="OwnRooms.OfAsync"/>, with exact unread counts.</summary>
+    /// <summary>Returns a user's rooms like <see cref="OwnRooms.ListAsync"/>, with exact unread counts.</summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part);
 
     /// <summary>

@@ -82,12 +82,12 @@ internal sealed class OwnRooms
     /// extra entry if another page follows.
     /// </returns>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<List<OwnRoom>> OfAsync(string user, long skip = 0, bool withHidden = false, string? only = null)
+    public async Task<List<OwnRoom>> ListAsync(string user, long skip = 0, bool withHidden = false, string? only = null)
     {
         var rooms = await PageAsync([]).ConfigureAwait(false);
         if (withHidden || rooms.TrueForAll(room => room.Since > 0))
             return rooms;
-        var blocked = await BlockedInvitations.OfAsync(user).ConfigureAwait(false);
+        var blocked = await BlockedInvitations.FindAsync(user).ConfigureAwait(false);
         return blocked.Count == 0 ? rooms : await PageAsync(blocked).ConfigureAwait(false);
 
         Task<List<OwnRoom>> PageAsync(List<string> without) =>
@@ -166,7 +166,6 @@ internal sealed class OwnRooms
             Unread = room.Since > 0 ? Math.Max(0, newest.Messages - readMessages ?? 0) : 0,
         };
 
-        StoredEvent Event(int column) =>
-            RoomWire.ReadEvent(row.GetString(column), row.GetFieldValue<byte[]>(column + 1));
+        StoredEvent Event(int column) => EventRow.At(row, column).Decode();
     }
 }

@@ -117,7 +117,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
         }
 
         var now = time.GetUtcNow();
-        var content = RoomWire.Stored(memory.Save(now.ToUnixTimeMilliseconds()));
+        var content = RoomWire.Serialize(memory.Save(now.ToUnixTimeMilliseconds()));
         await journal
             .WriteAsync(new StatementWork(_snapshots.Replace(id, memory.Head, now.UtcDateTime, content), cancel))
             .ConfigureAwait(false);

@@ -17,10 +17,10 @@ namespace ActorCluster.Rooms;
 internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
 {
     /// <summary>The maximum number of one user's files that are not attached to a message.</summary>
-    public const int WaitingMax = 100;
+    public const int UnattachedMax = 100;
 
     /// <summary>How long a file may stay unattached before it is removed.</summary>
-    public static readonly TimeSpan Waiting = TimeSpan.FromDays(1);
+    public static readonly TimeSpan UnattachedLifetime = TimeSpan.FromDays(1);
 
     private const int AttachConnectionsMax = 2;
 
@@ -45,13 +45,13 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public FileContents Contents { get; } = new(store);
 
-    public long BytesMax => Contents.Stores.Options.BytesMax;
+    public long BytesMax => Contents.Stores.Options.MaxBytes;
 
     /// <summary>
     /// Whether unused contents are known to remain, so that the next cleanup should run soon. The cleanup reports any
     /// failures.
     /// </summary>
-    public bool NeedsTidying
+    public bool NeedsCleanUp
     {
         get => _needsCleanUp;
         set => _needsCleanUp = value;
@@ -70,7 +70,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
                 ("user", user)
             )
             .ConfigureAwait(false);
-        if (unattached[0] >= WaitingMax)
+        if (unattached[0] >= UnattachedMax)
             return false;
         await Tables
             .WriteAsync(
@@ -100,7 +100,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
             ])
             .ConfigureAwait(false);
         if (!await Contents.ExistsAsync(file.Id).ConfigureAwait(false)) // An erasure has removed it meanwhile.
-            throw new HostException(HostFailure.StoreUnavailable, FileContents.GivenUp);
+            throw new HostException(HostFailure.StoreUnavailable, FileContents.AbandonedUploadMessage);
     }
 
     public Task DropAsync(string id) => DropAsync(id, "TRUE");
@@ -125,9 +125,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
         new FileDownloads(Contents).OpenAsync(id, offset, length, cancel);
 
-    /// <inheritdoc cref="IRoomFiles.WaitingAsync" />
+    /// <inheritdoc cref="IRoomFiles.FindAttachableAsync" />
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids)
+    public async Task<IReadOnlyList<RoomFile>> FindAttachableAsync(string room, string user, IReadOnlyList<string> ids)
     {
         var found = await _attachReader
             .ReadAsync(
@@ -140,7 +140,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
                     ("ids", store.Sql.List(ids)),
                     ("room", RoomJournal.IdOf(room)),
                     ("user", user),
-                    ("since", UnixMs(Waiting - s_removalMargin))
+                    ("since", UnixMs(UnattachedLifetime - s_removalMargin))
                 ),
                 FileOf
             )
@@ -148,11 +148,11 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         return [.. ids.Select(id => found.Find(file => file.Id == id)).OfType<RoomFile>()];
     }
 
-    Task<IReadOnlyList<RoomFile>> IRoomFiles.WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
-        HostException.OfStoreAsync(() => WaitingAsync(room, user, ids));
+    Task<IReadOnlyList<RoomFile>> IRoomFiles.FindAttachableAsync(string room, string user, IReadOnlyList<string> ids) =>
+        HostException.OfStoreAsync(() => FindAttachableAsync(room, user, ids));
 
     /// <summary>Returns the statement that attaches files to a message, for that message's commit.</summary>
-    public StoreStatement Say(string room, long seq, IReadOnlyList<RoomFile> files) =>
+    public StoreStatement Attach(string room, long seq, IReadOnlyList<RoomFile> files) =>
         new(
             $"""
             UPDATE {_files} SET message = @seq
@@ -185,15 +185,15 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     /// <summary>
     /// Removes the files that were never attached or whose messages are gone, and all contents that no file needs.
     /// </summary>
-    public Task TidyAsync(CancellationToken stop = default)
+    public Task CleanUpAsync(CancellationToken stop = default)
     {
-        NeedsTidying = false;
+        NeedsCleanUp = false;
         return CleanUpAsync(withFormerCopies: true, stop);
     }
 
     /// <summary>Returns a user's completely uploaded files, except those of expired messages.</summary>
     public IAsyncEnumerable<RoomFile> OfUserAsync(string user) =>
-        Tables.EachAsync(
+        Tables.ReadPagedAsync(
             $"""
             SELECT id, name, type, bytes FROM {_files} f
             WHERE user_name = @user AND id > @after
@@ -237,7 +237,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         }
         catch (HostException cause) when (cause.FileStore is not null)
         {
-            NeedsTidying = true;
+            NeedsCleanUp = true;
             remains.Add(
                 "Files that were deleted earlier may be the user's, and nodes keep trying to remove them. "
                     + cause.Message
@@ -245,21 +245,21 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         }
 
         await sweep.ConfigureAwait(false);
-        return [.. remains, .. await Contents.Strays.RemainsAsync(stop).ConfigureAwait(false)];
+        return [.. remains, .. await Contents.Strays.DescribeRemainsAsync(stop).ConfigureAwait(false)];
     }
 
     public void Dispose() => Contents.Dispose();
 
     private async Task CleanUpAsync(bool withFormerCopies, CancellationToken stop)
     {
-        var overdue = Tables.EachAsync(
+        var overdue = Tables.ReadPagedAsync(
             $"""
             SELECT f.id FROM {_files} f
             WHERE f.id > @after
                 AND ((f.message <= 0 AND f.at < @before) OR (f.message > 0 AND NOT EXISTS ({_messageSql})))
             """,
             row => row.GetString(0),
-            ("before", UnixMs(Waiting))
+            ("before", UnixMs(UnattachedLifetime))
         );
         await foreach (var id in overdue.ConfigureAwait(false))
         {
@@ -281,7 +281,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         }
         catch
         {
-            NeedsTidying = true;
+            NeedsCleanUp = true;
             throw;
         }
     }

@@ -63,7 +63,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             """;
         _agesSql = $"""
             SELECT sequence_number, created FROM {table}
-            WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsFed(store)}
+            WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsProcessedByFeeds(store)}
             ORDER BY sequence_number LIMIT @limit
             """;
     }
@@ -112,7 +112,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         };
         var items = (await RowsAsync(page).ConfigureAwait(false)).ConvertAll(row => row.Stored.ToItem(row.Seq));
         // The new text of an edit is stored only in the message's own row, so it is read from there.
-        var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.Of).Distinct().ToList();
+        var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.MessageSeq).Distinct().ToList();
         if (edited.Count == 0)
             return items;
         var messages = (await ReadBySeqAsync(room, edited).ConfigureAwait(false)).ToDictionary(
@@ -123,7 +123,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             item.Event is EditedEvent edit
                 ? item with
                 {
-                    Event = edit.WithContentOf(messages.GetValueOrDefault(edit.Of), item.Seq),
+                    Event = edit.WithContentOf(messages.GetValueOrDefault(edit.MessageSeq), item.Seq),
                 }
                 : item
         );
@@ -163,7 +163,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <param name="retention">The limits of the history.</param>
     /// <param name="now">The current wall-clock time.</param>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now)
+    public async Task<long> FindDeletableAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now)
     {
         // Nearly always the oldest event must stay, so the others need not be read.
         var deletable = await FindDeletableAsync(room, snapshot, retention, now, 1).ConfigureAwait(false);
@@ -188,7 +188,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
                 var deletable = 0L;
                 while (
                     await reader.ReadAsync().ConfigureAwait(false)
-                    && retention.LetsGo(
+                    && retention.MayDelete(
                         reader.GetInt64(0),
                         new DateTimeOffset(reader.GetInt64(1), TimeSpan.Zero),
                         snapshot,
@@ -210,6 +210,6 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
 
     private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(StoreStatement statement) =>
         Reader.ReadAsync(statement with { Values = [.. statement.Values, ("oldest", OldestTicks())] }, row =>
-            (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)))
+            (row.GetInt64(0), EventRow.At(row, 1).Decode())
         );
 }

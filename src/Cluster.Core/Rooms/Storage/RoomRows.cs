@@ -62,12 +62,12 @@ internal sealed class RoomRows
     }
 
     /// <summary>Returns the statements to commit with an event. Most events need none.</summary>
-    public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored, long seq)
+    public IReadOnlyList<StoreStatement> StatementsFor(string room, StoredEvent stored, long seq)
     {
         if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent or BlockedEvent) })
             return [];
         var id = RoomJournal.IdOf(room);
-        var statements = stored.Changes.Select(change => Member(id, change, seq)).ToList();
+        var statements = stored.Changes.Select(change => SetMember(id, change, seq)).ToList();
         switch (stored.Event)
         {
             case CreatedEvent created:
@@ -88,7 +88,7 @@ internal sealed class RoomRows
                 );
                 break;
             case ErasedEvent { UpTo: > 0 } erased:
-                statements.Add(Read([new ReadMark(erased.User, room, erased.UpTo)]));
+                statements.Add(AdvanceReadPositions([new ReadPositionUpdate(erased.User, room, erased.UpTo)]));
                 break;
             case ErasedEvent erased:
                 statements.Add(new StoreStatement(_unhide, ("user", erased.User), ("room", id)));
@@ -113,7 +113,7 @@ internal sealed class RoomRows
     /// <param name="id">The room's persistence id.</param>
     /// <param name="change">The change.</param>
     /// <param name="seq">The event that causes the change. It is stored with an invitation, to find its sender.</param>
-    public StoreStatement Member(string id, MemberChange change, long seq = 0)
+    public StoreStatement SetMember(string id, MemberChange change, long seq = 0)
     {
         if (change is { User: "" })
             return new StoreStatement(_removeAllMembers, ("room", id));
@@ -134,7 +134,7 @@ internal sealed class RoomRows
     /// too.
     /// </summary>
     public StoreStatement Rewrite(string room, long seq, StoredEvent message) =>
-        new(_rewrite, ("message", RoomWire.Stored(message).Bytes), ("room", RoomJournal.IdOf(room)), ("seq", seq));
+        new(_rewrite, ("message", RoomWire.Serialize(message).Bytes), ("room", RoomJournal.IdOf(room)), ("seq", seq));
 
     /// <summary>
     /// Returns the statement that advances read positions. No two of them may have the same user and room.
@@ -142,7 +142,7 @@ internal sealed class RoomRows
     /// <remarks>
     /// Sorting keeps two nodes from deadlocking, and the count tells PostgreSQL's planner how few rows there are.
     /// </remarks>
-    public StoreStatement Read(IReadOnlyCollection<ReadMark> positions)
+    public StoreStatement AdvanceReadPositions(IReadOnlyCollection<ReadPositionUpdate> positions)
     {
         var rows = positions
             .OrderBy(position => position.User, StringComparer.Ordinal)

@@ -48,7 +48,7 @@ internal static class RoomSchema
         $"seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}";
 
     /// <summary>Returns the SQL condition that all active feed handlers have processed a row of the journal.</summary>
-    public static string IsFed(StoreAddress store) =>
+    public static string IsProcessedByFeeds(StoreAddress store) =>
         $"""
             ordering <= coalesce(
                 (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE {IsFeedInUse(store)}),

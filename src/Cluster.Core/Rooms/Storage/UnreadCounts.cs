@@ -76,10 +76,7 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
         ];
         var candidates = await reader
             .ReadAsync(new StoreStatement(_candidatesSql, values) { IsLookup = true }, row =>
-                (
-                    Id: row.GetString(0),
-                    Message: (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event
-                )
+                (Id: row.GetString(0), Message: (SaidEvent)EventRow.At(row, RoomWire.Message, 1).Decode().Event)
             )
             .ConfigureAwait(false);
         var ignored = candidates

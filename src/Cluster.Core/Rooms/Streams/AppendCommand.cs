@@ -8,12 +8,12 @@ namespace ActorCluster.Rooms;
 /// Adds a piece to the user's open message, which is a message that is being streamed. It produces no event, and the
 /// piece's version makes a retry harmless.
 /// </summary>
-internal sealed record AppendCommand(string User, long Of, Piece Piece) : RoomCommand(User)
+internal sealed record AppendCommand(string User, long MessageSeq, Piece Piece) : RoomCommand(User)
 {
     /// <summary>Whether the reply waits until the text so far is stored in the database.</summary>
     public bool IsStored { get; init; }
 
-    public override uint Mark => MarkOf("append", number: Of);
+    public override uint ContentFingerprint => ComputeFingerprint("append", number: MessageSeq);
 
     public override int TextLength => Piece.Text.Length;
 
@@ -21,7 +21,7 @@ internal sealed record AppendCommand(string User, long Of, Piece Piece) : RoomCo
 }
 
 /// <summary>Ends an open message with its text so far. The user is empty if the room itself ends the message.</summary>
-internal sealed record EndStreamCommand(string User, long Of, StreamState How) : ChangeCommand(User, Of)
+internal sealed record EndStreamCommand(string User, long MessageSeq, StreamState How) : ChangeCommand(User, MessageSeq)
 {
     /// <summary>If the writer sends the command: the version of its last piece.</summary>
     public long Version { get; init; }
@@ -34,7 +34,7 @@ internal sealed record EndStreamCommand(string User, long Of, StreamState How) :
     /// </summary>
     public string? Asker { get; init; }
 
-    public override uint Mark => MarkOf("end", How.ToString(), number: Of);
+    public override uint ContentFingerprint => ComputeFingerprint("end", How.ToString(), number: MessageSeq);
 
     public override RoomEffects Effects => RoomEffects.Speak;
 }
@@ -51,7 +51,7 @@ internal sealed class StreamCodec : IRoomCodec
             append =>
                 new()
                 {
-                    Of = append.Of,
+                    Of = append.MessageSeq,
                     Version = append.Piece.Version,
                     Keep = append.Piece.Keep,
                     Text = append.Piece.Text,
@@ -66,7 +66,7 @@ internal sealed class StreamCodec : IRoomCodec
             end =>
                 new()
                 {
-                    Of = end.Of,
+                    Of = end.MessageSeq,
                     Stream = (int)end.How,
                     Version = end.Version,
                 },

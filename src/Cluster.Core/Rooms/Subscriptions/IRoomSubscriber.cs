@@ -3,7 +3,7 @@ using ActorCluster.Entities;
 namespace ActorCluster.Rooms;
 
 /// <summary>A connection or an in-process reader on this node that subscribes to a room.</summary>
-internal interface IRoomSubscriber : IRelaySubscriber
+internal interface IRoomSubscriber : IFanoutSubscriber
 {
     /// <summary>The user of the connection; null for an in-process reader.</summary>
     string? User => null;
@@ -17,11 +17,11 @@ internal interface IRoomSubscriber : IRelaySubscriber
     /// Called when the room has new events, or its stream has become readable. No lock of the room is held, but other
     /// subscribers wait until it returns.
     /// </summary>
-    void RoomChanged(RoomRelay fanout);
+    void RoomChanged(RoomFanout fanout);
 
-    void IRelaySubscriber.Changed(IEntityListener fanout) => RoomChanged((RoomRelay)fanout);
+    void IFanoutSubscriber.OnChanged(IEntityListener fanout) => RoomChanged((RoomFanout)fanout);
 
-    /// <summary>Called when <see cref="RoomRelay.Drafts"/> has changed. It must not block.</summary>
+    /// <summary>Called when <see cref="RoomFanout.Drafts"/> has changed. It must not block.</summary>
     void DraftsChanged()
     {
         // Most in-process readers wait for the end of a streamed message.

@@ -5,7 +5,7 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Rooms;
 
 /// <summary>Watches one streamed message until it has ended, at the pace of an in-process consumer.</summary>
-internal sealed class MessageWatcher(RoomRelays fanouts, string room, long seq) : IRoomSubscriber
+internal sealed class MessageWatcher(RoomFanouts fanouts, string room, long seq) : IRoomSubscriber
 {
     private static readonly TimeSpan s_readAgainAfter = TimeSpan.FromMilliseconds(500);
 
@@ -14,7 +14,7 @@ internal sealed class MessageWatcher(RoomRelays fanouts, string room, long seq) 
     /// <summary>Yields the message each time that it has changed; nothing if there is no such message.</summary>
     public async IAsyncEnumerable<RoomEntry> WatchAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        var fanout = fanouts.Follow(room, this);
+        var fanout = fanouts.SubscribeToRoom(room, this);
         try
         {
             RoomEntry? lastYielded = null;
@@ -47,14 +47,14 @@ internal sealed class MessageWatcher(RoomRelays fanouts, string room, long seq) 
         }
     }
 
-    public void RoomChanged(RoomRelay fanout) => DraftsChanged();
+    public void RoomChanged(RoomFanout fanout) => DraftsChanged();
 
     public void DraftsChanged() => _changes.Writer.TryWrite(true);
 
-    private RoomRelay Resubscribe(RoomRelay outdated)
+    private RoomFanout Resubscribe(RoomFanout outdated)
     {
         outdated.Remove(this);
-        return fanouts.Follow(room, this);
+        return fanouts.SubscribeToRoom(room, this);
     }
 
     private async Task<RoomEntry?> ReadAsync(CancellationToken cancel)

@@ -34,7 +34,7 @@ internal sealed class RecentErasures
         );
 
     /// <summary>Returns whether a recent erasure may have changed the event's row.</summary>
-    public bool Concern(RoomItem item) =>
+    public bool Affects(RoomItem item) =>
         item.Event switch
         {
             SaidEvent message => Has(message.User) || message.Reactions.Any(reaction => reaction.Users.Any(Has)),
@@ -42,8 +42,8 @@ internal sealed class RecentErasures
             _ => false,
         };
 
-    public bool ConcernAny(IReadOnlyList<EntityItem> items) =>
-        !Volatile.Read(ref _erasedAt).IsEmpty && items.Cast<RoomItem>().Any(Concern);
+    public bool AffectsAny(IReadOnlyList<EntityItem> items) =>
+        !Volatile.Read(ref _erasedAt).IsEmpty && items.Cast<RoomItem>().Any(Affects);
 
     private bool Has(string user) => Volatile.Read(ref _erasedAt).ContainsKey(user);
 }

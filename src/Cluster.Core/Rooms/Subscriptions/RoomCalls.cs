@@ -10,12 +10,12 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal sealed class RoomCalls(IRoomHost host) : IDisposable
 {
-    private readonly Lazy<RoomRelays> _fanouts = new(() => new RoomRelays(host, static _ => { }));
+    private readonly Lazy<RoomFanouts> _fanouts = new(() => new RoomFanouts(host, static _ => { }));
 
     /// <inheritdoc cref="IRoomHost.MembershipAsync" path="/summary" />
     /// <exception cref="ChatRoomException">There was no reply.</exception>
     public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState, CancellationToken cancel) =>
-        Told(host.MembershipAsync(room, user, withState), isQuestion: true, cancel);
+        AwaitReplyAsync(host.MembershipAsync(room, user, withState), isQuery: true, cancel);
 
     /// <summary>Returns a page of a room's history.</summary>
     /// <exception cref="ChatRoomException">The database is unavailable.</exception>
@@ -24,7 +24,8 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
-        return await Told(host.Store.ReadAsync(room, after, limit), isQuestion: true, cancel).ConfigureAwait(false)
+        return await AwaitReplyAsync(host.Store.ReadAsync(room, after, limit), isQuery: true, cancel)
+            .ConfigureAwait(false)
             ?? throw new ChatRoomException(
                 "The history cannot be read: the database is unavailable.",
                 mayHaveTakenEffect: false,
@@ -35,13 +36,13 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
     /// <summary>
     /// Streams a room's events after a sequence number as they are committed. A null cursor starts with the next event.
     /// </summary>
-    public async IAsyncEnumerable<RoomItem> FollowAsync(
+    public async IAsyncEnumerable<RoomItem> SubscribeAsync(
         string room,
         long? after,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        using var reader = new RelayReader<RoomItem>(_fanouts.Value, room, after);
+        using var reader = new FanoutReader<RoomItem>(_fanouts.Value, room, after);
         await foreach (var item in reader.ReadAsync(cancel).ConfigureAwait(false))
             yield return item;
     }
@@ -57,11 +58,11 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
     }
 
     /// <summary>Converts a failure to the exception of the public API.</summary>
-    internal static ChatRoomException ForPrograms(HostException failure, bool isQuestion) =>
-        new ChatRoomException(failure.Message, !isQuestion && failure.MayHaveTakenEffect, failure.IsRetryable, failure);
+    internal static ChatRoomException ToPublicException(HostException failure, bool isQuery) =>
+        new ChatRoomException(failure.Message, !isQuery && failure.MayHaveTakenEffect, failure.IsRetryable, failure);
 
     /// <summary>Awaits a reply, and throws a failure as the exception of the public API.</summary>
-    internal static async Task<T> Told<T>(Task<T> reply, bool isQuestion, CancellationToken cancel)
+    internal static async Task<T> AwaitReplyAsync<T>(Task<T> reply, bool isQuery, CancellationToken cancel)
     {
         try
         {
@@ -69,7 +70,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         }
         catch (HostException failure)
         {
-            throw ForPrograms(failure, isQuestion);
+            throw ToPublicException(failure, isQuery);
         }
     }
 }

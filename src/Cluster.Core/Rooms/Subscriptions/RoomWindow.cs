@@ -11,7 +11,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     /// <summary>The number of members after the newest event.</summary>
     public int Members { get; private set; }
 
-    public RelayDrafts Drafts { get; } = new();
+    public FanoutDrafts Drafts { get; } = new();
 
     public override void Subscribed(long head, int count)
     {
@@ -57,7 +57,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     /// Extends the window backwards with events that were read from the journal, in order and without a gap. Those that
     /// adjoin the window's beginning are kept, so that they can be read while the database is unavailable.
     /// </summary>
-    public void Preceded(IReadOnlyList<RoomItem> items)
+    public void Prepend(IReadOnlyList<RoomItem> items)
     {
         // Leave as much headroom as trimming does, so that the next events do not evict these at once.
         var freeSlots = WindowMax - (WindowMax / 8) - Items.Count;
@@ -76,13 +76,13 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
             ApplyChange(Items[i]); // The prepended messages may have been read before this event changed them.
     }
 
-    protected override void Appended(RoomItem item)
+    protected override void OnAppended(RoomItem item)
     {
         // Rows of the classic engine do not record the number of members.
         Members = item.MembersAfter ?? Members + MemberCountDelta(item);
         item.MembersAfter = Members;
         ApplyChange(item);
-        Drafts.Take(item);
+        Drafts.RemoveIfEnded(item);
     }
 
     /// <summary>Applies a change to the cached message, so that readers get its current state.</summary>
@@ -90,7 +90,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     {
         if (change.Event is not ChangedEvent changed)
             return;
-        if (At(changed.Of) is { Event: SaidEvent message } item)
+        if (At(changed.MessageSeq) is { Event: SaidEvent message } item)
         {
             var updated = changed.Apply(message, change.Seq);
             if (updated != message)
@@ -99,9 +99,9 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
         if (changed is ReactedEvent)
             return;
         // Remove the previous content from the previous edit too, even if the message is older than the window.
-        for (var seq = change.Seq - 1; seq > Math.Max(Before, changed.Of); seq--)
+        for (var seq = change.Seq - 1; seq > Math.Max(Before, changed.MessageSeq); seq--)
         {
-            if (At(seq) is not { Event: EditedEvent edited } previousEdit || edited.Of != changed.Of)
+            if (At(seq) is not { Event: EditedEvent edited } previousEdit || edited.MessageSeq != changed.MessageSeq)
                 continue;
             if (edited.Text is not null)
                 Replace(previousEdit, edited.WithoutContent());

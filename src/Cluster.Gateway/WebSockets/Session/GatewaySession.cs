@@ -17,7 +17,7 @@ namespace ActorCluster.Gateway;
 internal sealed class GatewaySession
 {
     /// <summary>How long each step of closing may take.</summary>
-    public static readonly TimeSpan CloseWithin = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(2);
 
     private readonly WebSocket _socket;
     private readonly CancellationTokenSource _closed = new();
@@ -31,8 +31,8 @@ internal sealed class GatewaySession
         Gateway = gateway;
         Log = log;
         Request = handshake.Context;
-        FilesAt = handshake.FilesAt;
-        From = Request.Connection.RemoteIpAddress;
+        FileUrlPrefix = handshake.FileUrlPrefix;
+        RemoteAddress = Request.Connection.RemoteIpAddress;
         Subscriber = new Subscriber(gateway.Subscriptions, credentials.ToCaller());
 
         // Guests get no user directory, because it would reveal which users exist.
@@ -52,10 +52,10 @@ internal sealed class GatewaySession
     /// <summary>The request that opened the socket. It lasts as long as the connection.</summary>
     public HttpContext Request { get; }
 
-    /// <inheritdoc cref="Handshake.FilesAt" />
-    public string FilesAt { get; }
+    /// <inheritdoc cref="Handshake.FileUrlPrefix" />
+    public string FileUrlPrefix { get; }
 
-    public IPAddress? From { get; }
+    public IPAddress? RemoteAddress { get; }
 
     /// <summary>
     /// True if the client connected directly to the node's listen URL, and so may be told those of the other nodes.
@@ -164,14 +164,14 @@ internal sealed class GatewaySession
     /// Sends a last frame and closes the connection. Returns when the frame is sent, or after the timeout.
     /// </summary>
     /// <param name="frame">The last frame.</param>
-    /// <param name="limit">The time after which the connection is aborted.</param>
-    /// <param name="atOnce">
+    /// <param name="timeout">The time after which the connection is aborted.</param>
+    /// <param name="dropQueued">
     /// True to drop the queued replies. The client retries those commands on its next connection.
     /// </param>
-    public async Task GoAwayAsync(byte[] frame, TimeSpan limit, bool atOnce = false)
+    public async Task GoAwayAsync(byte[] frame, TimeSpan timeout, bool dropQueued = false)
     {
-        Writer.Finish(frame, atOnce);
-        await Writer.Drained.WaitAsync(limit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Writer.Finish(frame, dropQueued);
+        await Writer.Drained.WaitAsync(timeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!Writer.Drained.IsCompleted)
             _socket.Abort();
     }
@@ -179,12 +179,12 @@ internal sealed class GatewaySession
     /// <summary>
     /// Closes the connection with a <c>bye</c> frame. No queued frame is sent, and no further command is executed.
     /// </summary>
-    public void Dismiss(string code, string message) =>
-        _ = GoAwayAsync(ServerFrames.Bye(code, message), CloseWithin, atOnce: true);
+    public void Disconnect(string code, string message) =>
+        _ = GoAwayAsync(ServerFrames.Bye(code, message), CloseTimeout, dropQueued: true);
 
     /// <inheritdoc cref="Subscriber.SignOut" />
     public void SignOut(string code = "SignedOut", string message = "This session was ended; sign in again.") =>
-        Subscriber.SignOut(() => Dismiss(code, message));
+        Subscriber.SignOut(() => Disconnect(code, message));
 
     /// <summary>
     /// Performs the time-driven work: delayed frames, token refresh, expiry and the slow-client check. Call it about
@@ -192,7 +192,7 @@ internal sealed class GatewaySession
     /// </summary>
     public void Tick(TimeSpan now, int spreadMs)
     {
-        Subscriptions.LookAtHeld();
+        Subscriptions.WakeTimedStreams();
         if (Writer.IsClosing)
             return;
         SignIn.Tick(now, spreadMs);
@@ -200,24 +200,24 @@ internal sealed class GatewaySession
         if (!Writer.IsTooSlow(now))
             return;
         Log.TooSlow(User);
-        Dismiss("TooSlow", "The connection takes data too slowly; connect again.");
+        Disconnect("TooSlow", "The connection takes data too slowly; connect again.");
     }
 
     public ValueTask<Result<T>> DispatchAsync<T>(Request<T> request) =>
         Gateway.Dispatcher.DispatchAsync(Caller, request);
 
     /// <summary>Returns a rejection if the user is a guest who may not send this command; otherwise null.</summary>
-    public Rejection? UnlessForGuest(string command, string? room) =>
+    public Rejection? CheckGuestAccess(string command, string? room) =>
         Caller.Guest is { } link ? Guests.Check(link, command, room is null ? null : Names.KeyOf(room)) : null;
 
     private async Task EndAsync()
     {
         Writer.Close();
-        await Writer.Drained.WaitAsync(CloseWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Writer.Drained.WaitAsync(CloseTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         try
         {
             if (_socket.State == WebSocketState.CloseSent)
-                await FrameReader.DiscardAsync(_socket, CloseWithin).ConfigureAwait(false);
+                await FrameReader.DiscardAsync(_socket, CloseTimeout).ConfigureAwait(false);
         }
         catch (Exception cause) when (IsConnectionFailure(cause))
         {
@@ -227,6 +227,6 @@ internal sealed class GatewaySession
         await _closed.CancelAsync().ConfigureAwait(false);
         Subscriptions.CloseAll();
         Gateway.Host.Presence.Watch(Notifications, []);
-        Gateway.Ended(this, SignIn.Client);
+        Gateway.Unregister(this, SignIn.Client);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class SessionCommands(GatewaySession session)
     private int _pendingCount;
 
     /// <summary>Returns the error message for a command whose feature is not enabled on this server.</summary>
-    public static string NotHosted(string? room)
+    public static string NotHostedMessage(string? room)
     {
         if (room is null)
             return "This server hosts no presence.";
@@ -54,7 +54,7 @@ internal sealed class SessionCommands(GatewaySession session)
     {
         var binding = CommandBindings.Find(command.Name);
         var key =
-            command.Room is null || binding is null or { To: Addressee.Nobody }
+            command.Room is null || binding is null or { Address: AddressRequirement.None }
                 ? null
                 : session.Names.KeyOf(command.Room);
         if (Check(command, binding, key) is { } rejection)
@@ -64,10 +64,10 @@ internal sealed class SessionCommands(GatewaySession session)
         }
 
         if (command.Room is { } room)
-            session.Subscriptions.Resumes.Hurry(room);
+            session.Subscriptions.Resumes.Prioritize(room);
         Interlocked.Increment(ref _pendingCount);
         _ = binding is RoomBinding change
-            ? ExecuteRoomCommandAsync(command, key!, change.CommandOf(session.User, command))
+            ? ExecuteRoomCommandAsync(command, key!, change.CreateCommand(session.User, command))
             : QueryAsync(command, binding!, key);
     }
 
@@ -81,11 +81,11 @@ internal sealed class SessionCommands(GatewaySession session)
     {
         if (bad.Prev is { } prev)
             NoteRejected(bad.Id, prev);
-        session.Writer.Send(ServerFrames.Error(bad.Id, bad.Code, bad.Why, retry: false));
+        session.Writer.Send(ServerFrames.Error(bad.Id, bad.Code, bad.Reason, retry: false));
     }
 
     /// <summary>Sends the reply to a command that was executed, and stops counting the command as pending.</summary>
-    public void Answer(byte[] frame)
+    public void SendReply(byte[] frame)
     {
         Interlocked.Decrement(ref _pendingCount);
         session.Writer.Send(frame);
@@ -95,14 +95,14 @@ internal sealed class SessionCommands(GatewaySession session)
 
     private Rejection? Check(ClientFrame.Command command, CommandBinding? binding, string? key)
     {
-        if (Volatile.Read(ref _pendingCount) >= GatewayLimits.Unanswered)
+        if (Volatile.Read(ref _pendingCount) >= GatewayLimits.PendingCommands)
             return new Rejection(
                 "TooManyUnanswered",
-                $"{GatewayLimits.Unanswered} commands are unanswered; wait for answers first."
+                $"{GatewayLimits.PendingCommands} commands are unanswered; wait for answers first."
             );
-        if (key is null && command.Room is not null && binding is { To: not Addressee.Nobody })
+        if (key is null && command.Room is not null && binding is { Address: not AddressRequirement.None })
             return CommandBindings.BadRoomName;
-        return binding is null ? CommandBindings.Unknown : binding.Check(command);
+        return binding is null ? CommandBindings.UnknownCommand : binding.Check(command);
     }
 
     /// <summary>Runs a query. The client gets a reply after any failure, unless the connection has ended.</summary>
@@ -110,7 +110,7 @@ internal sealed class SessionCommands(GatewaySession session)
     {
         try
         {
-            await SessionQueries.AnswerAsync(session, command, binding, key).ConfigureAwait(false);
+            await SessionQueries.ExecuteAsync(session, command, binding, key).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (session.Closed.IsCancellationRequested)
         {
@@ -118,7 +118,7 @@ internal sealed class SessionCommands(GatewaySession session)
         }
         catch (Exception cause)
         {
-            Answer(EncodeError(command, cause));
+            SendReply(EncodeError(command, cause));
         }
     }
 
@@ -170,7 +170,7 @@ internal sealed class SessionCommands(GatewaySession session)
         if (membershipChange is null)
             session.Writer.Send(replyFrame);
         else
-            membershipChange.Settle(replyFrame);
+            membershipChange.Complete(replyFrame);
     }
 
     /// <summary>
@@ -199,7 +199,7 @@ internal sealed class SessionCommands(GatewaySession session)
 
             // Bound the memory. After the map is cleared, the room replies OutOfOrder once, and the client sends
             // another prev.
-            if (rejected.Count >= 2 * GatewayLimits.Unanswered)
+            if (rejected.Count >= 2 * GatewayLimits.PendingCommands)
                 rejected.Clear();
             rejected[id] = prev;
         }
@@ -209,8 +209,8 @@ internal sealed class SessionCommands(GatewaySession session)
     {
         // The WebSocket protocol has no NotHosted error code.
         if (cause is HostException { Kind: HostFailure.NotHosted })
-            return ServerFrames.Error(command.Id, Rejection.BadCommand, NotHosted(command.Room), retry: false);
-        var failure = Failures.Of(cause, session.Gateway.Host.State is HostState.StoreUnavailable);
+            return ServerFrames.Error(command.Id, Rejection.BadCommand, NotHostedMessage(command.Room), retry: false);
+        var failure = Failures.ToRejection(cause, session.Gateway.Host.State is HostState.StoreUnavailable);
         if (failure is null)
             session.Log.SessionFailed(cause, session.User);
         return ServerFrames.Error(command.Id, failure ?? Failures.Unexpected);

@@ -12,25 +12,25 @@ internal sealed class SessionEntities(GatewaySession session)
     public EntityStreams Streams { get; } = new(session);
 
     /// <summary>Executes a command and sends its reply. If this method throws, no reply was sent.</summary>
-    public async Task AnswerAsync(long id, string command, EntityFields fields)
+    public async Task ExecuteAsync(long id, string command, EntityFields fields)
     {
         if (command == EntityFields.Unfollow)
         {
             Streams.Unfollow(fields.Stream);
-            session.Commands.Answer(ServerFrames.Ok(id));
+            session.Commands.SendReply(ServerFrames.Ok(id));
             return;
         }
 
         var kind = session.Gateway.Kinds.Find(fields.Kind);
         var rejection = kind is null
-            ? OpenKinds.NotAllowed
+            ? ExposedKinds.NotAllowed
             : await TryReplyAsync(id, command, kind, fields).ConfigureAwait(false);
         if (rejection is not null)
-            session.Commands.Answer(ServerFrames.Error(id, rejection));
+            session.Commands.SendReply(ServerFrames.Error(id, rejection));
     }
 
     /// <summary>Sends the reply and returns null, or returns a rejection for the caller to send.</summary>
-    private async Task<Rejection?> TryReplyAsync(long id, string command, OpenKind kind, EntityFields fields)
+    private async Task<Rejection?> TryReplyAsync(long id, string command, ExposedKind kind, EntityFields fields)
     {
         try
         {
@@ -45,13 +45,13 @@ internal sealed class SessionEntities(GatewaySession session)
         }
         catch (Exception cause) when (cause is HostException { Kind: HostFailure.Faulted } or InvalidDataException)
         {
-            return kind.Faulted(fields.Id, cause.Message);
+            return kind.ReportFailure(fields.Id, cause.Message);
         }
     }
 
-    private async Task<Rejection?> SendAsync(long id, OpenKind kind, EntityFields fields)
+    private async Task<Rejection?> SendAsync(long id, ExposedKind kind, EntityFields fields)
     {
-        var (parsed, invalid) = kind.Read(fields.Command);
+        var (parsed, invalid) = kind.ParseCommand(fields.Command);
         if (invalid is not null)
             return invalid;
         var request = new EntityCommandRequest(
@@ -65,14 +65,14 @@ internal sealed class SessionEntities(GatewaySession session)
         ValueTask<Result<JsonResult>> running;
         using (var turn = _order.Enter(request.Key))
         {
-            var denied = await kind.WhyNotSendAsync(session.Caller, fields.Id, parsed.Command).ConfigureAwait(false);
+            var denied = await kind.AuthorizeSendAsync(session.Caller, fields.Id, parsed.Command).ConfigureAwait(false);
             await turn.Ready.ConfigureAwait(false);
             if (denied is not null)
                 return denied;
 
             // The user may have been signed out. A closing writer never sends this rejection.
             if (session.Writer.IsClosing)
-                return OpenKinds.NotAllowed;
+                return ExposedKinds.NotAllowed;
             running = session.DispatchAsync(request);
         }
 
@@ -80,30 +80,30 @@ internal sealed class SessionEntities(GatewaySession session)
         if (rejection is not null)
             return rejection;
         if (result.Error is { } error)
-            return kind.Faulted(fields.Id, error);
+            return kind.ReportFailure(fields.Id, error);
         if (result.Rejection is { } reason)
             return new Rejection("Rejected", reason);
-        session.Commands.Answer(ServerFrames.Ok(id, json => json.WriteNumber("seq", result.Seq)));
+        session.Commands.SendReply(ServerFrames.Ok(id, json => json.WriteNumber("seq", result.Seq)));
         return null;
     }
 
-    private async Task<Rejection?> GetStateAsync(long id, OpenKind kind, string entity)
+    private async Task<Rejection?> GetStateAsync(long id, ExposedKind kind, string entity)
     {
-        if (await kind.WhyNotWatchAsync(session.Caller, entity).ConfigureAwait(false) is { } denied)
+        if (await kind.AuthorizeWatchAsync(session.Caller, entity).ConfigureAwait(false) is { } denied)
             return denied;
         var key = kind.KeyOf(entity);
 
         // Contact the entity before entering the queue of large replies, so that an unresponsive entity does not block
         // that queue.
-        await kind.Relays.BoundsAsync(key).ConfigureAwait(false);
+        await kind.Fanouts.BoundsAsync(key).ConfigureAwait(false);
         await session
-            .Pages.TryAnswerAsync(async () =>
+            .Pages.TryReplyAsync(async () =>
             {
                 var result = await kind
                     .Calls.AskAsync<JsonResult>(new JsonQuery(key, kind.Calls.NextNumber(), WithState: true))
                     .ConfigureAwait(false);
                 return result.Error is { } error
-                    ? ServerFrames.Error(id, kind.Faulted(entity, error))
+                    ? ServerFrames.Error(id, kind.ReportFailure(entity, error))
                     : EntityFrames.State(id, result.Seq, result.State!);
             })
             .ConfigureAwait(false);

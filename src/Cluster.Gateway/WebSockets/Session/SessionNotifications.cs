@@ -20,13 +20,13 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     private volatile string? _focus;
 
     /// <summary>The users whose profiles the client has requested; null before the first such query.</summary>
-    private DescribedUsers? _requestedProfiles;
+    private RequestedProfiles? _requestedProfiles;
 
     /// <summary>
     /// Registers for changes of these users' profiles. Call it before reading the profiles, so that no change is
     /// missed. It does nothing for guests, who must not learn which users exist.
     /// </summary>
-    public void NoteDescribed(IReadOnlyList<string> users)
+    public void TrackProfiles(IReadOnlyList<string> users)
     {
         if (session.Caller.Guest is null)
             LazyInitializer.EnsureInitialized(ref _requestedProfiles, () => new()).Add(users);
@@ -71,7 +71,9 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     /// </summary>
     public Task WatchAsync(ClientFrame.Command command)
     {
-        session.Commands.Answer(ServerFrames.Ok(command.Id, json => UserFrames.WriteUnknown(json, command.Unknown)));
+        session.Commands.SendReply(
+            ServerFrames.Ok(command.Id, json => UserFrames.WriteUnknown(json, command.UnknownUsers))
+        );
         session.Gateway.Host.Presence.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
         return Task.CompletedTask;
     }

@@ -20,12 +20,12 @@ internal sealed class SessionPages(GatewaySession session)
             ).Rejection;
         if (rejection is not null)
         {
-            session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
+            session.Commands.SendReply(ServerFrames.Error(command.Id, rejection));
             return;
         }
 
         var context = new QueryContext(session.Gateway.Dispatcher, session.Caller, command);
-        await TryAnswerAsync(async () => await query.AnswerAsync(request, context).ConfigureAwait(false))
+        await TryReplyAsync(async () => await query.ExecuteToFrameAsync(request, context).ConfigureAwait(false))
             .ConfigureAwait(false);
     }
 
@@ -37,17 +37,17 @@ internal sealed class SessionPages(GatewaySession session)
     /// The command counts as pending until its reply is queued. Otherwise a client could request an unlimited number of
     /// pages.
     /// </remarks>
-    public async Task<bool> TryAnswerAsync(Func<Task<byte[]?>> read)
+    public async Task<bool> TryReplyAsync(Func<Task<byte[]?>> read)
     {
         await _oneAtATime.WaitAsync(session.Closed).ConfigureAwait(false);
         try
         {
-            await session.Writer.UntilRoomyAsync().ConfigureAwait(false);
+            await session.Writer.WaitForCapacityAsync().ConfigureAwait(false);
             if (session.Writer.IsClosing)
                 return true;
             if (await read().ConfigureAwait(false) is not { } page)
                 return false;
-            session.Commands.Answer(page);
+            session.Commands.SendReply(page);
             return true;
         }
         finally

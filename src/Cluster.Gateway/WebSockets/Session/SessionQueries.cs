@@ -9,7 +9,7 @@ namespace ActorCluster.Gateway;
 internal static class SessionQueries
 {
     /// <summary>Executes a command and sends its reply. If this method throws, no reply was sent.</summary>
-    public static Task AnswerAsync(
+    public static Task ExecuteAsync(
         GatewaySession session,
         ClientFrame.Command command,
         CommandBinding binding,
@@ -17,15 +17,19 @@ internal static class SessionQueries
     ) =>
         binding switch
         {
-            QueryBinding { IsPage: true } page => session.Pages.QueryAsync(command, page, page.RequestOf(key, command)),
+            QueryBinding { IsPage: true } page => session.Pages.QueryAsync(
+                command,
+                page,
+                page.CreateRequest(key, command)
+            ),
             QueryBinding query => SendAsync(
                 session,
-                QueryAsync(session, command, query, query.RequestOf(key, command))
+                QueryAsync(session, command, query, query.CreateRequest(key, command))
             ),
-            _ when command.Entity is { } fields => session.Entities.AnswerAsync(command.Id, command.Name, fields),
+            _ when command.Entity is { } fields => session.Entities.ExecuteAsync(command.Id, command.Name, fields),
             _ => command.Name switch
             {
-                "history" => new HistoryQuery(session, command, key!).AnswerAsync(),
+                "history" => new HistoryQuery(session, command, key!).ReplyAsync(),
                 "attach" => SendAsync(session, AttachAsync(session, command, key!)),
                 "file" => SendAsync(session, FileAsync(session, command, key!)),
                 "typing" => SendAsync(session, session.Notifications.TypeAsync(command, key!)),
@@ -37,7 +41,7 @@ internal static class SessionQueries
         };
 
     private static async Task SendAsync(GatewaySession session, Task<byte[]> reply) =>
-        session.Commands.Answer(await reply.ConfigureAwait(false));
+        session.Commands.SendReply(await reply.ConfigureAwait(false));
 
     private static Task<byte[]> QueryAsync(
         GatewaySession session,
@@ -49,8 +53,11 @@ internal static class SessionQueries
         if (request is ReadUpToRequest read)
             request = read with { Origin = session };
         if (request is UsersRequest usersRequest && usersRequest.Validate(session.Caller) is null)
-            session.Notifications.NoteDescribed(usersRequest.Ids);
-        return query.AnswerAsync(request, new QueryContext(session.Gateway.Dispatcher, session.Caller, command));
+            session.Notifications.TrackProfiles(usersRequest.Ids);
+        return query.ExecuteToFrameAsync(
+            request,
+            new QueryContext(session.Gateway.Dispatcher, session.Caller, command)
+        );
     }
 
     private static async Task<byte[]> AttachAsync(GatewaySession session, ClientFrame.Command command, string key)
@@ -80,5 +87,5 @@ internal static class SessionQueries
     }
 
     private static byte[] EncodeUrlReply(GatewaySession session, ClientFrame.Command command, string token) =>
-        ServerFrames.Ok(command.Id, json => json.WriteString("url", session.FilesAt + token));
+        ServerFrames.Ok(command.Id, json => json.WriteString("url", session.FileUrlPrefix + token));
 }

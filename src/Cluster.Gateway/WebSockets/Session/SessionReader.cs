@@ -16,7 +16,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
     public async Task<ClientFrame.Hello?> ReadHelloAsync()
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(session.Closed);
-        timeout.CancelAfter(GatewayLimits.HelloWithin);
+        timeout.CancelAfter(GatewayLimits.HelloTimeout);
         var received = await FrameReader
             .ReadAsync(socket, GatewayLimits.HelloBytes, timeout.Token)
             .ConfigureAwait(false);
@@ -35,7 +35,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         var commands = session.Commands;
         while (!writer.IsClosing)
         {
-            await writer.UntilRoomyAsync().ConfigureAwait(false);
+            await writer.WaitForCapacityAsync().ConfigureAwait(false);
             var received = await FrameReader
                 .ReadAsync(socket, GatewayLimits.FrameBytes, session.Closed)
                 .ConfigureAwait(false);
@@ -45,7 +45,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                 case not null when writer.IsClosing:
                     return;
                 case ClientFrame.Command guestCommand
-                    when session.UnlessForGuest(guestCommand.Name, guestCommand.Room) is { } rejection:
+                    when session.CheckGuestAccess(guestCommand.Name, guestCommand.Room) is { } rejection:
                     commands.Reject(guestCommand, rejection);
                     break;
                 case ClientFrame.Command { Name: "renew" } renewal:
@@ -63,7 +63,9 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                     break;
                 case var other:
                     RejectFrame(
-                        other is ClientFrame.Bad malformed ? malformed.Why : "This connection has already sent a hello."
+                        other is ClientFrame.Malformed malformed
+                            ? malformed.Reason
+                            : "This connection has already sent a hello."
                     );
                     break;
             }
@@ -73,7 +75,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
     private (string Code, string Message)? ValidateHello(ClientFrame frame)
     {
         if (frame is not ClientFrame.Hello hello)
-            return ("BadFrame", frame is ClientFrame.Bad bad ? bad.Why : "The first frame must be hello.");
+            return ("BadFrame", frame is ClientFrame.Malformed bad ? bad.Reason : "The first frame must be hello.");
         if (hello.Version != 1)
             return ("BadVersion", $"This server speaks version 1, not {hello.Version}; update the client.");
         if (
@@ -89,7 +91,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         }
 
         var guestRejection = hello
-            .Rooms.Select(resumed => session.UnlessForGuest("join", resumed.Room))
+            .Rooms.Select(resumed => session.CheckGuestAccess("join", resumed.Room))
             .FirstOrDefault(reason => reason is not null);
         return guestRejection is null ? null : ("BadFrame", $"hello: {guestRejection.Message}");
     }

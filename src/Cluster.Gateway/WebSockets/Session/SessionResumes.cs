@@ -43,7 +43,7 @@ internal sealed class SessionResumes(GatewaySession session)
         }
 
         foreach (var conference in rooms.Where(ConferenceKey.Is))
-            Hurry(conference);
+            Prioritize(conference);
         _ = session.Gateway.Resumes.StartAsync(
             rooms.Select<string, Func<Task>>(room => () => StartAsync(room)),
             session.Closed
@@ -53,7 +53,7 @@ internal sealed class SessionResumes(GatewaySession session)
     /// <summary>
     /// Resumes a room immediately, ahead of the queue. Call it when the client shows or uses the room.
     /// </summary>
-    public void Hurry(string room)
+    public void Prioritize(string room)
     {
         if (_waiting is not null)
             _ = StartAsync(room);
@@ -125,7 +125,7 @@ internal sealed class SessionResumes(GatewaySession session)
             }
             catch (HostException failure) when (failure.Kind is HostFailure.NotHosted)
             {
-                if (TrySendLeft(resumed, new Rejection("NoSuchRoom", SessionCommands.NotHosted(resumed.Room))))
+                if (TrySendLeft(resumed, new Rejection("NoSuchRoom", SessionCommands.NotHostedMessage(resumed.Room))))
                     return;
             }
             catch (Exception cause)
@@ -161,7 +161,7 @@ internal sealed class SessionResumes(GatewaySession session)
     private async Task<Rejection?> TryOpenAsync(ResumedRoom resumed)
     {
         var room = resumed.Room;
-        await session.Names.LearnAsync(session.Caller, room).ConfigureAwait(false);
+        await session.Names.ResolvePartnerAsync(session.Caller, room).ConfigureAwait(false);
         var position =
             resumed.After == 0
                 ? new StreamPosition(StreamPosition.OwnJoin)
@@ -201,7 +201,7 @@ internal sealed class SessionResumes(GatewaySession session)
         // This must be atomic, so that the reply to a later join is sent after this frame.
         lock (_lock)
         {
-            if (session.Subscriptions.Stays.LeavesUnderWay(resumed.Room) > 0)
+            if (session.Subscriptions.MembershipReplies.CountPendingLeaves(resumed.Room) > 0)
                 return false;
             if (TryFinish(resumed))
                 session.Writer.Send(ServerFrames.Left(resumed.Room, reason));

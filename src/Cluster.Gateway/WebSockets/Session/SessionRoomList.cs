@@ -28,7 +28,7 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// </summary>
     private static readonly TimeSpan s_reloadIntervalDuringUpdate = TimeSpan.FromSeconds(1);
 
-    private readonly OwnNotices _expectedNotifications = new();
+    private readonly ExpectedNotifications _expectedNotifications = new();
 
     /// <summary>
     /// The rooms whose entries are waiting to be read from the database; null while none is being read. Guarded by the
@@ -36,17 +36,17 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// </summary>
     private List<string>? _outdated;
     private long _reloadDueAt = Never; // In ticks, since a TimeSpan cannot be read atomically.
-    private TimeSpan _lastDelayedReloadAt = -ReadNews.OrderEvery;
+    private TimeSpan _lastDelayedReloadAt = -ReadPositionsUpdate.ListReloadInterval;
 
     /// <summary>True if the client has asked for <c>read</c> frames. It is set before the welcome is sent.</summary>
     public bool WantsReads { get; set; }
 
     /// <summary>Handles the notification that an entry was added to or removed from the list.</summary>
-    public void Changed()
+    public void OnListChanged()
     {
         if (!session.SignIn.IsWelcomed || _expectedNotifications.TryTake(session.Now))
             return;
-        if (session.Gateway.Host.MemberWithout(ReadNews.Capability) is null)
+        if (session.Gateway.Host.MemberWithout(ReadPositionsUpdate.Capability) is null)
             RequestReload();
         else
             RequestReloadAtMostEvery(s_reloadIntervalDuringUpdate);
@@ -66,12 +66,12 @@ internal sealed class SessionRoomList(GatewaySession session)
     }
 
     /// <summary>Handles the notification that one of the user's read positions was stored.</summary>
-    public void Read(ReadMark position)
+    public void OnReadPositionChanged(ReadPositionUpdate position)
     {
         if (!session.SignIn.IsWelcomed || position.Origin == session)
             return;
         if (!WantsReads)
-            RequestReloadAtMostEvery(ReadNews.OrderEvery);
+            RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
         else if (EntryFromMemory(position) is { } entry)
             session.Writer.Send(ServerFrames.Read(entry, session.User));
         else
@@ -112,14 +112,14 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// Computes a room's entry from this node's memory. Returns null unless the connection streams the room, the node
     /// has all items after the read position, and none of them can be a mention.
     /// </summary>
-    private OwnRoom? EntryFromMemory(ReadMark position)
+    private OwnRoom? EntryFromMemory(ReadPositionUpdate position)
     {
         if (
             session.Subscriptions.Find(RoomFrames.AddressFor(session.User, position.Room)) is not { } cursor
             || cursor.Key != position.Room
         )
             return null;
-        if (position.Seq < cursor.Access.Since || session.Subscriptions.RelayOfMember(cursor) is not { } fanout)
+        if (position.Seq < cursor.Access.Since || session.Subscriptions.FanoutIfMember(cursor) is not { } fanout)
             return null;
         List<RoomItem> items = [];
         if (!fanout.TryRead(position.Seq, items, CountedItemsMax, out var head) || head != position.Seq + items.Count)
@@ -146,7 +146,7 @@ internal sealed class SessionRoomList(GatewaySession session)
             if (_outdated is not null)
             {
                 if (_outdated.Count == OutdatedMax)
-                    RequestReloadAtMostEvery(ReadNews.OrderEvery);
+                    RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
                 else if (!_outdated.Contains(room))
                     _outdated.Add(room);
                 return;
@@ -168,7 +168,7 @@ internal sealed class SessionRoomList(GatewaySession session)
                     .DispatchAsync(new OwnRoomsRequest { Only = room })
                     .ConfigureAwait(false);
                 if (rejection is not null)
-                    RequestReloadAtMostEvery(ReadNews.OrderEvery);
+                    RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
                 else if (page.Rooms is [{ Since: > 0 } entry])
                     session.Writer.Send(ServerFrames.Read(entry, session.User));
             }
@@ -176,7 +176,7 @@ internal sealed class SessionRoomList(GatewaySession session)
             {
                 if (cause is not HostException)
                     session.Log.SessionFailed(cause, session.User);
-                RequestReloadAtMostEvery(ReadNews.OrderEvery);
+                RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
             }
         }
     }

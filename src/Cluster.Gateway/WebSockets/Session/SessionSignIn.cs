@@ -47,7 +47,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         }
 
         Client = client;
-        Gateway.Greeted(client, session);
+        Gateway.RegisterClient(client, session);
         _tokenIssuedAt = session.Now;
         _spreadMs = Gateway.SpreadMs;
 
@@ -113,7 +113,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             );
         if (await ApplyCredentialsAsync(renewed).ConfigureAwait(false) is { } failure)
             return ServerFrames.Error(command.Id, failure);
-        await Gateway.DisplayNames.NoteAsync(renewed).ConfigureAwait(false);
+        await Gateway.DisplayNames.StoreAsync(renewed).ConfigureAwait(false);
         return ServerFrames.Ok(command.Id, json => ServerFrames.WriteExpiry(json, renewed.ExpiresAt - Gateway.UtcNow));
     }
 
@@ -126,14 +126,14 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         if (Credentials.ExpiresAt is { } expiry && expiry <= Gateway.UtcNow)
         {
             if (Credentials.Guest is null)
-                session.Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
+                session.Disconnect("Expired", "The sign-in has expired; connect again with new credentials.");
             else
                 session.SignOut("Expired", "This guest link has expired. Ask a host for a new one.");
         }
 
         if (!IsWelcomed)
             return;
-        if (now - _tokenIssuedAt >= GatewayLimits.TokenEvery)
+        if (now - _tokenIssuedAt >= GatewayLimits.TokenRefreshInterval)
         {
             _tokenIssuedAt = now;
             session.Writer.Send(ServerFrames.Token(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow)));
@@ -172,7 +172,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         catch (HostException failure)
         {
             _credentials = previous;
-            return Failures.Of(failure);
+            return Failures.ToRejection(failure);
         }
     }
 }

@@ -32,7 +32,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// </summary>
     private volatile bool _mayHaveTimedWork;
 
-    public StayOrder Stays { get; } = new(session.Lock);
+    public MembershipReplyOrder MembershipReplies { get; } = new(session.Lock);
 
     public SessionResumes Resumes { get; } = new(session);
 
@@ -49,11 +49,11 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             return _rooms.GetValueOrDefault(room);
     }
 
-    /// <inheritdoc cref="RoomSubscription.RelayOfMember" />
-    public RoomRelay? RelayOfMember(RoomCursor cursor)
+    /// <inheritdoc cref="RoomSubscription.FanoutIfMember" />
+    public RoomFanout? FanoutIfMember(RoomCursor cursor)
     {
         lock (_lock)
-            return cursor.HasEnded || cursor.HasLeft ? null : cursor.RelayOfMember;
+            return cursor.HasEnded || cursor.HasLeft ? null : cursor.FanoutIfMember;
     }
 
     /// <summary>
@@ -64,7 +64,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// The start of the stream. Its access is that of a non-member if an old join was retried.
     /// </param>
     /// <param name="ok">The encoded reply.</param>
-    public void Joined(string room, StreamStart start, byte[] ok)
+    public void OnJoined(string room, StreamStart start, byte[] ok)
     {
         var access = start.Access;
         if (!access.IsMember)
@@ -83,12 +83,16 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             {
                 // The streamed membership was ended by another user or on another connection, and the stream has not
                 // reached that point yet.
-                if (cursor.Turns.Count == 0 && access.Since > cursor.Access.Since)
-                    cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: false, access.Since - 1, Ok: null, session.Now));
+                if (cursor.Transitions.Count == 0 && access.Since > cursor.Access.Since)
+                    cursor.Transitions.Enqueue(
+                        new RoomCursor.Transition(IsJoin: false, access.Since - 1, Ok: null, session.Now)
+                    );
 
                 // If the stream has not reached an earlier leave yet, the reply to the join waits for it.
-                if (cursor.Turns.Count > 0)
-                    cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: true, access.Since, ok, session.Now, access));
+                if (cursor.Transitions.Count > 0)
+                    cursor.Transitions.Enqueue(
+                        new RoomCursor.Transition(IsJoin: true, access.Since, ok, session.Now, access)
+                    );
             }
             else if (Resumes.Take(room) is { } resumed && resumed.After >= start.After)
             {
@@ -96,7 +100,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                 resumeAgain = Resumes.PutBack(resumed);
             }
 
-            if (cursor is { Turns.Count: > 0 })
+            if (cursor is { Transitions.Count: > 0 })
                 _writer.MarkDirty(cursor);
             else
                 _writer.Send(ok);
@@ -115,7 +119,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// The events that the user could read before the leave, if the room was still being resumed.
     /// </param>
     /// <param name="ok">The encoded reply.</param>
-    public void Left(string room, long seq, StreamStart beforeLeave, byte[] ok)
+    public void OnLeft(string room, long seq, StreamStart beforeLeave, byte[] ok)
     {
         // The leave was retried after a reconnect. The user may still see the items between the hello's cursor and the
         // leave.
@@ -123,7 +127,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         {
             if (!beforeLeave.Access.IsMember)
             {
-                _writer.Send(ServerFrames.Cut(ok));
+                _writer.Send(ServerFrames.WithCutFlag(ok));
                 return;
             }
 
@@ -134,7 +138,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         lock (_lock)
         {
             if (_rooms.TryGetValue(room, out cursor))
-                cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: false, seq, ok, session.Now));
+                cursor.Transitions.Enqueue(new RoomCursor.Transition(IsJoin: false, seq, ok, session.Now));
         }
 
         if (cursor is null)
@@ -144,7 +148,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     }
 
     /// <summary>Handles a create, join or leave that had no effect, or whose outcome is unknown.</summary>
-    public void Failed(string room, Stay pending, byte[] error)
+    public void OnFailed(string room, PendingMembershipReply pending, byte[] error)
     {
         _writer.Send(error);
         if (!pending.IsLeave)
@@ -156,11 +160,11 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             if (
                 !_rooms.TryGetValue(room, out cursor)
                 || !cursor.HasLeft
-                || cursor.Turns.Count > 0
-                || Stays.LeavesUnderWay(room) > 1
+                || cursor.Transitions.Count > 0
+                || MembershipReplies.CountPendingLeaves(room) > 1
             )
                 return;
-            SendLeftAndEnd(cursor, cursor.ReasonOf(null));
+            SendLeftAndEnd(cursor, cursor.EndReasonFor(null));
         }
 
         cursor.Close();
@@ -207,10 +211,10 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         {
             if (cursor.HasEnded)
                 return;
-            while (cursor.Turns.TryDequeue(out var transition))
+            while (cursor.Transitions.TryDequeue(out var transition))
             {
                 if (transition.Ok is { } ok)
-                    _writer.Send(transition.IsJoin ? ok : ServerFrames.Cut(ok));
+                    _writer.Send(transition.IsJoin ? ok : ServerFrames.WithCutFlag(ok));
             }
 
             SendLeftAndEnd(cursor, reason);
@@ -221,14 +225,18 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// Records that the stream has reached the end of the user's membership. If this connection did not request the
     /// leave, the client is sent <c>left</c>.
     /// </summary>
-    public void OwnLeaveShown(RoomCursor cursor, RoomEvent leave)
+    public void OnOwnLeaveReached(RoomCursor cursor, RoomEvent leave)
     {
         lock (_lock)
         {
             cursor.HasLeft = true;
-            if (cursor.HasEnded || cursor.Turns.Count > 0 || Stays.LeavesUnderWay(cursor.Room) > 0)
+            if (
+                cursor.HasEnded
+                || cursor.Transitions.Count > 0
+                || MembershipReplies.CountPendingLeaves(cursor.Room) > 0
+            )
                 return; // The reply to the leave will end the stream.
-            SendLeftAndEnd(cursor, cursor.ReasonOf(leave));
+            SendLeftAndEnd(cursor, cursor.EndReasonFor(leave));
         }
 
         cursor.Close();
@@ -238,17 +246,17 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// Replies to the pending leaves that the stream has reached. A leave ends the stream, and a join after it restarts
     /// the stream.
     /// </summary>
-    public void TakeTurns(RoomCursor cursor)
+    public void ApplyTransitions(RoomCursor cursor)
     {
         var hasRestarted = false;
         bool hasEnded;
         lock (_lock)
         {
-            if (cursor.WaitsForTime)
+            if (cursor.HasTimedWork)
                 _mayHaveTimedWork = true;
-            if (cursor.HasEnded || cursor.Turns.Count == 0)
+            if (cursor.HasEnded || cursor.Transitions.Count == 0)
                 return;
-            while (cursor.Turns.TryPeek(out var transition))
+            while (cursor.Transitions.TryPeek(out var transition))
             {
                 // A slow client gets all items, however long that takes. A stalled stream is cut off, and the reply has
                 // the cut flag.
@@ -256,16 +264,16 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                 var lastProgressAt = transition.Since > cursor.SentAt ? transition.Since : cursor.SentAt;
                 if (isCut && session.Now - lastProgressAt < s_stallTimeout)
                     break;
-                cursor.Turns.Dequeue();
+                cursor.Transitions.Dequeue();
                 if (transition.Ok is { } ok)
-                    _writer.Send(isCut ? ServerFrames.Cut(ok) : ok);
+                    _writer.Send(isCut ? ServerFrames.WithCutFlag(ok) : ok);
                 cursor.HasLeft = !transition.IsJoin;
                 if (!transition.IsJoin)
                     continue;
                 cursor.After = transition.Seq;
                 cursor.Access = transition.Access;
                 cursor.HeldSince = null;
-                cursor.TakeHeld();
+                cursor.TakePendingDigest();
                 hasRestarted = true;
             }
 
@@ -284,7 +292,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// <summary>
     /// Wakes the writer for the streams that have a pending digest or leave, whose delay may have elapsed.
     /// </summary>
-    public void LookAtHeld()
+    public void WakeTimedStreams()
     {
         if (!_mayHaveTimedWork)
             return;
@@ -293,7 +301,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             _mayHaveTimedWork = false;
             foreach (var (_, cursor) in _rooms)
             {
-                if (cursor.WaitsForTime)
+                if (cursor.HasTimedWork)
                     _writer.MarkDirty(cursor);
             }
         }

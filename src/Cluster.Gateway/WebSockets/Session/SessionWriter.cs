@@ -63,16 +63,16 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     }
 
     /// <summary>
-    /// Queues the last frame and starts closing. If <paramref name="atOnce"/> is true, the frames that are already
+    /// Queues the last frame and starts closing. If <paramref name="dropQueued"/> is true, the frames that are already
     /// queued are dropped.
     /// </summary>
-    public void Finish(byte[] last, bool atOnce = false)
+    public void Finish(byte[] last, bool dropQueued = false)
     {
         lock (_lock)
         {
             if (_isClosing)
                 return;
-            if (atOnce)
+            if (dropQueued)
             {
                 _queuedFrames.Clear();
                 _queuedBytes = 0;
@@ -94,7 +94,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     }
 
     /// <summary>Sends a room's new items, on the calling thread unless the pump is already running.</summary>
-    public void LookAt(RoomCursor cursor, RoomRelay fanout)
+    public void SendNewItems(RoomCursor cursor, RoomFanout fanout)
     {
         if (cursor.IsDirty)
             return; // The subscription is still queued, so the pump will see the new items.
@@ -115,7 +115,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     /// Waits until the send queue has capacity. This applies backpressure to a client that requests faster than it
     /// reads.
     /// </summary>
-    public Task UntilRoomyAsync()
+    public Task WaitForCapacityAsync()
     {
         lock (_lock)
         {
@@ -131,7 +131,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     /// </summary>
     public bool IsTooSlow(TimeSpan now)
     {
-        var limit = GatewayLimits.UnsentFor;
+        var limit = GatewayLimits.SendTimeout;
         lock (_lock)
             return now.Ticks - Volatile.Read(ref _sendingSince) >= limit.Ticks || now - _fullSince >= limit;
     }
@@ -142,14 +142,14 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     /// The fast path: sends frames that another session has already encoded for the same items, without taking this
     /// session's lock.
     /// </summary>
-    private void SendShared(RoomCursor cursor, RoomRelay fanout)
+    private void SendShared(RoomCursor cursor, RoomFanout fanout)
     {
         try
         {
             // Stop if other work has arrived for the pump, because a queued reply must be sent first.
             while (
                 fanout.Frame is { } frame
-                && cursor.IsPlain
+                && cursor.CanUseFastPath
                 && frame.After == cursor.After
                 && frame.Address == cursor.Room
                 && !_isClosing
@@ -174,7 +174,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         }
 
         if (
-            cursor.IsPlain
+            cursor.CanUseFastPath
             && cursor.After >= fanout.Newest
             && Interlocked.CompareExchange(ref _pumpState, Idle, Running) == Running
         )
@@ -253,7 +253,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                         _drained.TrySetResult();
 
                         // Limit the wait, because a client might never close its side.
-                        closed.CancelAfter(2 * GatewaySession.CloseWithin);
+                        closed.CancelAfter(2 * GatewaySession.CloseTimeout);
                         return;
                     case SendResult.Nothing:
                         if (Interlocked.CompareExchange(ref _pumpState, Idle, Running) == Running)
@@ -338,13 +338,13 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             cursor.SentAt = session.Now;
         }
 
-        if (cursor is { Relay.Drafts.IsEmpty: false, HasLeft: false, HasEnded: false })
+        if (cursor is { Fanout.Drafts.IsEmpty: false, HasLeft: false, HasEnded: false })
         {
             foreach (var growth in cursor.TakeGrowth())
                 await WriteAsync(ServerFrames.Grow(growth, cursor.Room)).ConfigureAwait(false);
         }
 
-        session.Subscriptions.TakeTurns(cursor);
+        session.Subscriptions.ApplyTransitions(cursor);
         return SendResult.Something;
     }
 

@@ -19,7 +19,7 @@ internal static partial class ByteSize
     {
         if (Size().Match(text.Trim()) is not { Success: true } match)
             return null;
-        var number = TypedValues.Ungrouped(match.Groups[1].Value.Trim()).Replace(',', '.');
+        var number = TypedValues.RemoveDigitGrouping(match.Groups[1].Value.Trim()).Replace(',', '.');
         if (!double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var amount))
             return null;
         var power = match.Groups[2].Success

@@ -73,7 +73,7 @@ internal sealed class ClusterOptionsBinder
             {
                 continue; // Each controller binds its own section.
             }
-            if (FormerSettings.Has(key))
+            if (ClassicSettings.Contains(key))
             {
                 _ignored.Add(child.Path);
             }
@@ -85,7 +85,7 @@ internal sealed class ClusterOptionsBinder
                 if (ReadSecretFile(child, section.GetSection(name)) is not { } content)
                     continue;
                 secret.SetValue(target, content);
-                (target as IRereadsSecret)?.CameFrom(Path.GetFullPath(child.Value!.Trim()));
+                (target as IRereadsSecret)?.SetSecretFile(Path.GetFullPath(child.Value!.Trim()));
             }
             else if (
                 settings.Find(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase)) is not { } setting
@@ -152,7 +152,7 @@ internal sealed class ClusterOptionsBinder
         if (!IsSection(type))
             return children.Count > 0
                 ? AddError(
-                    $"{section.Path} is a section here; give it one value, of the kind {TypedValues.Expected(type)}."
+                    $"{section.Path} is a section here; give it one value, of the kind {TypedValues.DescribeExpected(type)}."
                 )
                 : ReadValue(type, section);
 
@@ -187,8 +187,8 @@ internal sealed class ClusterOptionsBinder
         switch (TypedValues.Read(type, text))
         {
             case null:
-                return AddError($"{section.Path} is '{section.Value}'; give {TypedValues.Expected(type)}.");
-            case TimeSpan time when TypedValues.Surprise(text, time) is { } read:
+                return AddError($"{section.Path} is '{section.Value}'; give {TypedValues.DescribeExpected(type)}.");
+            case TimeSpan time when TypedValues.DescribeSurprisingDuration(text, time) is { } read:
                 _warnings.Add(
                     $"{section.Path} is '{text}', which is read as {read}. "
                         + "Write it with a unit, such as 30s, 2 min, 48h or 30 days."

@@ -6,5 +6,5 @@ namespace ActorCluster.Common;
 internal interface IRereadsSecret
 {
     /// <summary>Called with the file's full path when the secret was read from a file.</summary>
-    void CameFrom(string path);
+    void SetSecretFile(string path);
 }

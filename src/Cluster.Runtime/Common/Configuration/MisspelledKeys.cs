@@ -16,7 +16,7 @@ internal static class MisspelledKeys
     /// <param name="options">An options object, whose properties define the valid keys.</param>
     public static IEnumerable<string> Warnings(IConfiguration configuration, string section, object options)
     {
-        var known = OptionValues.Of(options, section).Select(setting => setting.Key).ToList();
+        var known = OptionValues.Flatten(options, section).Select(setting => setting.Key).ToList();
         var keysByLetters = known
             .Concat(known.Where(SecretFiles.IsSecret).Select(key => $"{key}File"))
             .DistinctBy(Normalize)

@@ -6,7 +6,7 @@ namespace ActorCluster.Common;
 /// <summary>Flattens an options object into the configuration keys and values that would produce it.</summary>
 internal static class OptionValues
 {
-    public static IEnumerable<KeyValuePair<string, string>> Of(object options, string key = "Cluster") =>
+    public static IEnumerable<KeyValuePair<string, string>> Flatten(object options, string key = "Cluster") =>
         options switch
         {
             bool isOn => [new(key, isOn ? "true" : "false")],
@@ -14,12 +14,12 @@ internal static class OptionValues
             IDictionary dictionary => dictionary
                 .Keys.Cast<string>()
                 .Order(StringComparer.Ordinal)
-                .SelectMany(name => Of(dictionary[name]!, $"{key}:{name}")),
+                .SelectMany(name => Flatten(dictionary[name]!, $"{key}:{name}")),
             IReadOnlyList<string> list => list.Select((value, i) => KeyValuePair.Create($"{key}:{i}", value)),
             _ => options
                 .GetType()
                 .GetProperties()
                 .Where(p => p.CanWrite)
-                .SelectMany(p => Of(p.GetValue(options)!, $"{key}:{p.Name}")),
+                .SelectMany(p => Flatten(p.GetValue(options)!, $"{key}:{p.Name}")),
         };
 }

@@ -6,9 +6,9 @@ namespace ActorCluster.Common;
 internal static class PlainName
 {
     /// <summary>The end of an error message about an invalid name.</summary>
-    public const string Mend = "give 1 to 64 letters, digits, '-', '_' or '.', the first a letter or digit";
+    public const string FixHint = "give 1 to 64 letters, digits, '-', '_' or '.', the first a letter or digit";
 
-    public static bool Is(string name) =>
+    public static bool IsValid(string name) =>
         name.Length is >= 1 and <= 64
         && char.IsAsciiLetterOrDigit(name[0])
         && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.');

@@ -24,11 +24,11 @@ internal static partial class TypedValues
         }
 
         if (type == typeof(bool))
-            return Switch(text);
-        if (type == typeof(TimeSpan) && Duration(text) is { } duration)
+            return ParseBoolean(text);
+        if (type == typeof(TimeSpan) && ParseDuration(text) is { } duration)
             return duration;
         if (type == typeof(int) || type == typeof(long))
-            text = Ungrouped(text);
+            text = RemoveDigitGrouping(text);
         try
         {
             return TypeDescriptor.GetConverter(type).ConvertFromInvariantString(text);
@@ -41,7 +41,7 @@ internal static partial class TypedValues
     }
 
     /// <summary>Describes the valid values of a type, for an error message.</summary>
-    public static string Expected(Type type) =>
+    public static string DescribeExpected(Type type) =>
         type == typeof(bool) ? "true or false"
         : type == typeof(TimeSpan) ? "a time such as 5s, 2 min, 48h, 365 days or 00:00:05"
         : type == typeof(int) || type == typeof(long) ? "a whole number"
@@ -49,7 +49,7 @@ internal static partial class TypedValues
         : type.IsEnum ? string.Join(" or ", Enum.GetNames(type))
         : "a text";
 
-    public static bool? Switch(string text) =>
+    public static bool? ParseBoolean(string text) =>
         text.ToLowerInvariant() switch
         {
             "true" or "yes" or "on" => true,
@@ -60,7 +60,7 @@ internal static partial class TypedValues
     /// <summary>
     /// Parses a duration with units, such as <c>90s</c>, <c>1.5 hours</c> or <c>1h 30m</c>; null for any other text.
     /// </summary>
-    public static TimeSpan? Duration(string text)
+    public static TimeSpan? ParseDuration(string text)
     {
         var parts = AmountWithUnit().Matches(text);
         if (parts.Count == 0 || parts.Sum(part => part.Length) != text.Length)
@@ -71,7 +71,7 @@ internal static partial class TypedValues
             if (
                 SecondsOf(part.Groups[2].Value.ToLowerInvariant()) is not { } unit
                 || !double.TryParse(
-                    Ungrouped(part.Groups[1].Value),
+                    RemoveDigitGrouping(part.Groups[1].Value),
                     NumberStyles.AllowDecimalPoint,
                     CultureInfo.InvariantCulture,
                     out var amount
@@ -90,8 +90,8 @@ internal static partial class TypedValues
     /// Describes how .NET has read a duration without a unit, if users usually mean something else: <c>30</c> is 30
     /// days, for example. Returns null if the text is unambiguous.
     /// </summary>
-    public static string? Surprise(string text, TimeSpan read) =>
-        read == TimeSpan.Zero || Duration(text) is not null
+    public static string? DescribeSurprisingDuration(string text, TimeSpan read) =>
+        read == TimeSpan.Zero || ParseDuration(text) is not null
             ? null
             : text.Split(':') switch
             {
@@ -103,7 +103,7 @@ internal static partial class TypedValues
             };
 
     /// <summary>Removes the thousands separators from a number such as <c>20,000</c>.</summary>
-    public static string Ungrouped(string text) =>
+    public static string RemoveDigitGrouping(string text) =>
         GroupedDigits().IsMatch(text) ? string.Concat(text.Where(char.IsAsciiDigit)) : text;
 
     private static double? SecondsOf(string unit) =>

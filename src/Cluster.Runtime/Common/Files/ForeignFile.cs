@@ -46,10 +46,10 @@ internal sealed partial record ForeignFile(string Path, string Text)
 
     public static bool IsComment(string line) => line.Trim() is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..];
 
-    public string Place(int line, int column) => $"{Path}, line {line}, column {column}";
+    public string DescribePosition(int line, int column) => $"{Path}, line {line}, column {column}";
 
-    public ClusterStartException Fault(int line, int column, string problem) =>
-        new(OneLine.Of($"{Place(line, column)}: {problem}"));
+    public ClusterStartException ErrorAt(int line, int column, string problem) =>
+        new(OneLine.Sanitize($"{DescribePosition(line, column)}: {problem}"));
 
     private static Encoding DetectEncoding(byte[] bytes)
     {

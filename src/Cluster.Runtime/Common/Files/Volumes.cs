@@ -12,7 +12,7 @@ internal static class Volumes
     /// <param name="path">A full path without symbolic links.</param>
     /// <param name="mounts">The mount points, as <see cref="Directory.GetLogicalDrives"/> returns them.</param>
     /// <param name="system">The operating system whose path rules apply.</param>
-    public static string? Of(string path, IEnumerable<string> mounts, OSPlatform system)
+    public static string? FindMountPoint(string path, IEnumerable<string> mounts, OSPlatform system)
     {
         var separator = system == OSPlatform.Windows ? '\\' : '/';
         var comparison = system == OSPlatform.Linux ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;

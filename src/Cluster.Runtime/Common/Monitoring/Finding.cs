@@ -21,10 +21,10 @@ public sealed record Finding(string Kind, bool IsFault, string Text)
     internal const string TaskFails = "task-fails";
 
     /// <summary>The maximum number of reported problems of one kind.</summary>
-    internal const int ToldMax = 20;
+    internal const int ReportedMax = 20;
 
-    internal static Finding OfSettings(string text) => new("settings", IsFault: false, text);
+    internal static Finding ForSettings(string text) => new("settings", IsFault: false, text);
 
-    internal static Finding OfDamage(string damage) =>
+    internal static Finding ForDamage(string damage) =>
         new(Damaged, IsFault: true, $"The database is damaged: {damage}. Restore a backup.");
 }

@@ -54,7 +54,7 @@ internal sealed class Meters : IDisposable
     public void Overloaded() => Interlocked.Increment(ref _overloads);
 
     /// <summary>Whether a listener collects the durations of calls.</summary>
-    public bool TimesCalls => _callDurations.Enabled;
+    public bool IsCallTimingEnabled => _callDurations.Enabled;
 
     public void CallEnded(string method, string? error, TimeSpan duration)
     {
@@ -73,11 +73,11 @@ internal sealed class Meters : IDisposable
         );
 
     /// <summary>Registers an up-down counter that is read on each collection.</summary>
-    public void Show(string name, string unit, string description, Func<long> read) =>
+    public void ObserveCount(string name, string unit, string description, Func<long> read) =>
         _meter.CreateObservableUpDownCounter($"actorcluster.{name}", read, $"{{{unit}}}", description);
 
     /// <summary>Registers a gauge that is read on each collection, and omitted while its value is null.</summary>
-    public void ShowGauge(string name, string unit, string description, Func<double?> read) =>
+    public void ObserveGauge(string name, string unit, string description, Func<double?> read) =>
         _meter.CreateObservableGauge(
             $"actorcluster.{name}",
             () => read() is { } value ? [new Measurement<double>(value)] : Enumerable.Empty<Measurement<double>>(),
@@ -89,7 +89,7 @@ internal sealed class Meters : IDisposable
     /// Registers a gauge with one duration for each name, which becomes the value of <paramref name="tag"/>. Names
     /// without a duration are omitted.
     /// </summary>
-    public void ShowSeconds(
+    public void ObserveSeconds(
         string name,
         string description,
         string tag,

@@ -9,7 +9,7 @@ namespace ActorCluster.Common;
 internal static class LanAddress
 {
     /// <param name="host">An IP address or a host name. Names are not resolved.</param>
-    public static bool Is(string host) =>
+    public static bool IsLocal(string host) =>
         IPAddress.TryParse(host, out var address)
             ? address.IsIPv6UniqueLocal
                 || address.IsIPv6LinkLocal

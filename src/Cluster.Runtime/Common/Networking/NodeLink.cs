@@ -32,7 +32,7 @@ internal readonly record struct NodeLink(string Host, int Port)
     /// Tries to listen at the address, so that the start can fail early. Returns the error; null if listening works, or
     /// if the text is invalid or has port 0.
     /// </summary>
-    public static string? FaultOf(string key, string text)
+    public static string? FindListenError(string key, string text)
     {
         if (!TryParse(text, out var link) || link.Port == 0)
             return null;

@@ -37,7 +37,7 @@ internal sealed class RestingTimer : IAsyncDisposable
         {
             _isWoken = true;
             if (_isResting)
-                _timer.Change(Beat.Until(_busyPeriod), _busyPeriod);
+                _timer.Change(TimerAlignment.UntilNextTick(_busyPeriod), _busyPeriod);
             _isResting = false;
         }
     }
@@ -56,7 +56,7 @@ internal sealed class RestingTimer : IAsyncDisposable
             if (_quietTicks < QuietTicks || _isResting)
                 return;
             _isResting = true;
-            _timer.Change(Beat.Until(_restingPeriod), _restingPeriod);
+            _timer.Change(TimerAlignment.UntilNextTick(_restingPeriod), _restingPeriod);
         }
     }
 }

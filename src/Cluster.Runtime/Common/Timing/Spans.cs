@@ -15,9 +15,9 @@ internal static class Spans
 
     private static readonly ActivitySource Source = new(Name);
 
-    public static bool AreWanted => Source.HasListeners();
+    public static bool HasListeners => Source.HasListeners();
 
-    public static Activity? OfJob(
+    public static Activity? StartJob(
         string operation,
         string kind,
         Guid id,
@@ -31,7 +31,7 @@ internal static class Spans
             .SetTag("messaging.destination.name", kind)
             .SetTag("messaging.message.id", $"{id}");
 
-    public static Activity? OfCall(string method, ActivityKind activityKind, string parent = "") =>
+    public static Activity? StartCall(string method, ActivityKind activityKind, string parent = "") =>
         Start(method, activityKind, parent)?.SetTag("rpc.system.name", System).SetTag("rpc.method", method);
 
     public static void Fail(this Activity span, string type) =>

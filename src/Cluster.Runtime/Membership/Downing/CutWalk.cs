@@ -36,11 +36,11 @@ public static class CutWalk
         return from groups in Partitions(nodes).Where(d => d.Length > 1).OrderBy(d => d.Length)
             from store in varyStore ? Subsets(groups) : [groups]
             from witness in witnesses > 0 ? Subsets(groups) : [noGroups]
-            select Play(resolver, groups, store, witness, witnesses);
+            select Simulate(resolver, groups, store, witness, witnesses);
     }
 
     /// <summary>Simulates one partition. <see cref="CutOutcome"/> describes the groups.</summary>
-    internal static CutOutcome Play(
+    internal static CutOutcome Simulate(
         ISplitBrainResolver resolver,
         ImmutableArray<string> groups,
         ImmutableArray<string> store,

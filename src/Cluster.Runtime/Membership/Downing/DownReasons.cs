@@ -10,7 +10,7 @@ namespace ActorCluster.Membership;
 /// </remarks>
 internal static class DownReasons
 {
-    public static string Text(DownReason reason) =>
+    public static string ToStoredText(DownReason reason) =>
         reason switch
         {
             DownReason.Crashed => "its process has ended",
@@ -21,11 +21,12 @@ internal static class DownReasons
         };
 
     /// <summary>Whether the stored text says that the incarnation's process has ended.</summary>
-    public static bool IsCrash(string text) => text.StartsWith(Text(DownReason.Crashed), StringComparison.Ordinal);
+    public static bool IsCrash(string text) =>
+        text.StartsWith(ToStoredText(DownReason.Crashed), StringComparison.Ordinal);
 
     /// <summary>
     /// Whether the stored text says that the incarnation cannot read its row, so that it needs no grace period.
     /// </summary>
     public static bool SkipsGracePeriod(string text) =>
-        IsCrash(text) || text.StartsWith(Text(DownReason.Unresponsive), StringComparison.Ordinal);
+        IsCrash(text) || text.StartsWith(ToStoredText(DownReason.Unresponsive), StringComparison.Ordinal);
 }

@@ -26,7 +26,7 @@ internal static class DowningCandidates
     /// <param name="isSuspect">Whether a connection to an incarnation has broken or was refused.</param>
     /// <param name="rules">Which side of a network partition acts first.</param>
     /// <returns>Each incarnation at most once, with its reasons, the most certain first.</returns>
-    public static ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> Of(
+    public static ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> Select(
         MembershipSnapshot snapshot,
         Incarnation self,
         PeerMonitor monitor,

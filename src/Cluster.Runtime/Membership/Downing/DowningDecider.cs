@@ -35,7 +35,7 @@ internal sealed class DowningDecider(long self, NodeTimes times, DowningRules ru
     {
         Monitor.Observe(snapshot, isReachable, now);
         var own = snapshot.Find(self)!;
-        var candidates = DowningCandidates.Of(snapshot, own, Monitor, times, isSuspect, rules);
+        var candidates = DowningCandidates.Select(snapshot, own, Monitor, times, isSuspect, rules);
         if (DowningCandidates.MustStop(snapshot, own, Monitor, times, rules))
             _stopsAt ??= now + StopsAfter;
         if (now >= _stopsAt)
@@ -46,7 +46,7 @@ internal sealed class DowningDecider(long self, NodeTimes times, DowningRules ru
     /// <summary>
     /// The observations on which the last decision about an incarnation was based, for the event log.
     /// </summary>
-    public string Inputs(MembershipSnapshot snapshot, Incarnation incarnation, DownReason reason)
+    public string DescribeInputs(MembershipSnapshot snapshot, Incarnation incarnation, DownReason reason)
     {
         if (reason == DownReason.Crashed)
             return $"its lock in the database was free, so {rules.Resolver.Name} was not asked";

@@ -11,7 +11,7 @@ internal static class DowningOptionsValidator
     /// <summary>Returns one line for each error, with its fix.</summary>
     /// <param name="options">The options to check.</param>
     /// <param name="hosts">The names of all nodes; empty if they are not configured.</param>
-    public static ImmutableArray<string> Faults(DowningOptions options, ImmutableArray<string> hosts) =>
+    public static ImmutableArray<string> Validate(DowningOptions options, ImmutableArray<string> hosts) =>
         [
             .. ValidateStrategy(options, hosts)
                 .Concat(ValidateWitnesses(options))
@@ -21,7 +21,7 @@ internal static class DowningOptionsValidator
 
     private static IEnumerable<string> ValidateStrategy(DowningOptions options, ImmutableArray<string> hosts)
     {
-        var resolver = DowningRules.Named(options);
+        var resolver = DowningRules.FindResolver(options);
         var nodesMax = hosts.IsEmpty ? 1_000 : hosts.Length;
         var range = hosts.IsEmpty
             ? "1 to the number of nodes"
@@ -58,10 +58,10 @@ internal static class DowningOptionsValidator
     {
         var witnesses = options.WitnessList;
         foreach (var witness in witnesses)
-            if (WitnessAddress.Fault(witness) is { } error)
-                yield return $"Witnesses has '{WitnessAddress.Shown(witness)}'; {error}.";
+            if (WitnessAddress.FindError(witness) is { } error)
+                yield return $"Witnesses has '{WitnessAddress.Redact(witness)}'; {error}.";
         if (witnesses.Distinct(StringComparer.OrdinalIgnoreCase).Count() < witnesses.Length)
-            yield return $"Witnesses is '{string.Join(", ", witnesses.Select(WitnessAddress.Shown))}'; give each once.";
+            yield return $"Witnesses is '{string.Join(", ", witnesses.Select(WitnessAddress.Redact))}'; give each once.";
         if (options.WitnessQuorum < 1 || options.WitnessQuorum > Math.Max(1, witnesses.Length))
             yield return $"WitnessQuorum is {options.WitnessQuorum}; "
                 + $"give 1 to {Math.Max(1, witnesses.Length)}, the number of Cluster:Downing:Witnesses.";

@@ -36,7 +36,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         ];
 
     /// <summary>The resolver that the options name, ignoring case and punctuation; null if there is none.</summary>
-    public static ISplitBrainResolver? Named(DowningOptions options) =>
+    public static ISplitBrainResolver? FindResolver(DowningOptions options) =>
         Resolvers(options)
             .FirstOrDefault(r =>
                 LettersAndDigitsOf(r.Name)
@@ -44,14 +44,14 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
             );
 
     /// <param name="options">Validated options.</param>
-    /// <param name="own">The application's resolver, which takes precedence over the options.</param>
-    public static DowningRules Of(DowningOptions options, ISplitBrainResolver? own = null) =>
-        new(own is null ? Named(options)! : new ApplicationResolver(own), options.Role);
+    /// <param name="custom">The application's resolver, which takes precedence over the options.</param>
+    public static DowningRules Create(DowningOptions options, ISplitBrainResolver? custom = null) =>
+        new(custom is null ? FindResolver(options)! : new ApplicationResolver(custom), options.Role);
 
     /// <summary>
     /// Returns the settings that all nodes must agree on, because otherwise each side might stop for the other.
     /// </summary>
-    public SharedSettings Shared(DowningOptions options)
+    public SharedSettings ToSharedSettings(DowningOptions options)
     {
         (string Key, object Value)[] values =
         [

@@ -13,9 +13,9 @@ internal static class Outbound
     private const int KilobytesMax = 64;
 
     /// <summary>Creates an HTTP client without a timeout. Each request must have its own.</summary>
-    /// <param name="connectWithin">The timeout for name resolution, connecting and the TLS handshake together.</param>
-    public static HttpClient Client(TimeSpan connectWithin) =>
-        new(Handler(connectWithin))
+    /// <param name="connectTimeout">The timeout for name resolution, connecting and the TLS handshake together.</param>
+    public static HttpClient CreateClient(TimeSpan connectTimeout) =>
+        new(CreateHandler(connectTimeout))
         {
             Timeout = Timeout.InfiniteTimeSpan,
             // Web application firewalls block requests without a user agent.
@@ -25,13 +25,13 @@ internal static class Outbound
             },
         };
 
-    public static SocketsHttpHandler Handler(TimeSpan connectWithin) =>
+    public static SocketsHttpHandler CreateHandler(TimeSpan connectTimeout) =>
         new()
         {
             AllowAutoRedirect = false,
             UseProxy = false,
             UseCookies = false,
-            ConnectTimeout = connectWithin,
+            ConnectTimeout = connectTimeout,
             PooledConnectionLifetime = TimeSpan.FromMinutes(1), // Only a new connection follows a change in DNS.
             MaxResponseHeadersLength = KilobytesMax,
             MaxResponseDrainSize = KilobytesMax * 1024,

@@ -10,7 +10,7 @@ namespace ActorCluster.Membership;
 /// </summary>
 internal static class SettingsChecks
 {
-    public static IEnumerable<string> OfAkka(Config config, int members)
+    public static IEnumerable<string> CheckAkka(Config config, int members)
     {
         var provider = config.GetString("akka.cluster.downing-provider-class");
         if (provider != typeof(DowningProvider).AssemblyQualifiedName)
@@ -21,7 +21,7 @@ internal static class SettingsChecks
             yield return $"akka.cluster.min-nr-of-members is {minimum}: "
                 + "with fewer no room opens, and no node can bootstrap the cluster. Set it to 1.";
         if (
-            OfWatching(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is
+            CheckMonitoring(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is
             { } monitoringWarning
         )
             yield return monitoringWarning;
@@ -34,13 +34,13 @@ internal static class SettingsChecks
     /// Returns a warning if the failure detector does not monitor all members; otherwise null. An unmonitored member
     /// counts as reachable, so an isolated node may consider itself the larger side.
     /// </summary>
-    public static string? OfWatching(int monitored, int members) =>
+    public static string? CheckMonitoring(int monitored, int members) =>
         monitored >= members - 1
             ? null
             : $"akka.cluster.failure-detector.monitored-by-nr-of-members is {monitored} with {members} members, "
                 + $"so no node sees a whole network partition. Set it to {members} or more.";
 
-    public static IEnumerable<string> OfDowning(
+    public static IEnumerable<string> CheckDowning(
         DowningOptions options,
         ISplitBrainResolver resolver,
         IReadOnlyList<Incarnation> members
@@ -59,7 +59,7 @@ internal static class SettingsChecks
             yield return $"Cluster:Downing:Referee is '{options.Referee}', which is not a member, "
                 + $"so a network partition {(options.Strict ? "stops all nodes" : "is decided late")}. "
                 + "Start it, or name another one.";
-        if (resolver is ApplicationResolver { Fault: { } error })
+        if (resolver is ApplicationResolver { FirstError: { } error })
             yield return error;
     }
 }

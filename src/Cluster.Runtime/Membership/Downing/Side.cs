@@ -30,7 +30,7 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     /// The wait of a side that should survive. It grows with the number of nodes that the side would down, so that a
     /// node with several failed links is downed before it can act.
     /// </summary>
-    internal TimeSpan AsWinner
+    internal TimeSpan WinnerWait
     {
         get
         {

@@ -13,7 +13,7 @@ internal static partial class WitnessAddress
     public static bool IsStore(string witness) => witness.Equals("store", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns how to fix the address; null if it is valid.</summary>
-    public static string? Fault(string witness)
+    public static string? FindError(string witness)
     {
         if (IsStore(witness))
             return null;
@@ -38,7 +38,7 @@ internal static partial class WitnessAddress
         || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
 
     /// <summary>Returns the address without credentials and query, because the status is public.</summary>
-    public static string Shown(string witness) => Secrets().Replace(witness, "");
+    public static string Redact(string witness) => Secrets().Replace(witness, "");
 
     [GeneratedRegex(@"(?<=//)[^/]*@|\?.*")]
     private static partial Regex Secrets();

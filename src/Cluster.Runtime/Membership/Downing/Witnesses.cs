@@ -18,7 +18,7 @@ internal sealed class Witnesses : IDisposable
 
     public Witnesses(ImmutableArray<string> witnesses, ILogger log)
     {
-        _results = [.. witnesses.Select(w => new ProbeResult(WitnessAddress.Shown(w), false, "", null))];
+        _results = [.. witnesses.Select(w => new ProbeResult(WitnessAddress.Redact(w), false, "", null))];
         foreach (var (index, witness) in witnesses.Index())
             _ = Task.Run(() => ProbeRepeatedlyAsync(index, witness, log));
     }
@@ -37,13 +37,13 @@ internal sealed class Witnesses : IDisposable
     private async Task ProbeRepeatedlyAsync(int index, string witness, ILogger log)
     {
         while (
-            await WitnessCall.AskAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer)
+            await WitnessProbe.ProbeAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer)
             && !_stop.IsCancellationRequested
         )
         {
             var previous = _results[index];
             if (!isSeen && (previous.IsSeen || previous.At is null))
-                log.WitnessMissed(previous.Witness, answer);
+                log.WitnessUnreachable(previous.Witness, answer);
             Volatile.Write(
                 ref _results[index],
                 new ProbeResult(previous.Witness, isSeen, answer, Stopwatch.GetTimestamp())

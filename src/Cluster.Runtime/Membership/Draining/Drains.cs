@@ -6,18 +6,22 @@ namespace ActorCluster.Membership;
 /// <inheritdoc cref="IDrains" />
 internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
 {
-    public static readonly TimeSpan Longest = TimeSpan.FromDays(30);
+    public static readonly TimeSpan DurationMax = TimeSpan.FromDays(30);
 
     /// <summary>
     /// The special deadline of a drain that was requested by a checker, which is a configured health check of a node.
     /// It means "at once".
     /// </summary>
-    public static readonly DateTimeOffset ByChecker = DateTimeOffset.UnixEpoch;
+    public static readonly DateTimeOffset CheckerDeadline = DateTimeOffset.UnixEpoch;
 
     public Task<DrainAnswer> DrainAsync(string node, TimeSpan within = default, CancellationToken cancel = default)
     {
-        if (within < TimeSpan.Zero || within > Longest)
-            throw new ArgumentOutOfRangeException(nameof(within), within, $"Give up to {Longest.TotalDays:0} days.");
+        if (within < TimeSpan.Zero || within > DurationMax)
+            throw new ArgumentOutOfRangeException(
+                nameof(within),
+                within,
+                $"Give up to {DurationMax.TotalDays:0} days."
+            );
         return RequestAsync(node, time.GetUtcNow() + within, cancel);
     }
 
@@ -46,7 +50,7 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
                     false,
                     $"{name} is no live member; members are {string.Join(", ", members.Select(row => row.Name))}."
                 );
-            if (respectsChecker && incarnation.DrainBy == ByChecker)
+            if (respectsChecker && incarnation.DrainBy == CheckerDeadline)
                 return new DrainAnswer(
                     false,
                     $"A checker drains {name} until it passes; the event log says which one."

@@ -25,8 +25,8 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
     public async Task BeforeMigrationsAsync(StoreSession db)
     {
         var location = StoreLocation.Describe(store);
-        if (await Migrations.ExistsAsync(db, store, StorePreparation.HalfRestored).ConfigureAwait(false))
-            throw new ClusterStartException(StorePreparation.NotRestored(store));
+        if (await Migrations.ExistsAsync(db, store, StorePreparation.RestoreMarkerTable).ConfigureAwait(false))
+            throw new ClusterStartException(StorePreparation.DescribeIncompleteRestore(store));
         if (!await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false))
             return;
 
@@ -42,7 +42,7 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
 
     public async Task<string?> AfterMigrationsAsync(StoreSession db)
     {
-        _id = (string)(await db.AskAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))!;
+        _id = (string)(await db.ScalarAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))!;
         known?.Check(_id);
         Origin = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
         return null;
@@ -50,7 +50,7 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
 
     public Task CommittedAsync(StoreSession db)
     {
-        known?.Note(_id);
+        known?.Record(_id);
         return Task.CompletedTask;
     }
 }

@@ -24,7 +24,7 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
     /// </summary>
     /// <param name="reasons">The reasons that would apply if ActorCluster ran the cluster.</param>
     /// <param name="isMember">Whether Akka.Cluster still counts the row's node as a member.</param>
-    public static ImmutableArray<DownReason> Allowed(ImmutableArray<DownReason> reasons, bool isMember) =>
+    public static ImmutableArray<DownReason> AllowedReasons(ImmutableArray<DownReason> reasons, bool isMember) =>
         [
             .. reasons.Where(reason =>
                 reason == DownReason.Crashed || (!isMember && reason is DownReason.Silent or DownReason.Unresponsive)
@@ -49,7 +49,7 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
                 return WaitFor(other, snapshot, monitor, now);
         }
         _waitsFor = null;
-        return new JoinOutcome(IsMember: await table.EnterAsync(snapshot.Cluster, "").ConfigureAwait(false));
+        return new JoinOutcome(IsMember: await table.MarkUpAsync(snapshot.Cluster, "").ConfigureAwait(false));
     }
 
     /// <summary>

@@ -89,7 +89,7 @@ internal abstract record JoinStep
     /// Rejects the last of the configured hosts to start if none of them has the role that votes in a network
     /// partition. Returns null if a node has the role, or may still start with it.
     /// </summary>
-    public static Reject? WithoutVoters(
+    public static Reject? RejectIfNoVoters(
         MembershipSnapshot snapshot,
         Incarnation self,
         string role,

@@ -21,7 +21,7 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnec
     private TimeSpan? _beganAt;
 
     /// <summary>Returns true while a member that has no heartbeat in this database may still reply.</summary>
-    public bool Lasts(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
+    public bool ShouldWait(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
         var waited = now - (_beganAt ??= now);
         if (waited >= WaitMax)

@@ -44,13 +44,13 @@ internal sealed class OwnClusterJoiner(
     public bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) =>
         originalClusterWait is not null
         && secretFingerprints.Contains(snapshot.SecretFingerprint)
-        && originalClusterWait.Lasts(snapshot, monitor, now);
+        && originalClusterWait.ShouldWait(snapshot, monitor, now);
 
     public async Task<JoinOutcome> NextAsync(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
         if (_clusterToJoin is not null && cluster.SelfMember.Status == MemberStatus.Up)
         {
-            return await table.EnterAsync(_clusterToJoin, secretFingerprints[0]).ConfigureAwait(false)
+            return await table.MarkUpAsync(_clusterToJoin, secretFingerprints[0]).ConfigureAwait(false)
                 ? new JoinOutcome(IsMember: true)
                 : new JoinOutcome(End: Restart("the cluster that it joined no longer exists"));
         }
@@ -85,14 +85,14 @@ internal sealed class OwnClusterJoiner(
             );
         }
 
-        if (snapshot.Live.Refusal(snapshot.Members.Any()) is { } rejection)
-            return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, rejection, Restarts: false));
-        var step = JoinStep.WithoutVoters(snapshot, self, options.Downing.Role, options.HostList)
+        if (snapshot.Live.RejectionReason(snapshot.Members.Any()) is { } rejection)
+            return new JoinOutcome(End: new NodeEnd(ExitCodes.Rejected, rejection, Restarts: false));
+        var step = JoinStep.RejectIfNoVoters(snapshot, self, options.Downing.Role, options.HostList)
             ?? JoinStep.Next(snapshot, self, settings, secretFingerprints, monitor, _reachability.IsReachable);
         switch (step)
         {
             case JoinStep.Reject(var cause):
-                return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, cause, Restarts: false));
+                return new JoinOutcome(End: new NodeEnd(ExitCodes.Rejected, cause, Restarts: false));
             case JoinStep.Bootstrap:
                 await table
                     .BootstrapAsync(Guid.NewGuid().ToString("n"), settings.ToString(), secretFingerprints[0])

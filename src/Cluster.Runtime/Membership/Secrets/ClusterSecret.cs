@@ -45,7 +45,7 @@ internal sealed class ClusterSecret
     /// Returns the last instance if it has the same secrets, so that a node that restarts reuses its certificate.
     /// Otherwise creates one.
     /// </summary>
-    public static ClusterSecret Of(ImmutableArray<string> secrets) =>
+    public static ClusterSecret GetOrCreate(ImmutableArray<string> secrets) =>
         s_last = s_last is { } last && last._secrets.SequenceEqual(secrets) ? last : new(secrets);
 
     /// <summary>Whether the certificate was made by a node that knows one of the secrets.</summary>
@@ -92,5 +92,5 @@ internal sealed class ClusterSecret
     }
 
     private static ReadOnlySpan<byte> Derive(string secret, string purpose, int length) =>
-        DerivedKeys.Of(secret, purpose, Rounds, length).AsSpan();
+        DerivedKeys.Get(secret, purpose, Rounds, length).AsSpan();
 }

@@ -42,13 +42,13 @@ public sealed class FailoverOptions
             : null;
 
     /// <summary>Whether the time of day is within <see cref="Hours"/>, or no hours are set.</summary>
-    internal bool GivesBackAt(TimeOnly now) => Window is not var (from, to) || now.IsBetween(from, to);
+    internal bool AllowsFailbackAt(TimeOnly now) => Window is not var (from, to) || now.IsBetween(from, to);
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         if (Hours.Length > 0 && Window is null)
             yield return $"Cluster:Failover:Hours is '{Hours}'; give two times of day, for example 22:00-05:00.";
-        if (!CommaList.Split(Prefer).All(PlainName.Is))
+        if (!CommaList.Split(Prefer).All(PlainName.IsValid))
             yield return $"Cluster:Failover:Prefer is '{Prefer}'; give names of nodes, separated by commas.";
     }
 

@@ -38,7 +38,7 @@ public sealed class JobOptions
     /// </summary>
     public int Keep { get; set; } = 100_000;
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
         (string Key, int Value, int Least, int Most)[] numbers =
         [

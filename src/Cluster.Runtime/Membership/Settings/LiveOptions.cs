@@ -30,7 +30,7 @@ internal sealed class LiveOptions
     public IEnumerable<string> NodeNames => [.. Modes.Keys, .. Pins.Values, .. CommaList.Split(Failover.Prefer)];
 
     /// <summary>Returns the values of these settings in a node's own configuration.</summary>
-    public static LiveOptions Of(RuntimeOptions options)
+    public static LiveOptions FromConfiguration(RuntimeOptions options)
     {
         var own = new LiveOptions
         {
@@ -47,14 +47,14 @@ internal sealed class LiveOptions
 
     public static string PinKey(string shard) => $"Cluster:{nameof(Pins)}:{shard}";
 
-    public IEnumerable<string> Faults() =>
+    public IEnumerable<string> Validate() =>
         [
-            .. Failover.Faults(),
-            .. Jobs.Faults(),
+            .. Failover.Validate(),
+            .. Jobs.Validate(),
             .. Modes
                 .Keys.Concat(Pins.Values)
-                .Where(node => !PlainName.Is(node))
-                .Select(node => $"'{node}' is no name of a node; {PlainName.Mend}."),
+                .Where(node => !PlainName.IsValid(node))
+                .Select(node => $"'{node}' is no name of a node; {PlainName.FixHint}."),
             .. Pins
                 .Keys.Except(Enumerable.Range(0, RoomShards).Select(shard => $"{shard}"))
                 .Select(shard => $"{PinKey(shard)} names no shard; give 0 to {RoomShards - 1}."),

@@ -21,12 +21,12 @@ internal sealed class LiveSettings
         Version = version;
         Cluster = cluster;
         Configured = configured;
-        Set = overrides;
-        Faults = [.. ClusterOptionsBinder.Bind(Options, configured.SetItems(overrides)), .. Options.Faults()];
+        Overrides = overrides;
+        Errors = [.. ClusterOptionsBinder.Bind(Options, configured.SetItems(overrides)), .. Options.Validate()];
         // A newer release may allow values that this one does not. A running node then continues with the defaults.
-        if (Options.Jobs.Faults().Any())
+        if (Options.Jobs.Validate().Any())
             Options.Jobs = new();
-        if (Options.Failover.Faults().Any())
+        if (Options.Failover.Validate().Any())
             Options.Failover = new();
     }
 
@@ -42,18 +42,18 @@ internal sealed class LiveSettings
     public Values Configured { get; }
 
     /// <summary>The values that operators have set. They stay until an operator resets them.</summary>
-    public Values Set { get; }
+    public Values Overrides { get; }
 
     /// <summary>The effective settings. Callers must not modify them.</summary>
     public LiveOptions Options { get; } = new();
 
     /// <summary>One line for each value that is invalid in this release.</summary>
-    public ImmutableArray<string> Faults { get; }
+    public ImmutableArray<string> Errors { get; }
 
     /// <summary>
     /// Returns the settings with the configuration of a node that has just joined; this instance if nothing changes.
     /// </summary>
-    public LiveSettings Joined(string cluster, string node, LiveOptions own)
+    public LiveSettings WithJoinedNode(string cluster, string node, LiveOptions own)
     {
         // Earlier values of the same cluster win, except for the joining node's own mode.
         var earlier = cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None;
@@ -61,16 +61,16 @@ internal sealed class LiveSettings
         var isSame = configured.SequenceEqual(Configured);
         return isSame && (cluster == Cluster || configured.IsEmpty)
             ? this
-            : new(isSame ? Version : Version + 1, cluster, configured, Set);
+            : new(isSame ? Version : Version + 1, cluster, configured, Overrides);
     }
 
     /// <summary>
     /// Applies an operator's changes. Null removes the operator's value, or else the one that a node has supplied.
     /// </summary>
     /// <exception cref="ArgumentException">A change is invalid; the message says why.</exception>
-    public LiveSettings Changed(IEnumerable<KeyValuePair<string, string?>> changes)
+    public LiveSettings WithChanges(IEnumerable<KeyValuePair<string, string?>> changes)
     {
-        var overrides = Set;
+        var overrides = Overrides;
         var configured = Configured;
         foreach (var (typedKey, value) in changes)
         {
@@ -86,10 +86,10 @@ internal sealed class LiveSettings
                 continue;
             }
             var withOnlyThisValue = new LiveSettings(0, "", None, None.Add(key, value));
-            if (!withOnlyThisValue.Faults.IsEmpty)
-                throw new ArgumentException(string.Join(' ', withOnlyThisValue.Faults));
+            if (!withOnlyThisValue.Errors.IsEmpty)
+                throw new ArgumentException(string.Join(' ', withOnlyThisValue.Errors));
             var parsed = OptionValues
-                .Of(withOnlyThisValue.Options)
+                .Flatten(withOnlyThisValue.Options)
                 .FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
             if (int.TryParse(value, out var days) && parsed.Value == $"{days}.00:00:00")
                 throw new ArgumentException(
@@ -103,24 +103,24 @@ internal sealed class LiveSettings
         }
         if (overrides.Count > KeysMax)
             throw new ArgumentException($"{KeysMax} values are set, which is the maximum; reset some.");
-        return overrides.SequenceEqual(Set) && configured == Configured
+        return overrides.SequenceEqual(Overrides) && configured == Configured
             ? this
             : new(Version + 1, Cluster, configured, overrides);
     }
 
     /// <summary>Whether an operator or a node's configuration has set the key.</summary>
     public bool IsSet(string typedKey) =>
-        Set.ContainsKey(NormalizeKey(typedKey)) || Configured.ContainsKey(NormalizeKey(typedKey));
+        Overrides.ContainsKey(NormalizeKey(typedKey)) || Configured.ContainsKey(NormalizeKey(typedKey));
 
     /// <summary>Returns why a node of this release must not join with these settings; null if it may.</summary>
-    /// <param name="isAnybodyIn">
+    /// <param name="hasMembers">
     /// Whether the cluster has members. If it has none, only the operators' values are checked.
     /// </param>
-    public string? Refusal(bool isAnybodyIn)
+    public string? RejectionReason(bool hasMembers)
     {
-        if (Faults.IsEmpty)
+        if (Errors.IsEmpty)
             return null;
-        var errors = isAnybodyIn ? Faults : new LiveSettings(Version, "", None, Set).Faults;
+        var errors = hasMembers ? Errors : new LiveSettings(Version, "", None, Overrides).Errors;
         return errors.IsEmpty
             ? null
             : $"This node cannot obey the cluster's settings, version {Version}: "
@@ -131,9 +131,10 @@ internal sealed class LiveSettings
     /// <summary>Returns the settings in which a node's configuration differs from the effective values.</summary>
     public ImmutableArray<SettingDifferenceLine> DifferencesTo(LiveOptions own)
     {
-        var effective = None.SetItems(OptionValues.Of(Options));
+        var effective = None.SetItems(OptionValues.Flatten(Options));
         // A default value is included too if another node's configuration has overridden it.
-        var ownValues = NonDefaultValues(own).SetItems(OptionValues.Of(own).Where(v => Configured.ContainsKey(v.Key)));
+        var ownValues = NonDefaultValues(own)
+            .SetItems(OptionValues.Flatten(own).Where(v => Configured.ContainsKey(v.Key)));
         return
         [
             .. ownValues
@@ -143,7 +144,7 @@ internal sealed class LiveSettings
     }
 
     private static Values NonDefaultValues(LiveOptions own) =>
-        None.SetItems(OptionValues.Of(own).Except(OptionValues.Of(new LiveOptions())));
+        None.SetItems(OptionValues.Flatten(own).Except(OptionValues.Flatten(new LiveOptions())));
 
     /// <summary>
     /// Returns the full key for one that an operator has typed, perhaps with <c>__</c> or without <c>Cluster:</c>.

@@ -69,10 +69,10 @@ public sealed class NodeOptions
     /// </summary>
     public TimeSpan FrozenMax { get; set; } = TimeSpan.Zero;
 
-    internal IEnumerable<string> Faults()
+    internal IEnumerable<string> Validate()
     {
-        if (!PlainName.Is(Name))
-            yield return $"Cluster:Node:Name is '{Name}'; {PlainName.Mend}.";
+        if (!PlainName.IsValid(Name))
+            yield return $"Cluster:Node:Name is '{Name}'; {PlainName.FixHint}.";
         if (Clients.Length > 0 && !IsWebUrl(Clients))
             yield return $"Cluster:Node:Clients is '{Clients}'; "
                 + "give an http or https URL, for example http://camserver1:8080.";

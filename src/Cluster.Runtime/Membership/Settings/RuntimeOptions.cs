@@ -29,12 +29,12 @@ internal sealed class RuntimeOptions
 
     internal ImmutableArray<string> HostList => CommaList.Split(Hosts);
 
-    public IEnumerable<string> Faults() =>
+    public IEnumerable<string> Validate() =>
         [
-            .. Node.Faults(),
-            .. Store.Faults(),
-            .. Failover.Faults(),
-            .. Jobs.Faults(),
+            .. Node.Validate(),
+            .. Store.Validate(),
+            .. Failover.Validate(),
+            .. Jobs.Validate(),
             .. from duplicate in HostList.CountBy(name => name)
             where duplicate.Value > 1
             select $"Cluster:Hosts is '{Hosts}', which has '{duplicate.Key}' {duplicate.Value} times; "

@@ -34,7 +34,9 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
     /// <exception cref="ArgumentException">
     /// A change is invalid, or would leave no member for rooms or for clients.
     /// </exception>
-    public async Task<LiveSettings> OrderAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes)
+    public async Task<LiveSettings> ApplyOperatorChangesAsync(
+        Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes
+    )
     {
         var members = await db.ReadAsync(
                 row => (Name: row.GetString(0), Drains: !row.IsDBNull(1)),
@@ -47,7 +49,7 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
             .ConfigureAwait(false);
         return await ChangeAsync(live =>
             {
-                var next = live.Changed(changes(live));
+                var next = live.WithChanges(changes(live));
                 foreach (var (mode, lacking) in new[] { (NodeMode.FrontEnd, "rooms"), (NodeMode.BackEnd, "clients") })
                     if (AreAllMembersIn(next, mode) && !AreAllMembersIn(live, mode))
                         throw new ArgumentException(
@@ -81,7 +83,7 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
                 ("version", after.Version),
                 ("cluster", after.Cluster),
                 ("configured", ToJson(after.Configured)),
-                ("ordered", ToJson(after.Set))
+                ("ordered", ToJson(after.Overrides))
             )
             .ConfigureAwait(false);
         return after;

@@ -27,7 +27,7 @@ internal sealed partial class StandaloneOptions
     /// <exception cref="ConfigurationException">
     /// Settings are invalid. The message has one line for each error, with HOCON keys.
     /// </exception>
-    public static StandaloneOptions Of(Config config, StoreOptions? nodeStore = null)
+    public static StandaloneOptions Read(Config config, StoreOptions? nodeStore = null)
     {
         var values = new Dictionary<string, string?>();
         foreach (var section in (string[])[nameof(Store), nameof(Downing)])
@@ -55,10 +55,12 @@ internal sealed partial class StandaloneOptions
         string[] errors =
         [
             .. bindErrors,
-            .. options.Store.Faults(),
-            .. DowningOptionsValidator.Faults(options.Downing, []),
+            .. options.Store.Validate(),
+            .. DowningOptionsValidator.Validate(options.Downing, []),
         ];
-        return errors.Length == 0 ? options : throw new ConfigurationException(Spelled(string.Join('\n', errors)));
+        return errors.Length == 0
+            ? options
+            : throw new ConfigurationException(WithHoconKeys(string.Join('\n', errors)));
     }
 
     /// <summary>
@@ -66,16 +68,16 @@ internal sealed partial class StandaloneOptions
     /// cluster and names another one.
     /// </summary>
     public static StoreAddress StoreOf(ActorSystem system) =>
-        NodeSetup.Of(system)?.Node is { } node
+        NodeSetup.Find(system)?.Node is { } node
         && (node.OwnsCluster || !system.Settings.Config.HasPath("actorcluster.store"))
             ? node.Store
-            : StorePasswordSetup.Apply(system, StoreLocation.Of(Of(system.Settings.Config).Store));
+            : StorePasswordSetup.Apply(system, StoreLocation.Resolve(Read(system.Settings.Config).Store));
 
     /// <summary>
     /// Rewrites the setting keys in a text as HOCON keys: <c>Cluster:Downing:QuorumSize</c> becomes
     /// <c>actorcluster.downing.quorum-size</c>.
     /// </summary>
-    public static string Spelled(string text) =>
+    public static string WithHoconKeys(string text) =>
         Key()
             .Replace(text, key =>
                 key.Value == "Cluster:Node:Roles"

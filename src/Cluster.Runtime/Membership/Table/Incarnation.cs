@@ -90,7 +90,7 @@ internal sealed record Incarnation
     public static long NewId() => BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue;
 
     /// <summary>Creates a new incarnation for this actor system.</summary>
-    public static Incarnation Of(Cluster cluster, string name) =>
+    public static Incarnation Create(Cluster cluster, string name) =>
         new()
         {
             Id = NewId(),
@@ -108,12 +108,12 @@ internal sealed record Incarnation
     {
         var hidesLanUrl =
             options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
-            && LanAddress.Is(new Uri(options.Node.Clients).IdnHost);
+            && LanAddress.IsLocal(new Uri(options.Node.Clients).IdnHost);
         string[] lanMarker = options.Node.DisableLan ? [NoLan] : [];
         return this with
         {
             Url = hidesLanUrl ? "" : options.Node.Clients,
-            Description = OneLine.Of(options.Descriptions.GetValueOrDefault(Name, ""), 200),
+            Description = OneLine.Sanitize(options.Descriptions.GetValueOrDefault(Name, ""), 200),
             Roles = string.Join(',', [.. CommaList.Split(Roles), .. lanMarker, .. capabilities]),
             Zone = options.Node.Zone,
             Capacity = options.Node.Capacity,

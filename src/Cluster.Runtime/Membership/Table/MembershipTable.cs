@@ -45,7 +45,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 
     private string Drains => Store.Table("ac_drain");
 
-    public static MembershipTable At(StoreAddress store, NodeTimes times) =>
+    public static MembershipTable Create(StoreAddress store, NodeTimes times) =>
         store.IsPostgres ? new PostgresMembershipTable(store, times) : new SqliteMembershipTable(store);
 
     /// <summary>
@@ -236,7 +236,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     /// Marks this incarnation as up, after its actor system has become a member. Idempotent. Returns false if it is
     /// down, or its cluster no longer exists.
     /// </summary>
-    public Task<bool> EnterAsync(string cluster, string secretFingerprint) =>
+    public Task<bool> MarkUpAsync(string cluster, string secretFingerprint) =>
         CallAsync(async db =>
         {
             await using var transaction = await BeginAsync(db).ConfigureAwait(false);
@@ -262,7 +262,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
                 )
                 .ConfigureAwait(false);
             await new EventTable(Store, db)
-                .AddAsync(new($"in-{Self.Id}", ClusterEvent.In, Self.Name, $"{Self.Name} has joined"))
+                .AddAsync(new($"in-{Self.Id}", ClusterEvent.Joined, Self.Name, $"{Self.Name} has joined"))
                 .ConfigureAwait(false);
             await transaction.CommitAsync().ConfigureAwait(false);
             return true;
@@ -277,7 +277,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             await using var transaction = await BeginAsync(db).ConfigureAwait(false);
             if (await MayDecideAsync(db, mustBeUp: true).ConfigureAwait(false))
                 await new EventTable(Store, db)
-                    .AddAsync(new($"out-{Self!.Id}", ClusterEvent.Out, Self.Name, $"{Self.Name} is down: {reason}"))
+                    .AddAsync(new($"out-{Self!.Id}", ClusterEvent.Left, Self.Name, $"{Self.Name} is down: {reason}"))
                     .ConfigureAwait(false);
             var changedRows = await db.RunAsync(
                     $"""
@@ -346,7 +346,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
     /// </summary>
     private async Task<bool> MarkDownAsync(StoreSession db, Incarnation incarnation, DownReason reason, string inputs)
     {
-        var storedReason = $"{DownReasons.Text(reason)}, says {Self!.Name}";
+        var storedReason = $"{DownReasons.ToStoredText(reason)}, says {Self!.Name}";
         var changedRows = await db.RunAsync(
                 $"""
                 UPDATE {Incarnations} SET state = 'Out', why = @why, place = (SELECT next_place FROM {Cluster})
@@ -354,7 +354,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
                 """,
                 ("why", storedReason),
                 ("id", incarnation.Id),
-                ("state", StoredState.Of(incarnation.State))
+                ("state", StoredState.Format(incarnation.State))
             )
             .ConfigureAwait(false);
         if (changedRows == 0)
@@ -379,7 +379,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 
     /// <summary>Whether this incarnation may still make decisions, which a downed one must not.</summary>
     private async Task<bool> MayDecideAsync(StoreSession db, bool mustBeUp) =>
-        await db.AskAsync($"SELECT state FROM {Incarnations} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false)
+        await db.ScalarAsync($"SELECT state FROM {Incarnations} WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false)
             is string state
         && (mustBeUp ? state == StoredState.Up : state != StoredState.Down);
 
@@ -446,12 +446,12 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         await _oneCall.WaitAsync().ConfigureAwait(false);
         try
         {
-            await Store.Reach().ConfigureAwait(false);
+            await Store.BeforeAccess().ConfigureAwait(false);
             // A new connection would retake the lock of an incarnation that has ended.
             ObjectDisposedException.ThrowIf(_isClosed, this);
             if (_connection is null)
             {
-                _connection = await Task.Run(() => Store.OpenAsync(SessionKind.Prompt)).ConfigureAwait(false);
+                _connection = await Task.Run(() => Store.OpenAsync(SessionKind.ShortStatements)).ConfigureAwait(false);
                 Opened();
                 if (Self is not null)
                     await TakeLockAsync(_connection).ConfigureAwait(false);
@@ -465,7 +465,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
                 await _connection.DisposeAsync().ConfigureAwait(false);
             _connection = null;
             _cachedSettings = null; // A promoted standby may have other settings under the same version.
-            throw new StoreUnavailableException(StoreErrors.WithCauses(cause), cause);
+            throw new StoreUnavailableException(StoreErrors.DescribeWithCauses(cause), cause);
         }
         finally
         {

@@ -44,7 +44,7 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     /// </remarks>
     protected override async Task TakeLockAsync(StoreSession db) =>
         _holdsLock =
-            await db.AskAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
+            await db.ScalarAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
 
     protected override void ReleaseLock() => _holdsLock = false; // Closing the connection has released it.
 
@@ -63,7 +63,8 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
         Stopwatch.GetElapsedTime(_openedAt) >= times.LocksRetakenWithin;
 
     protected override async Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation) =>
-        await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false) is true
+        await db.ScalarAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false)
+            is true
             ? new EndsWithTransaction()
             : null;
 

@@ -8,7 +8,7 @@ internal static class StoredState
     public const string Up = "In";
     public const string Down = "Out";
 
-    public static string Of(IncarnationState state) =>
+    public static string Format(IncarnationState state) =>
         state switch
         {
             IncarnationState.Starting => Starting,

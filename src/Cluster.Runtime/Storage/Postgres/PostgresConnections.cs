@@ -17,11 +17,11 @@ internal sealed class PostgresConnections : IDisposable
     /// An SQL expression that identifies one run of a server. It changes with each restart, failover, switchover and
     /// move.
     /// </summary>
-    public const string ThisServer = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
+    public const string ServerRunIdSql = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
 
-    /// <summary>Selects <see cref="ThisServer"/>, or NULL if the server is read-only.</summary>
+    /// <summary>Selects <see cref="ServerRunIdSql"/>, or NULL if the server is read-only.</summary>
     private const string WritableServerIdSql =
-        $"SELECT CASE WHEN current_setting('transaction_read_only') = 'off' THEN {ThisServer} END";
+        $"SELECT CASE WHEN current_setting('transaction_read_only') = 'off' THEN {ServerRunIdSql} END";
 
     /// <summary>
     /// The limit on statements that have timed out but are still running. Each may occupy a server process, for example
@@ -68,7 +68,7 @@ internal sealed class PostgresConnections : IDisposable
             {
                 return await OpenAsync(known, kind).ConfigureAwait(false);
             }
-            catch (Exception cause) when (Hosts.AreSeveral && StoreErrors.IsOfTheStore(cause))
+            catch (Exception cause) when (Hosts.AreSeveral && StoreErrors.IsDatabaseFailure(cause))
             {
                 // The search below probes this host again, and reports why no host can be used.
                 known.HasFailed = true;
@@ -82,7 +82,7 @@ internal sealed class PostgresConnections : IDisposable
     public async ValueTask<(NpgsqlDataSource Pool, CancellationToken Replaced)> PoolAsync()
     {
         var host = Hosts.Current ?? await Hosts.FindAsync().ConfigureAwait(false);
-        return (_sources.Of(host.Host, SessionKind.Pooled), host.Left);
+        return (_sources.GetSource(host.Host, SessionKind.Pooled), host.Replaced);
     }
 
     /// <summary>
@@ -92,19 +92,19 @@ internal sealed class PostgresConnections : IDisposable
     public NpgsqlConnection FromPool()
     {
         var host = Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult();
-        return _sources.Of(host.Host, SessionKind.Pooled).CreateConnection();
+        return _sources.GetSource(host.Host, SessionKind.Pooled).CreateConnection();
     }
 
     /// <summary>Closes the pool's connections. It opens new ones if it is used again.</summary>
     public void Dispose() => _sources.Dispose();
 
-    private async Task<StoreSession> OpenAsync(PostgresHosts.Choice host, SessionKind kind)
+    private async Task<StoreSession> OpenAsync(PostgresHosts.ChosenHost host, SessionKind kind)
     {
         var connection = await _sources.OpenAsync(host.Host, kind).ConfigureAwait(false);
-        var opening = CreateSession(host.Left);
+        var opening = CreateSession(host.Replaced);
         try
         {
-            var serverId = await opening.AskAsync(FirstStatement(kind)).ConfigureAwait(false);
+            var serverId = await opening.ScalarAsync(FirstStatement(kind)).ConfigureAwait(false);
             return CreateSession(Admit(host, serverId));
         }
         catch
@@ -114,7 +114,7 @@ internal sealed class PostgresConnections : IDisposable
         }
 
         PostgresSession CreateSession(CancellationToken replaced) =>
-            new(connection, null, kind.StatementSeconds) { Left = replaced, Abandoned = TrackAbandoned };
+            new(connection, null, kind.StatementSeconds) { HostReplaced = replaced, OnAbandoned = TrackAbandoned };
     }
 
     private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
@@ -129,7 +129,9 @@ internal sealed class PostgresConnections : IDisposable
             },
             async connection =>
                 AdmitPooled(
-                    await new PostgresSession(connection, null, seconds).AskAsync(firstStatement).ConfigureAwait(false)
+                    await new PostgresSession(connection, null, seconds)
+                        .ScalarAsync(firstStatement)
+                        .ConfigureAwait(false)
                 )
         );
 
@@ -137,27 +139,27 @@ internal sealed class PostgresConnections : IDisposable
             Admit(
                 Hosts.Current is { } current && current.Host == host
                     ? current
-                    : throw new NpgsqlException(PostgresSession.TakenOver),
+                    : throw new NpgsqlException(PostgresSession.TakenOverMessage),
                 server
             );
     }
 
-    private string FirstStatement(SessionKind kind) => $"{WritableServerIdSql}; {kind.SetupOf(_schema)}";
+    private string FirstStatement(SessionKind kind) => $"{WritableServerIdSql}; {kind.SetupStatement(_schema)}";
 
     /// <summary>
     /// Checks the result of <see cref="WritableServerIdSql"/> on a new connection. Returns a token that is cancelled
     /// when another server replaces that one.
     /// </summary>
     /// <exception cref="NpgsqlException">The server is read-only.</exception>
-    private CancellationToken Admit(PostgresHosts.Choice host, object? queryResult)
+    private CancellationToken Admit(PostgresHosts.ChosenHost host, object? queryResult)
     {
         if (AcceptsStandby && !Hosts.AreSeveral)
-            return host.Left;
+            return host.Replaced;
         if (queryResult is not long server)
-            throw new NpgsqlException(PostgresHosts.ReadOnly);
-        var (replaced, hasChanged) = host.Reached(server);
+            throw new NpgsqlException(PostgresHosts.ReadOnlyMessage);
+        var (replaced, hasChanged) = host.RecordServer(server);
         if (hasChanged)
-            _sources.Of(host.Host, SessionKind.Pooled).Clear();
+            _sources.GetSource(host.Host, SessionKind.Pooled).Clear();
         return replaced;
     }
 

@@ -21,7 +21,7 @@ internal sealed class PostgresEngine : StoreEngine
 
     public override bool HasOneWriter => false;
 
-    public static async Task MakeSchemaAsync(StoreSession db, StoreAddress store)
+    public static async Task CreateSchemaAsync(StoreSession db, StoreAddress store)
     {
         // Even IF NOT EXISTS requires a privilege on the whole database.
         const string CountSchemas = "SELECT count(*) FROM pg_namespace WHERE nspname = @schema";
@@ -58,12 +58,13 @@ internal sealed class PostgresEngine : StoreEngine
 
     public override async Task<string> IdentityAsync(StoreSession db, StoreAddress store)
     {
-        var mayReadSystemId = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')")
+        var mayReadSystemId = await db.ScalarAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')")
             .ConfigureAwait(false);
         var server = mayReadSystemId is true
-            ? await db.AskAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()").ConfigureAwait(false)
+            ? await db.ScalarAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()")
+                .ConfigureAwait(false)
             : "";
-        return $"{server}/{await db.AskAsync("SELECT current_database()").ConfigureAwait(false)}/{store.Schema}";
+        return $"{server}/{await db.ScalarAsync("SELECT current_database()").ConfigureAwait(false)}/{store.Schema}";
     }
 
     /// <summary>
@@ -76,7 +77,7 @@ internal sealed class PostgresEngine : StoreEngine
     {
         try
         {
-            var timeline = await db.AskAsync("SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)")
+            var timeline = await db.ScalarAsync("SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)")
                 .ConfigureAwait(false);
             return (string)timeline!;
         }
@@ -96,7 +97,7 @@ internal sealed class PostgresEngine : StoreEngine
     public override async Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare)
     {
         await using var db = await store.OpenAsync(SessionKind.Schema).ConfigureAwait(false);
-        await PostgresFitness.ExpectOwnSessionAsync(db, store).ConfigureAwait(false);
+        await PostgresRequirements.ExpectOwnSessionAsync(db, store).ConfigureAwait(false);
         return await prepare(db).ConfigureAwait(false);
     }
 
@@ -105,7 +106,7 @@ internal sealed class PostgresEngine : StoreEngine
     public override async Task MigrateAsync(StoreSession db, StoreAddress store, Func<Task> apply)
     {
         await db.RunAsync($"SET LOCAL lock_timeout = {LockWaitMs}").ConfigureAwait(false);
-        await MakeSchemaAsync(db, store).ConfigureAwait(false);
+        await CreateSchemaAsync(db, store).ConfigureAwait(false);
         await apply().ConfigureAwait(false);
         await db.RunAsync("SET LOCAL lock_timeout = 0").ConfigureAwait(false);
     }

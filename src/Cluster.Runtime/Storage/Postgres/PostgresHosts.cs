@@ -11,7 +11,7 @@ namespace ActorCluster.Storage;
 /// </remarks>
 internal sealed class PostgresHosts
 {
-    public const string ReadOnly =
+    public const string ReadOnlyMessage =
         "The database takes no writes: it is a standby, or in recovery, or default_transaction_read_only is on. "
         + "Promote it or turn that off, or name the primary too (Host=db1,db2).";
 
@@ -30,8 +30,8 @@ internal sealed class PostgresHosts
     private readonly Lock _lock = new();
     private readonly Func<string, Task<NpgsqlConnection>> _open;
     private readonly string[] _hosts;
-    private volatile Choice? _current;
-    private Task<Choice>? _search;
+    private volatile ChosenHost? _current;
+    private Task<ChosenHost>? _search;
 
     /// <param name="connectionString">The connection string that lists the hosts.</param>
     /// <param name="open">Opens a connection to one host, for a probe.</param>
@@ -45,25 +45,25 @@ internal sealed class PostgresHosts
             ? builder.Host!.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
             : [builder.Host!];
         if (_hosts is [var only])
-            _current = new Choice(only);
+            _current = new ChosenHost(only);
     }
 
     public bool AreSeveral => _hosts.Length > 1;
 
     /// <summary>The host in use; null before the first search.</summary>
-    public Choice? Current => _current;
+    public ChosenHost? Current => _current;
 
     /// <summary>
     /// Probes all hosts in parallel, and returns the one to use. Concurrent callers share one search.
     /// </summary>
     /// <exception cref="NpgsqlException">No host accepts writes.</exception>
-    public Task<Choice> FindAsync()
+    public Task<ChosenHost> FindAsync()
     {
         lock (_lock)
             return _search is { IsCompleted: false } running ? running : _search = Task.Run(SearchAsync);
     }
 
-    private async Task<Choice> SearchAsync()
+    private async Task<ChosenHost> SearchAsync()
     {
         // The host in use comes first. If it has recovered, a promoted standby beside it is a different database.
         var hosts = _hosts.OrderBy(host => host != _current?.Host).ToList();
@@ -91,7 +91,7 @@ internal sealed class PostgresHosts
             );
     }
 
-    private Choice Choose(string host)
+    private ChosenHost Choose(string host)
     {
         var previous = _current;
         if (previous?.Host == host)
@@ -100,8 +100,8 @@ internal sealed class PostgresHosts
             return previous;
         }
 
-        var choice = _current = new Choice(host);
-        previous?.Leave();
+        var choice = _current = new ChosenHost(host);
+        previous?.MarkReplaced();
         return choice;
     }
 
@@ -112,7 +112,7 @@ internal sealed class PostgresHosts
     {
         var failure = await firstProbe.ConfigureAwait(false);
         while (
-            failure?.Message == ReadOnly
+            failure?.Message == ReadOnlyMessage
             && await Task.WhenAny(stopProbing, Task.Delay(ProbeInterval)).ConfigureAwait(false) != stopProbing
         )
             failure = await ProbeAsync(host).ConfigureAwait(false);
@@ -131,16 +131,16 @@ internal sealed class PostgresHosts
             };
             return await command.ExecuteScalarAsync().ConfigureAwait(false) is "off"
                 ? null
-                : new NpgsqlException(ReadOnly);
+                : new NpgsqlException(ReadOnlyMessage);
         }
-        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {
             return cause;
         }
     }
 
     /// <summary>A chosen host, for as long as it is in use.</summary>
-    internal sealed class Choice(string host)
+    internal sealed class ChosenHost(string host)
     {
         private readonly CancellationTokenSource _replaced = new();
         private (long Id, CancellationTokenSource Replaced)? _server;
@@ -156,23 +156,23 @@ internal sealed class PostgresHosts
         /// <summary>
         /// Cancelled when another host has replaced this one. Nothing more may be sent to this host then.
         /// </summary>
-        public CancellationToken Left => _replaced.Token;
+        public CancellationToken Replaced => _replaced.Token;
 
-        public void Leave() => _ = _replaced.CancelAsync();
+        public void MarkReplaced() => _ = _replaced.CancelAsync();
 
         /// <summary>Records which server a new connection has found under the host's name.</summary>
         /// <returns>
         /// A token that is cancelled when this host or this server is replaced, and whether the name led to another
         /// server before.
         /// </returns>
-        public (CancellationToken Replaced, bool HasChanged) Reached(long server)
+        public (CancellationToken Replaced, bool HasChanged) RecordServer(long server)
         {
             lock (_replaced)
             {
                 var previous = _server;
                 if (previous?.Id == server)
                     return (previous.Value.Replaced.Token, false);
-                _server = (server, CancellationTokenSource.CreateLinkedTokenSource(Left));
+                _server = (server, CancellationTokenSource.CreateLinkedTokenSource(Replaced));
                 _ = previous?.Replaced.CancelAsync();
                 return (_server.Value.Replaced.Token, previous is not null);
             }

@@ -58,7 +58,9 @@ internal sealed class PostgresLogin(string connectionString)
             return;
         try
         {
-            var reread = new Credentials(PostgresText.Parse(SecretFiles.Read("Cluster:Store:PostgresFile", File)));
+            var reread = new Credentials(
+                PostgresConnectionString.Parse(SecretFiles.Read("Cluster:Store:PostgresFile", File))
+            );
             if (reread.Location == Current.Location)
                 _current = reread;
         }
@@ -97,8 +99,8 @@ internal sealed class PostgresLogin(string connectionString)
                 throw new NpgsqlException(
                     $"The callback of WithStorePassword gave no answer within {CallbackTimeout.TotalSeconds} s"
                 );
-            if (StoreErrors.WithCauses(cause) is var reason && _failures.IsNew(reason))
-                CallbackFailed(OneLine.Of(reason));
+            if (StoreErrors.DescribeWithCauses(cause) is var reason && _failures.IsNew(reason))
+                CallbackFailed(OneLine.Sanitize(reason));
             throw new NpgsqlException($"The callback of WithStorePassword failed with {cause.GetType().Name}");
         }
     }

@@ -15,17 +15,17 @@ namespace ActorCluster.Storage;
 internal sealed class PostgresSession(DbConnection connection, DbTransaction? transaction, int timeoutSeconds = 0)
     : StoreSession(connection, transaction)
 {
-    public const string TakenOver = "Another database host has taken over.";
+    public const string TakenOverMessage = "Another database host has taken over.";
 
     private Task? _abandoned;
 
-    /// <inheritdoc cref="PostgresHosts.Choice.Left" />
-    public CancellationToken Left { get; init; }
+    /// <inheritdoc cref="PostgresHosts.ChosenHost.Replaced" />
+    public CancellationToken HostReplaced { get; init; }
 
     /// <summary>Called with the task of a statement that is abandoned.</summary>
-    public Action<Task>? Abandoned { get; init; }
+    public Action<Task>? OnAbandoned { get; init; }
 
-    public override bool IsUsable => _abandoned is null && !Left.IsCancellationRequested && base.IsUsable;
+    public override bool IsUsable => _abandoned is null && !HostReplaced.IsCancellationRequested && base.IsUsable;
 
     protected override bool HasAbandoned => _abandoned is not null;
 
@@ -38,18 +38,20 @@ internal sealed class PostgresSession(DbConnection connection, DbTransaction? tr
         return new StoreTransaction(this);
     }
 
-    public override async Task<T> AwaitAsync<T>(Func<Task<T>> run)
+    public override async Task<T> RunWithTimeoutAsync<T>(Func<Task<T>> run)
     {
         if (!IsUsable)
             throw new NpgsqlException("The connection to the database has ended.");
         var running = run();
         var limit = timeoutSeconds > 0 ? TimeSpan.FromSeconds(timeoutSeconds) : Timeout.InfiniteTimeSpan;
-        await ((Task)running).WaitAsync(limit, Left).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)running).WaitAsync(limit, HostReplaced).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (running.IsCompleted)
             return await running.ConfigureAwait(false);
         _abandoned = running;
-        Abandoned?.Invoke(running);
-        throw new TimeoutException(Left.IsCancellationRequested ? TakenOver : $"No answer within {timeoutSeconds} s.");
+        OnAbandoned?.Invoke(running);
+        throw new TimeoutException(
+            HostReplaced.IsCancellationRequested ? TakenOverMessage : $"No answer within {timeoutSeconds} s."
+        );
     }
 
     public override ValueTask DisposeAsync()

@@ -33,7 +33,7 @@ internal sealed class PostgresSources(
     /// <summary>
     /// Returns the data source for a host and a kind of session. It is rebuilt if the user name has changed.
     /// </summary>
-    public NpgsqlDataSource Of(string host, SessionKind kind)
+    public NpgsqlDataSource GetSource(string host, SessionKind kind)
     {
         var user = login.User;
         lock (_lock)
@@ -53,7 +53,7 @@ internal sealed class PostgresSources(
         login.Refresh();
         try
         {
-            return await Of(host, kind).OpenConnectionAsync().ConfigureAwait(false);
+            return await GetSource(host, kind).OpenConnectionAsync().ConfigureAwait(false);
         }
         catch (NpgsqlException cause)
             when (PostgresHostName.IsSocket(host)
@@ -114,7 +114,7 @@ internal sealed class PostgresSources(
         // A Unix socket rejects the options of TCP.
         if (host.Split(',', StringSplitOptions.TrimEntries).Any(PostgresHostName.IsSocket))
             settings.TcpKeepAliveTime = settings.TcpKeepAliveInterval = 0;
-        else if (kind.IsProbed)
+        else if (kind.UsesKeepAlive)
             EnableKeepAlive(settings);
 
         settings.Pooling = kind == SessionKind.Pooled;

@@ -12,7 +12,7 @@ namespace ActorCluster.Storage;
 internal static class StorePreparation
 {
     /// <summary>The name of a marker table that exists while a restore is incomplete.</summary>
-    public const string HalfRestored = "ac_restoring";
+    public const string RestoreMarkerTable = "ac_restoring";
 
     private const int SqliteAuthorizationDenied = 23;
     private const int SqliteBusy = 5;
@@ -25,8 +25,8 @@ internal static class StorePreparation
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Returns the error message for a database that has the table <see cref="HalfRestored"/>.</summary>
-    public static string NotRestored(StoreAddress store) =>
+    /// <summary>Returns the error message for a database that has the table <see cref="RestoreMarkerTable"/>.</summary>
+    public static string DescribeIncompleteRestore(StoreAddress store) =>
         $"A restore into {StoreLocation.Describe(store)} has not come to its end. "
         + "Run the same restore again: it goes on where it stopped.";
 
@@ -35,17 +35,17 @@ internal static class StorePreparation
     /// </summary>
     /// <param name="store">The database.</param>
     /// <param name="migrations">The migrations, in the order in which they are applied.</param>
-    /// <param name="waits">Called with the reason before each retry.</param>
+    /// <param name="onWait">Called with the reason before each retry.</param>
     /// <param name="steps">Further work in the same transaction.</param>
     /// <param name="cancel">Stops the wait.</param>
     /// <exception cref="ClusterStartException">The database is reachable, but cannot be used.</exception>
     public static Task RunAsync(
         StoreAddress store,
         IReadOnlyList<Migration> migrations,
-        Action<string> waits,
+        Action<string> onWait,
         IReadOnlyList<IPreparationStep>? steps = null,
         CancellationToken cancel = default
-    ) => RetryAsync(store, db => PrepareAsync(db, store, migrations, steps ?? []), waits, cancel);
+    ) => RetryAsync(store, db => PrepareAsync(db, store, migrations, steps ?? []), onWait, cancel);
 
     private static async Task<string?> PrepareAsync(
         StoreSession db,
@@ -109,7 +109,7 @@ internal static class StorePreparation
 
     private static async Task<string?> AttemptAsync(StoreAddress store, Func<StoreSession, Task<string?>> prepare)
     {
-        await store.Reach().ConfigureAwait(false);
+        await store.BeforeAccess().ConfigureAwait(false);
         return await store.Engine.PrepareAsync(store, prepare).ConfigureAwait(false);
     }
 
@@ -120,10 +120,10 @@ internal static class StorePreparation
             SqliteException { SqliteErrorCode: SqliteBusy } => $"another process holds {PathOf(store)}; "
                 + "a node that migrates a classic engine's database may need a minute",
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
-                $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnly}",
+                $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnlyMessage}",
             PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } =>
                 "a migration waits for a table that another session has locked",
-            _ => $"{StoreLocation.Describe(store)} does not answer: {StoreErrors.WithCauses(cause)}",
+            _ => $"{StoreLocation.Describe(store)} does not answer: {StoreErrors.DescribeWithCauses(cause)}",
         };
 
     /// <summary>Describes a permanent failure and its fix; null if the failure is transient.</summary>

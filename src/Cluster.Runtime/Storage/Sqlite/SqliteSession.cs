@@ -17,5 +17,5 @@ internal sealed class SqliteSession(DbConnection connection, DbTransaction? tran
         return new StoreTransaction(this);
     }
 
-    public override Task<T> AwaitAsync<T>(Func<Task<T>> run) => run();
+    public override Task<T> RunWithTimeoutAsync<T>(Func<Task<T>> run) => run();
 }

@@ -23,7 +23,7 @@ internal sealed class WriteTurn(StoreAddress store) : IDisposable
     {
         if (!store.Engine.HasOneWriter || !_timedOutWait.IsCompleted)
             return;
-        var turnstile = _turnstile ??= WriteTurnstile.Of(store);
+        var turnstile = _turnstile ??= WriteTurnstile.Open(store);
         // The wait gets its own thread, because the current holder needs the thread pool to finish its write.
         var entered = Task.Factory.StartNew(
             turnstile.Enter,

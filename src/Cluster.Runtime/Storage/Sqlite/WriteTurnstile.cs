@@ -30,7 +30,7 @@ internal sealed class WriteTurnstile : IDisposable
 
     /// <summary>Opens the turnstile of a SQLite database.</summary>
     /// <exception cref="IOException">The file can be neither created nor opened.</exception>
-    public static WriteTurnstile Of(StoreAddress store) =>
+    public static WriteTurnstile Open(StoreAddress store) =>
         new(Path.GetFullPath(new SqliteConnectionStringBuilder(store.ConnectionString).DataSource) + ".turnstile");
 
     /// <summary>Blocks until the lock is taken, without a timeout.</summary>

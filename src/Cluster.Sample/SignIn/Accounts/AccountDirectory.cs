@@ -12,14 +12,14 @@ namespace ActorCluster.Sample.SignIn;
 /// </summary>
 internal sealed class AccountDirectory(
     SampleStore store,
-    AccountBook profileRepository,
+    ProfileRepository profileRepository,
     IPresence presence,
     SignInOptions options
 ) : IUserDirectory
 {
     private readonly string _accounts = store.Address.Table("sample_account");
     private readonly string _profiles = store.Address.Table("sample_profile");
-    private readonly string _lookalikesSql = NameLooks.Namesakes(store.Address);
+    private readonly string _lookalikesSql = DisplayNameSkeletons.LookalikesSql(store.Address);
 
     public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel)
     {
@@ -58,7 +58,7 @@ internal sealed class AccountDirectory(
         CancellationToken cancel
     )
     {
-        var (condition, values) = profileRepository.Matching(text);
+        var (condition, values) = profileRepository.BuildSearchCondition(text);
         var where = $"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit";
         return await ReadProfilesAsync(new(where, [.. values, ("limit", limit)]));
     }
@@ -67,11 +67,11 @@ internal sealed class AccountDirectory(
     /// Returns whether the caller was identified by <c>?user=</c>. For such a caller, every name is a valid user.
     /// </summary>
     private static bool AcceptsAnyName(ClaimsPrincipal caller) =>
-        caller.Identity?.AuthenticationType == SampleIdentity.Way;
+        caller.Identity?.AuthenticationType == SampleIdentity.AuthenticationType;
 
     /// <summary>Returns the account that has this display name, or null unless there is exactly one.</summary>
     private async Task<string?> FindByDisplayNameAsync(string name) =>
-        await ReadProfilesAsync(new("p.folded = @folded AND p.folded <> '' LIMIT 2", ("folded", TextFold.Of(name))))
+        await ReadProfilesAsync(new("p.folded = @folded AND p.folded <> '' LIMIT 2", ("folded", TextFold.Fold(name))))
             is [var only]
             ? only.Id
             : null;

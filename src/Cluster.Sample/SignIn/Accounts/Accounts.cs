@@ -41,7 +41,7 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
         account = account with { IsAdmin = account.IsAdmin || code.Length > 0 };
         if (!Insert(db, account, null))
             return Outcome.Taken;
-        SessionTable.NoteCredential(db, account.Name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
+        SessionTable.RecordCredential(db, account.Name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
         // Once there is an admin, the one-time code is invalidated.
         if (account.IsAdmin)
             db.Run("INSERT INTO sample_first_admin VALUES(1, '') ON CONFLICT(one) DO UPDATE SET code = ''");
@@ -71,7 +71,7 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
         const string Sql = "UPDATE sample_account SET password = @after WHERE name = @name AND password = @before";
         if (db.Run(Sql, ("name", account.Name), ("before", account.Password), ("after", hash)) == 0)
             return account;
-        SessionTable.Rehashed(db, account.Name, account.Password!, hash);
+        SessionTable.UpdateHash(db, account.Name, account.Password!, hash);
         db.Commit();
         return account with { Password = hash };
     }
@@ -82,21 +82,21 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
     /// </summary>
     /// <param name="name">The account's name.</param>
     /// <param name="hash">The hash of the new password.</param>
-    /// <param name="before">The hash that was verified; null for a reset by an admin.</param>
+    /// <param name="verifiedHash">The hash that was verified; null for a reset by an admin.</param>
     /// <param name="keptSession">The session that stays valid; null for none.</param>
-    public bool SetPassword(string name, string hash, string? before = null, string? keptSession = null)
+    public bool SetPassword(string name, string hash, string? verifiedHash = null, string? keptSession = null)
     {
         using var db = store.Open();
         db.Begin();
         var sql = $"""
             UPDATE sample_account SET password = @hash
-            WHERE name = @name AND subject IS NULL {(before is null ? "" : "AND password = @before")}
+            WHERE name = @name AND subject IS NULL {(verifiedHash is null ? "" : "AND password = @before")}
             """;
-        if (db.Run(sql, ("name", name), ("hash", hash), ("before", before ?? "")) == 0)
+        if (db.Run(sql, ("name", name), ("hash", hash), ("before", verifiedHash ?? "")) == 0)
             return false;
-        SessionTable.NoteCredential(db, name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
+        SessionTable.RecordCredential(db, name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
         if (keptSession is not null)
-            SessionTable.Keep(db, keptSession, before!, hash);
+            SessionTable.Keep(db, keptSession, verifiedHash!, hash);
         db.Commit();
         return true;
     }
@@ -108,7 +108,7 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
     /// <param name="subject">The provider's issuer and the user's subject.</param>
     /// <param name="preferredName">The preferred name. If it is taken, a number is appended.</param>
     /// <param name="provider">The provider's display name, which is appended after an '@'.</param>
-    public string NameOf(string subject, string preferredName, string provider)
+    public string GetOrCreateOidcName(string subject, string preferredName, string provider)
     {
         using var db = store.Open();
         for (var number = 1; ; number++)
@@ -136,7 +136,7 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
     /// Returns the one-time code for the first admin, and creates it if necessary. It is the same on all nodes. Returns
     /// null once the code was used or an admin exists.
     /// </summary>
-    public string? FirstAdminCode()
+    public string? GetFirstAdminCode()
     {
         if (_isCodeUsed)
             return null;
@@ -155,13 +155,13 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
         }
     }
 
-    private static bool RedeemCode(SampleSession db, string code) =>
+    private static bool RedeemCode(SampleConnection db, string code) =>
         db.Run(
             "UPDATE sample_first_admin SET code = '' WHERE code = @code AND code <> ''",
             ("code", code.Trim().ToUpperInvariant())
         ) == 1;
 
-    private static bool Insert(SampleSession db, Account account, string? subject)
+    private static bool Insert(SampleConnection db, Account account, string? subject)
     {
         var inserted = db.Run(
             """

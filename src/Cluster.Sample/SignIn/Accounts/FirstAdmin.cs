@@ -22,7 +22,7 @@ internal static class FirstAdmin
         {
             try
             {
-                if (accounts.FirstAdminCode() is { } code)
+                if (accounts.GetFirstAdminCode() is { } code)
                     log.NoAdmin("/sign-in.html", code);
                 return;
             }

@@ -15,7 +15,7 @@ internal sealed class FirstAdminWatch(Accounts accounts, TimeProvider time)
     private Task<bool>? _cached;
     private long _queriedAt;
 
-    public Task<bool> IsCodeGoodAsync()
+    public Task<bool> IsCodeValidAsync()
     {
         lock (_lock)
         {
@@ -30,7 +30,7 @@ internal sealed class FirstAdminWatch(Accounts accounts, TimeProvider time)
     {
         try
         {
-            return accounts.FirstAdminCode() is not null;
+            return accounts.GetFirstAdminCode() is not null;
         }
         catch (Exception cause) when (cause is DbException or IOException)
         {

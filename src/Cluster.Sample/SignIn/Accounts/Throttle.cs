@@ -28,7 +28,7 @@ internal sealed class Throttle(TimeProvider time)
     /// <summary>Returns how long the client must wait, or zero if it may try now.</summary>
     /// <param name="source">The client's address.</param>
     /// <param name="name">The account whose password is being tried; null if there is none.</param>
-    public TimeSpan WaitOf(string source, string? name = null)
+    public TimeSpan GetWait(string source, string? name = null)
     {
         lock (_lock)
         {
@@ -38,7 +38,7 @@ internal sealed class Throttle(TimeProvider time)
         }
     }
 
-    public void Fail(string source, string? name = null)
+    public void RecordFailure(string source, string? name = null)
     {
         lock (_lock)
         {

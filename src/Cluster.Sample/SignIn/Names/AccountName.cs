@@ -40,13 +40,13 @@ internal static class AccountName
     /// Returns the normalized name and a null error, or an empty name and a sentence that explains why the text is
     /// invalid.
     /// </summary>
-    public static (string Name, string? Fault) Read(string? text)
+    public static (string Name, string? Fault) Parse(string? text)
     {
         if (string.IsNullOrWhiteSpace(text))
             return ("", "Give a name.");
         if (text.Length > 4 * CharactersMax)
             return ("", $"The name is too long; {CharactersMax} characters are allowed.");
-        var name = Composition.Compose(string.Concat(text.Select(Width.Usual)));
+        var name = UnicodeComposition.Compose(string.Concat(text.Select(Width.Normalize)));
         if (name.Length > CharactersMax)
             return (
                 "",

@@ -25,7 +25,7 @@ internal sealed class FoldedNames(NodeState node) : NodeFeature
             ORDER BY p.name LIMIT {PageSize}
             """;
         var update = $"UPDATE {profileTable} SET folded = @folded WHERE name = @name AND display_name = @shown";
-        await using var connection = new StoreLine(store);
+        await using var connection = new StoreConnection(store);
         var fromOrphanedRows =
             $"FROM {skeletonTable} WHERE NOT EXISTS(SELECT 1 FROM {profileTable} p WHERE p.name = sample_look.name)";
         if (await connection.ReadAsync(db => db.CountAsync($"SELECT count(*) {fromOrphanedRows}")) > 0)
@@ -45,16 +45,16 @@ internal sealed class FoldedNames(NodeState node) : NodeFeature
                     ("after", after)
                 )
             );
-            var changes = page.Where(row => row.Folded != TextFold.Of(row.DisplayName))
+            var changes = page.Where(row => row.Folded != TextFold.Fold(row.DisplayName))
                 .Select(row => new StoreStatement(
                     update,
-                    ("folded", TextFold.Of(row.DisplayName)),
+                    ("folded", TextFold.Fold(row.DisplayName)),
                     ("name", row.Name),
                     ("shown", row.DisplayName)
                 ))
                 .Concat(
-                    page.Where(row => row.Skeleton != NameLooks.Of(row.DisplayName))
-                        .Select(row => NameLooks.Set(store, row.Name, row.DisplayName))
+                    page.Where(row => row.Skeleton != DisplayNameSkeletons.Compute(row.DisplayName))
+                        .Select(row => DisplayNameSkeletons.Set(store, row.Name, row.DisplayName))
                 )
                 .ToList();
             if (changes.Count > 0)

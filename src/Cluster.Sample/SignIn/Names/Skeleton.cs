@@ -30,8 +30,8 @@ internal static class Skeleton
     public static string Of(string name)
     {
         var skeleton = new StringBuilder(name.Length);
-        var usualWidth = string.Concat(name.Select(Width.Usual));
-        var decomposed = string.Concat(Composition.TakeApart(usualWidth));
+        var usualWidth = string.Concat(name.Select(Width.Normalize));
+        var decomposed = string.Concat(UnicodeComposition.Decompose(usualWidth));
         foreach (var rune in decomposed.EnumerateRunes())
         {
             var category = Rune.GetUnicodeCategory(rune);

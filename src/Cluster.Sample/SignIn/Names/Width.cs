@@ -11,7 +11,7 @@ internal static class Width
         "。「」、・ヲァィゥェォャュョッーアイウエオカキクケコサシスセソタチツテトナニヌネノハヒフヘホマミムメモヤユヨラリルレロワン\u3099\u309a";
 
     /// <summary>Returns a character in its usual width, without changing its case.</summary>
-    public static char Usual(char c) =>
+    public static char Normalize(char c) =>
         c switch
         {
             '\u3000' => ' ',

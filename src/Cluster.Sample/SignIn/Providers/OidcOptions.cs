@@ -31,7 +31,7 @@ internal sealed class OidcOptions
 
     public bool IsOn => Authority.Length > 0;
 
-    public IEnumerable<string> Faults()
+    public IEnumerable<string> Validate()
     {
         if (!IsOn)
             yield break;
@@ -42,7 +42,7 @@ internal sealed class OidcOptions
             yield return $"Oidc:Authority is '{Authority}'; give the provider's https URL.";
         if (ClientId.Length == 0)
             yield return "Oidc:ClientId is missing; give the one that the provider has for this server.";
-        if (AccountName.Read(Name).Fault is not null || Name.Length > NameMax)
+        if (AccountName.Parse(Name).Fault is not null || Name.Length > NameMax)
             yield return $"Oidc:Name is '{Name}'; give 1 to {NameMax} letters and digits.";
     }
 }

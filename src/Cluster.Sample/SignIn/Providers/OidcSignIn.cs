@@ -66,7 +66,7 @@ internal static class OidcSignIn
                 }
                 catch (IOException cause)
                 {
-                    Log(context.HttpContext).AccountsAway(cause.Message);
+                    Log(context.HttpContext).AccountsUnavailable(cause.Message);
                     Reject("accounts");
                 }
                 return Task.CompletedTask;
@@ -89,7 +89,7 @@ internal static class OidcSignIn
     /// <summary>Redirects the browser to the provider, or back to the sign-in page if that is not possible.</summary>
     public static async Task BeginAsync(HttpContext context, OidcOptions settings)
     {
-        if (!settings.IsOn || SafeOrigin.LosesCookies(context.Request))
+        if (!settings.IsOn || SafeOrigin.WouldDiscardCookies(context.Request))
         {
             context.Response.Redirect(SignInPage.WithProblem(settings.IsOn ? "https" : "provider"));
             return;
@@ -98,7 +98,7 @@ internal static class OidcSignIn
         {
             await context.ChallengeAsync(
                 Scheme,
-                new AuthenticationProperties { RedirectUri = ReturnPath.Of(context.Request.Query["return"]) }
+                new AuthenticationProperties { RedirectUri = ReturnPath.Sanitize(context.Request.Query["return"]) }
             );
         }
         catch (Exception cause) when (!context.RequestAborted.IsCancellationRequested && !context.Response.HasStarted)
@@ -122,21 +122,21 @@ internal static class OidcSignIn
         var subject = external.FindFirst("sub")
             ?? throw new InvalidOperationException($"{settings.Name} names no subject.");
         var preferredName = s_nameClaims
-            .Select(name => AccountName.Read(external.FindFirst(name)?.Value.Split('@')[0].Trim()))
+            .Select(name => AccountName.Parse(external.FindFirst(name)?.Value.Split('@')[0].Trim()))
             .FirstOrDefault(parsed => parsed.Fault is null)
             .Name
             ?? "user";
         var isAdmin = settings.Admin is { } rule && external.HasClaim(rule.Name, rule.Value);
         var account = context
             .RequestServices.GetRequiredService<Accounts>()
-            .NameOf($"{subject.Issuer} {subject.Value}", preferredName, settings.Name);
+            .GetOrCreateOidcName($"{subject.Issuer} {subject.Value}", preferredName, settings.Name);
         if (settings.Admin is { } adminRule && external.FindFirst(adminRule.Name) is null)
             Log(context).NoAdminClaim(settings.Name, adminRule.Name, account);
-        if (context.RequestServices.GetRequiredService<AccountBook>().Find(account) is { Locked: true })
+        if (context.RequestServices.GetRequiredService<ProfileRepository>().Find(account) is { Locked: true })
             return null;
-        var device = context.RequestServices.GetRequiredService<ProxySignIn>().DeviceOf(context);
+        var device = context.RequestServices.GetRequiredService<ProxySignIn>().GetDevice(context);
         var session = context.RequestServices.GetRequiredService<SessionTable>().Begin(account, password: null, device);
-        return Person.Of(account, isAdmin, "oidc", session);
+        return UserPrincipal.Create(account, isAdmin, "oidc", session);
     }
 
     private static ILogger Log(HttpContext context) =>

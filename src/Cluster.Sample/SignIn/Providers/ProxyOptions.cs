@@ -16,7 +16,7 @@ internal sealed class ProxyOptions
     public AdminRule? Admin { get; set; }
 
     /// <summary>Returns whether the address belongs to the proxy.</summary>
-    public bool IsAt(IPAddress? address)
+    public bool IsProxyAddress(IPAddress? address)
     {
         if (address is null || _networks.Length == 0)
             return false;
@@ -28,7 +28,7 @@ internal sealed class ProxyOptions
     /// Adds the proxy's addresses or networks from a comma-separated list. Returns false, and adds nothing, if an entry
     /// is invalid.
     /// </summary>
-    public bool TakeFrom(string list)
+    public bool TryAddNetworks(string list)
     {
         var entries = list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         var networks = new List<IPNetwork>();
@@ -45,7 +45,7 @@ internal sealed class ProxyOptions
         return true;
     }
 
-    public IEnumerable<string> Faults()
+    public IEnumerable<string> Validate()
     {
         if (Header.Length > 0 && _networks.Length == 0)
             yield return $"Proxy:Header is '{Header}', but Proxy:From is missing: any client could send it. "

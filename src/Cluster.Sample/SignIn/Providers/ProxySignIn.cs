@@ -18,10 +18,10 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     /// Restores the scheme that the browser used, so that the redirect URL for an OpenID provider matches the browser's
     /// URL.
     /// </summary>
-    public Task SeeThrough(HttpContext context, RequestDelegate next)
+    public Task ApplyForwardedScheme(HttpContext context, RequestDelegate next)
     {
         if (
-            proxy.IsAt(context.Connection.RemoteIpAddress)
+            proxy.IsProxyAddress(context.Connection.RemoteIpAddress)
             && context.Request.Headers["X-Forwarded-Proto"].ToString() is "http" or "https"
         )
             context.Request.Scheme = context.Request.Headers["X-Forwarded-Proto"].ToString();
@@ -36,7 +36,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     {
         var address = context.Connection.RemoteIpAddress;
         var user = proxy.Header.Length > 0 ? context.Request.Headers[proxy.Header].ToString().Trim() : "";
-        if (!proxy.IsAt(address))
+        if (!proxy.IsProxyAddress(address))
             return user.Length == 0
                 ? SampleIdentity.FromQueryOnLoopback(context, next)
                 : Reject(
@@ -53,19 +53,19 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
                 $"The proxy names a user of {user.Length} characters in {proxy.Header}; "
                     + $"{AccountName.CharactersMax - UserPrefix.Length} are allowed, and no control characters."
             );
-        context.User = Person.Of(UserPrefix + user, IsAdmin(context.Request.Headers), "proxy");
+        context.User = UserPrincipal.Create(UserPrefix + user, IsAdmin(context.Request.Headers), "proxy");
         return next(context);
     }
 
     /// <summary>Returns whether the request comes from this machine, and not through a proxy.</summary>
     public bool IsAtThisMachine(HttpContext context) =>
-        !proxy.IsAt(context.Connection.RemoteIpAddress) && SampleIdentity.IsAtThisMachine(context);
+        !proxy.IsProxyAddress(context.Connection.RemoteIpAddress) && SampleIdentity.IsAtThisMachine(context);
 
     /// <summary>
     /// Returns the client's address as a key for throttling. An IPv6 /64 network counts as one address, because one
     /// machine can use all of it.
     /// </summary>
-    public string SourceOf(HttpContext context)
+    public string GetThrottleKey(HttpContext context)
     {
         var address = GetClientAddress(context);
         if (address is null)
@@ -78,7 +78,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     }
 
     /// <summary>Returns the user agent and the client address, by which a user can tell their sessions apart.</summary>
-    public (string Agent, string Address) DeviceOf(HttpContext context)
+    public (string Agent, string Address) GetDevice(HttpContext context)
     {
         var address = GetClientAddress(context);
         var agent = string.Concat(
@@ -91,7 +91,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     /// Replaces the remote address with the client's, for the gateway. It must run after sign-in, which needs the
     /// proxy's address.
     /// </summary>
-    public Task ShowBrowser(HttpContext context, RequestDelegate next)
+    public Task ApplyForwardedAddress(HttpContext context, RequestDelegate next)
     {
         context.Connection.RemoteIpAddress = GetClientAddress(context);
         return next(context);
@@ -106,7 +106,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
             .Request.Headers["X-Forwarded-For"]
             .ToString()
             .Split(',', StringSplitOptions.TrimEntries);
-        for (var i = forwardedFor.Length - 1; i >= 0 && proxy.IsAt(address); i--)
+        for (var i = forwardedFor.Length - 1; i >= 0 && proxy.IsProxyAddress(address); i--)
         {
             // Some proxies include the port.
             if (!IPEndPoint.TryParse(forwardedFor[i], out var endpoint))

@@ -31,7 +31,7 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
     /// Returns the rejection for a request that may be forged or is not confidential, or null if the request is safe. A
     /// page of another site can send neither JSON nor this server's origin, although the browser may add the cookie.
     /// </summary>
-    public static Rejection? UnlessSafe(HttpRequest request)
+    public static Rejection? RejectIfUnsafe(HttpRequest request)
     {
         if (!request.HasJsonContentType())
             return new(Status415UnsupportedMediaType, "NotJson", "Send the body as application/json.");
@@ -42,7 +42,7 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
                 $"Pages of {request.Headers.Origin} cannot sign in at {request.Host}. "
                     + "If there is a proxy between them, make it forward the Host header."
             );
-        if (SafeOrigin.LosesCookies(request))
+        if (SafeOrigin.WouldDiscardCookies(request))
             return new(
                 Status400BadRequest,
                 "NeedsHttps",
@@ -58,7 +58,7 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
     /// </summary>
     public async Task PostAsync(HttpContext context, Func<AccountRequest, Task<Rejection?>> work)
     {
-        if (UnlessSafe(context.Request) is { } unsafeRequest)
+        if (RejectIfUnsafe(context.Request) is { } unsafeRequest)
         {
             await unsafeRequest.SendAsync(context);
             return;
@@ -104,7 +104,7 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
         catch (Exception cause)
             when (cause is DbException or IOException or CryptographicException && !context.Response.HasStarted)
         {
-            log.AccountsAway(cause.Message);
+            log.AccountsUnavailable(cause.Message);
             rejection = Rejection.Unavailable;
         }
         if (rejection is not null)

@@ -7,7 +7,7 @@ namespace ActorCluster.Sample.SignIn;
 /// <summary>The routes under <c>/account</c> for signing in, registering and signing out.</summary>
 internal sealed class AccountRoutes(
     AccountGate gate,
-    AccountDesk accountService,
+    AccountService accountService,
     SessionTable sessions,
     IClientSessions clients,
     FirstAdminWatch firstAdmin,
@@ -36,16 +36,16 @@ internal sealed class AccountRoutes(
     private Task RedirectToProviderAsync(HttpContext context) => OidcSignIn.BeginAsync(context, options.Oidc);
 
     private Task SignInAsync(HttpContext context) =>
-        HandlePasswordRequestAsync(context, request => accountService.SignIn(request, proxy.SourceOf(context)));
+        HandlePasswordRequestAsync(context, request => accountService.SignIn(request, proxy.GetThrottleKey(context)));
 
     private Task RegisterAsync(HttpContext context) =>
         HandlePasswordRequestAsync(context, request =>
-            accountService.Register(request, proxy.SourceOf(context), IsRegistrationOpenTo(context))
+            accountService.Register(request, proxy.GetThrottleKey(context), IsRegistrationOpenTo(context))
         );
 
     /// <summary>Lets an admin create an account for another user.</summary>
     private Task CreateUserAsync(HttpContext context) =>
-        AdminRoutes.UnlessAdmin(context.User)?.SendAsync(context)
+        AdminRoutes.RejectIfNotAdmin(context.User)?.SendAsync(context)
         ?? HandlePasswordRequestAsync(
             context,
             request =>
@@ -54,7 +54,7 @@ internal sealed class AccountRoutes(
                     {
                         Code = null,
                     },
-                    proxy.SourceOf(context),
+                    proxy.GetThrottleKey(context),
                     isOpen: true,
                     request.Admin
                 ),
@@ -63,14 +63,14 @@ internal sealed class AccountRoutes(
 
     private async Task SignOutAsync(HttpContext context)
     {
-        if (AccountGate.UnlessSafe(context.Request) is { } rejection)
+        if (AccountGate.RejectIfUnsafe(context.Request) is { } rejection)
         {
             await rejection.SendAsync(context);
             return;
         }
         if (
             (await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } user
-            && SessionCheck.SessionOf(user) is { } session
+            && SessionCheck.GetSessionId(user) is { } session
         )
         {
             try
@@ -79,7 +79,7 @@ internal sealed class AccountRoutes(
             }
             catch (IOException cause)
             {
-                log.AccountsAway(cause.Message);
+                log.AccountsUnavailable(cause.Message);
                 var unavailable = Rejection.Unavailable with
                 {
                     Reason = "The session cannot be ended now. Try again in a moment.",
@@ -102,7 +102,7 @@ internal sealed class AccountRoutes(
     /// </summary>
     private Task HandlePasswordRequestAsync(
         HttpContext context,
-        Func<AccountRequest, AccountAnswer> work,
+        Func<AccountRequest, AccountResult> work,
         bool signsIn = true
     ) => gate.PostAsync(context, async request =>
         {
@@ -115,8 +115,8 @@ internal sealed class AccountRoutes(
             var (account, rejection) = work(request);
             if (account is null)
                 return rejection;
-            var session = signsIn ? sessions.Begin(account.Name, account.Password, proxy.DeviceOf(context)) : null;
-            var principal = Person.Of(account.Name, account.IsAdmin, "password", session);
+            var session = signsIn ? sessions.Begin(account.Name, account.Password, proxy.GetDevice(context)) : null;
+            var principal = UserPrincipal.Create(account.Name, account.IsAdmin, "password", session);
             if (signsIn)
                 await context.SignInAsync(
                     SignInSetup.Cookie,
@@ -131,13 +131,14 @@ internal sealed class AccountRoutes(
 
     private async Task RespondWithCallerAsync(HttpContext context, ClaimsPrincipal principal)
     {
-        var isCodeValid = options.Accounts && !principal.IsInRole(Person.Admin) && await firstAdmin.IsCodeGoodAsync();
+        var isCodeValid =
+            options.Accounts && !principal.IsInRole(UserPrincipal.AdminRole) && await firstAdmin.IsCodeValidAsync();
         var caller = new CallerInfo(
             principal.Identity?.Name,
             [.. principal.FindAll(ClaimTypes.Role).Select(role => role.Value)],
             [.. GetSignInMethods(context, isCodeValid)],
             options.Oidc.IsOn ? options.Oidc.Name : null,
-            ReturnPath.Of(context.Request.Query["return"])
+            ReturnPath.Sanitize(context.Request.Query["return"])
         );
         await Results.Json(caller, AccountJson.Default.CallerInfo).ExecuteAsync(context);
     }

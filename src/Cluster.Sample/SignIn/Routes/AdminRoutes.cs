@@ -9,8 +9,8 @@ namespace ActorCluster.Sample.SignIn;
 /// <summary>The routes under <c>/account/users</c>, with which admins list and manage accounts.</summary>
 internal sealed class AdminRoutes(
     AccountGate gate,
-    AccountDesk accountService,
-    AccountBook profileRepository,
+    AccountService accountService,
+    ProfileRepository profileRepository,
     IClientSessions clients,
     ILogger<AdminRoutes> log
 )
@@ -20,19 +20,19 @@ internal sealed class AdminRoutes(
     public static void Map(WebApplication app)
     {
         app.MapGet("/account/users", context =>
-            UnlessAdmin(context.User)?.SendAsync(context) ?? Routes().ListAsync(context)
+            RejectIfNotAdmin(context.User)?.SendAsync(context) ?? Routes().ListAsync(context)
         );
         foreach (var action in (string[])["reset", "lock", "unlock", "promote", "demote", "delete"])
             app.MapPost($"/account/users/{action}", context =>
-                UnlessAdmin(context.User)?.SendAsync(context) ?? Routes().HandleActionAsync(context, action)
+                RejectIfNotAdmin(context.User)?.SendAsync(context) ?? Routes().HandleActionAsync(context, action)
             );
 
         AdminRoutes Routes() => app.Services.GetRequiredService<AdminRoutes>();
     }
 
     /// <summary>Returns the rejection for a caller who is not an admin, or null for an admin.</summary>
-    public static Rejection? UnlessAdmin(ClaimsPrincipal user) =>
-        user.IsInRole(Person.Admin)
+    public static Rejection? RejectIfNotAdmin(ClaimsPrincipal user) =>
+        user.IsInRole(UserPrincipal.AdminRole)
             ? null
             : new(
                 user.Identity?.IsAuthenticated == true ? Status403Forbidden : Status401Unauthorized,
@@ -65,7 +65,7 @@ internal sealed class AdminRoutes(
             )
                 return Rejection.NoAccount;
             var admin = context.User.Identity!.Name!;
-            if (name == admin && SessionCheck.SessionOf(context.User) is not null)
+            if (name == admin && SessionCheck.GetSessionId(context.User) is not null)
                 return new(
                     Status409Conflict,
                     "OwnAccount",
@@ -74,7 +74,7 @@ internal sealed class AdminRoutes(
             List<string> changedProfiles = action switch
             {
                 "lock" or "unlock" => [name],
-                "delete" => profileRepository.WithNamesake(name),
+                "delete" => profileRepository.FindWithLookalike(name),
                 _ => [],
             };
             if (ApplyAction(action, account, request.Password) is { } rejection)

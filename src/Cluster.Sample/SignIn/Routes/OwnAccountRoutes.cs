@@ -9,9 +9,9 @@ namespace ActorCluster.Sample.SignIn;
 /// </summary>
 internal sealed class OwnAccountRoutes(
     AccountGate gate,
-    AccountDesk accountService,
+    AccountService accountService,
     Accounts accounts,
-    AccountBook profileRepository,
+    ProfileRepository profileRepository,
     SessionTable sessions,
     ProxySignIn proxy,
     IClientSessions clients
@@ -37,7 +37,7 @@ internal sealed class OwnAccountRoutes(
             ApplyAndRespondAsync(context, (account, session) =>
                 Task.FromResult(
                     account.HasPassword
-                        ? accountService.ChangePassword(account.Name, request, session, proxy.SourceOf(context))
+                        ? accountService.ChangePassword(account.Name, request, session, proxy.GetThrottleKey(context))
                         : Rejection.NoPassword
                 )
             )
@@ -59,12 +59,12 @@ internal sealed class OwnAccountRoutes(
                         "BadDisplayName",
                         $"Give a displayName of at most {DisplayNameCharactersMax} characters."
                     );
-                var name = Composition.Compose(DisplayNames.Clean(given));
+                var name = UnicodeComposition.Compose(DisplayNames.Clean(given));
                 if (accounts.Find(name) is { } other && other.Name != account.Name)
-                    return Rejection.Taken(name);
-                var affectedBefore = profileRepository.WithNamesake(account.Name);
+                    return Rejection.NameTaken(name);
+                var affectedBefore = profileRepository.FindWithLookalike(account.Name);
                 profileRepository.SetDisplayName(account.Name, name);
-                foreach (var user in affectedBefore.Union(profileRepository.WithNamesake(account.Name)))
+                foreach (var user in affectedBefore.Union(profileRepository.FindWithLookalike(account.Name)))
                     clients.NotifyProfileChanged(user);
 
                 // The library needs the display name to count mentions of it.
@@ -88,13 +88,16 @@ internal sealed class OwnAccountRoutes(
     {
         if (context.User.Identity?.Name is not { } name)
             return Rejection.SignedOut;
-        if (SessionCheck.SessionOf(context.User) is not { } session || profileRepository.Find(name) is not { } account)
+        if (
+            SessionCheck.GetSessionId(context.User) is not { } session
+            || profileRepository.Find(name) is not { } account
+        )
             return Rejection.NoAccount;
         if (await change(account, session) is { } rejection)
             return rejection;
         await Results
             .Json(
-                new OwnAccount(profileRepository.Find(name) ?? account, sessions.Of(name, session)),
+                new OwnAccount(profileRepository.Find(name) ?? account, sessions.ListValid(name, session)),
                 AccountJson.Default.OwnAccount
             )
             .ExecuteAsync(context);

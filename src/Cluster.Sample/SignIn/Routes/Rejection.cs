@@ -34,7 +34,7 @@ internal sealed record Rejection([property: JsonIgnore] int Status, string Code,
     [JsonIgnore]
     public TimeSpan Wait { get; private init; }
 
-    public static Rejection Later(TimeSpan wait) =>
+    public static Rejection TooManyTries(TimeSpan wait) =>
         new(
             Status429TooManyRequests,
             "TooManyTries",
@@ -44,7 +44,7 @@ internal sealed record Rejection([property: JsonIgnore] int Status, string Code,
             Wait = wait,
         };
 
-    public static Rejection Taken(string name) =>
+    public static Rejection NameTaken(string name) =>
         new(Status409Conflict, "NameTaken", $"'{name}' is taken, or looks like a name that is. Choose another one.");
 
     public Task SendAsync(HttpContext context)

@@ -9,7 +9,7 @@ internal static class ReturnPath
     /// Returns the path with a leading '/', or <see cref="Home"/> if it could lead to another site. Browsers treat
     /// <c>//</c> and <c>/\</c> as the start of a host, and ignore control characters.
     /// </summary>
-    public static string Of(string? requested)
+    public static string Sanitize(string? requested)
     {
         if (
             string.IsNullOrEmpty(requested)

@@ -20,16 +20,16 @@ internal static class SafeOrigin
     /// Returns whether the browser would discard a Secure cookie, which it keeps only for HTTPS and for its own
     /// machine. An HTTPS origin also counts as HTTPS, because a proxy may have terminated TLS.
     /// </summary>
-    public static bool LosesCookies(HttpRequest request) =>
+    public static bool WouldDiscardCookies(HttpRequest request) =>
         !request.IsHttps
         && !request.Headers.Origin.ToString().StartsWith("https://", StringComparison.OrdinalIgnoreCase)
-        && !AsksOwnMachine(request);
+        && !IsLoopbackHost(request);
 
     /// <summary>
     /// Returns whether the requested host is localhost or a loopback address, as opposed to a DNS name that a third
     /// party could point at this machine.
     /// </summary>
-    public static bool AsksOwnMachine(HttpRequest request)
+    public static bool IsLoopbackHost(HttpRequest request)
     {
         var host = request.Host.Host;
         return host.Equals("localhost", StringComparison.OrdinalIgnoreCase)

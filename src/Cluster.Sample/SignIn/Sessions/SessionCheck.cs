@@ -20,13 +20,13 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     /// </summary>
     private readonly ConcurrentDictionary<string, bool> _remembered = new(StringComparer.Ordinal);
 
-    public static string? SessionOf(ClaimsPrincipal user) => user.FindFirstValue(Claim);
+    public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirstValue(Claim);
 
     /// <summary>
     /// Responds with 503 if the request's cookie could not be validated. The pages would treat any other rejection as a
     /// sign-out.
     /// </summary>
-    public static Task RefuseUnchecked(HttpContext context, RequestDelegate next)
+    public static Task RejectUnchecked(HttpContext context, RequestDelegate next)
     {
         var path = context.Request.Path;
         if (
@@ -44,8 +44,8 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         var user = context.Principal!;
         var name = user.Identity!.Name!;
         var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
-        var isOfEarlierRelease = SessionOf(user) is null;
-        var id = SessionOf(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
+        var isOfEarlierRelease = GetSessionId(user) is null;
+        var id = GetSessionId(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
         if (isOfEarlierRelease)
             ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
 
@@ -55,7 +55,7 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
             var found = await sessions.ReadAsync([id]);
             if (isOfEarlierRelease && found.Count == 0)
             {
-                sessions.Adopt(id, name, issued);
+                sessions.AdoptLegacyCookie(id, name, issued);
                 found = await sessions.ReadAsync([id]);
             }
 
@@ -82,15 +82,15 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     {
         if (
             (await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } previous
-            && SessionOf(previous) is { } id
+            && GetSessionId(previous) is { } id
         )
             sessions.End(id);
     }
 
-    public void Remember(string id, bool lasts)
+    public void Remember(string id, bool isValid)
     {
         if (!_remembered.ContainsKey(id) && _remembered.Count >= RememberedMax)
             _remembered.Clear();
-        _remembered[id] = lasts;
+        _remembered[id] = isValid;
     }
 }

@@ -18,7 +18,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     /// <summary>
     /// Creates the tables. Times are Unix seconds. A session that was signed out has an empty credential.
     /// </summary>
-    public static readonly string[] Statements =
+    public static readonly string[] CreateTablesSql =
     [
         "CREATE TABLE IF NOT EXISTS sample_session"
             + "(id TEXT PRIMARY KEY, name TEXT NOT NULL, credential TEXT NOT NULL, expires BIGINT NOT NULL)",
@@ -31,7 +31,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     ];
 
     /// <summary>Creates the table with the user agent and the address from which each session began.</summary>
-    public const string Devices =
+    public const string CreateDeviceTableSql =
         "CREATE TABLE IF NOT EXISTS sample_device(id TEXT PRIMARY KEY, agent TEXT NOT NULL, address TEXT NOT NULL)";
 
     private const int ListedMax = 100;
@@ -84,11 +84,11 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     /// cookie has had a session before, or if the account was reset after the cookie was issued.
     /// </summary>
     /// <exception cref="IOException">The database is unavailable.</exception>
-    public void Adopt(string id, string name, DateTimeOffset issued)
+    public void AdoptLegacyCookie(string id, string name, DateTimeOffset issued)
     {
         using var db = store.Open();
         db.Begin();
-        NoteCredential(db, name, since: 0, time.GetUtcNow());
+        RecordCredential(db, name, since: 0, time.GetUtcNow());
         db.Run(
             """
             INSERT INTO sample_session
@@ -129,7 +129,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
 
     /// <summary>Returns a user's valid sessions, newest first.</summary>
     /// <exception cref="IOException">The database is unavailable.</exception>
-    public List<SessionView> Of(string name, string current)
+    public List<SessionView> ListValid(string name, string current)
     {
         using var db = store.Open();
         return db.Read(
@@ -186,7 +186,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     /// <param name="name">The account's name.</param>
     /// <param name="since">The time to store, in Unix seconds, if the account has no record yet.</param>
     /// <param name="now">The time to store if the existing record has a different credential.</param>
-    public static void NoteCredential(SampleSession db, string name, long since, DateTimeOffset now) =>
+    public static void RecordCredential(SampleConnection db, string name, long since, DateTimeOffset now) =>
         db.Run(
             $"""
             INSERT INTO sample_credential SELECT name, {Credential}, @since FROM sample_account WHERE name = @name
@@ -202,7 +202,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     /// Ends all sessions of an account. This is needed where the credential does not change, such as after a lock or
     /// when a deleted OpenID account is recreated.
     /// </summary>
-    public static void EndAll(SampleSession db, string name, DateTimeOffset now)
+    public static void EndAll(SampleConnection db, string name, DateTimeOffset now)
     {
         db.Run("UPDATE sample_session SET credential = '' WHERE name = @name", ("name", name));
         db.Run(
@@ -213,7 +213,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     }
 
     /// <summary>Keeps the session that changed the password valid, by moving it to the new hash.</summary>
-    public static void Keep(SampleSession db, string id, string before, string after) =>
+    public static void Keep(SampleConnection db, string id, string before, string after) =>
         db.Run(
             "UPDATE sample_session SET credential = @after WHERE id = @id AND credential = @before",
             ("id", id),
@@ -222,7 +222,7 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         );
 
     /// <summary>Keeps an account's sessions valid after its password was rehashed with stronger parameters.</summary>
-    public static void Rehashed(SampleSession db, string name, string before, string after)
+    public static void UpdateHash(SampleConnection db, string name, string before, string after)
     {
         foreach (var table in (string[])["sample_session", "sample_credential"])
             db.Run(

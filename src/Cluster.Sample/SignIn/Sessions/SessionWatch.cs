@@ -20,7 +20,7 @@ internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IC
     /// </summary>
     public async Task WatchAsync(HttpContext context, RequestDelegate next)
     {
-        if (SessionCheck.SessionOf(context.User) is not { } session)
+        if (SessionCheck.GetSessionId(context.User) is not { } session)
         {
             await next(context);
             return;

@@ -15,9 +15,9 @@ internal sealed class SampleStore(StoreAddress store)
     public static readonly Migration[] Migrations =
     [
         new("sample", 1, _ => [CreateAccountTableSql, CreateFirstAdminTableSql, CreateKeyTableSql]),
-        new("sample", 2, _ => SessionTable.Statements),
-        new("sample", 3, _ => [AccountBook.Table, SessionTable.Devices]),
-        new("sample", 4, _ => [NameLooks.Table]),
+        new("sample", 2, _ => SessionTable.CreateTablesSql),
+        new("sample", 3, _ => [ProfileRepository.CreateTableSql, SessionTable.CreateDeviceTableSql]),
+        new("sample", 4, _ => [DisplayNameSkeletons.CreateTableSql]),
     ];
 
     private const string CreateAccountTableSql =
@@ -46,14 +46,14 @@ internal sealed class SampleStore(StoreAddress store)
     /// cookie keys has to.
     /// </summary>
     /// <exception cref="IOException">The database is unavailable or busy.</exception>
-    public SampleSession Open()
+    public SampleConnection Open()
     {
         if (!_connectionSlot.Wait(OpenTimeout))
             throw new IOException("The database is busy.");
         try
         {
-            return new SampleSession(
-                SampleSession.Wait(store.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)),
+            return new SampleConnection(
+                SampleConnection.Wait(store.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)),
                 () => _connectionSlot.Release()
             );
         }

@@ -5,9 +5,13 @@ using Npgsql;
 
 namespace ActorCluster.Tests.Files.Sweep;
 
-/// <summary>Fails one operation of a command. It also keeps a disk's promise and no more: what was not flushed is lost.</summary>
+/// <summary>
+/// Fails one operation of a command. It also keeps a disk's promise and no more: what was not flushed is lost.
+/// </summary>
 /// <param name="at">The number of the operation, from 0; -1 for none.</param>
-/// <param name="endsProcess">All later operations fail too, so nothing is cleaned up, as when the process has ended.</param>
+/// <param name="endsProcess">
+/// All later operations fail too, so nothing is cleaned up, as when the process has ended.
+/// </param>
 /// <param name="isPostgres">Which driver's error a statement gets.</param>
 internal sealed partial class FaultInjector(int at, bool endsProcess, bool isPostgres)
 {

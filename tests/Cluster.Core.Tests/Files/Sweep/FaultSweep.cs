@@ -9,9 +9,9 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Files.Sweep;
 
 /// <summary>
-/// Fails the first operation of a command on a store, a disk or the database, then the second, and so on: once with an error, and once
-/// with the end of the process. Then it repeats the command. No acknowledged file may be lost, no erased one may be left, and no result
-/// may claim more than was done.
+/// Fails the first operation of a command on a store, a disk or the database, then the second, and so on: once with an
+/// error, and once with the end of the process. Then it repeats the command. No acknowledged file may be lost, no
+/// erased one may be left, and no result may claim more than was done.
 /// </summary>
 /// <param name="output">Gets the number of runs.</param>
 /// <param name="postgres">Null for SQLite.</param>
@@ -38,7 +38,9 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     private string Shelf => Path.Combine(_root.FullName, "shelf");
 
     /// <param name="name">One of <see cref="Commands"/>.</param>
-    /// <param name="eachShape">How many operations of each kind are failed. Of those that count each table's rows, two are enough.</param>
+    /// <param name="eachShape">
+    /// How many operations of each kind are failed. Of those that count each table's rows, two are enough.
+    /// </param>
     public async Task RunAsync(string name, int eachShape = int.MaxValue)
     {
         await FillAsync();
@@ -166,7 +168,9 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
             )!
         );
 
-    /// <summary>The message's commit has deleted the file's row. The deletion is done once a clean-up has nothing to report.</summary>
+    /// <summary>
+    /// The message's commit has deleted the file's row. The deletion is done once a clean-up has nothing to report.
+    /// </summary>
     private Command Deletion()
     {
         var (file, _, seq) = _files[^1];
@@ -178,8 +182,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         async Task DeleteAsync(RoomFiles node)
         {
             await node.DropAsync([file]);
-            if (node.NeedsTidying)
-                await node.TidyAsync();
+            if (node.NeedsCleanUp)
+                await node.CleanUpAsync();
         }
     }
 
@@ -238,7 +242,7 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     /// <summary>Whatever has a backup's name is sound, and one of them has all files.</summary>
     private async Task ExpectBackupAsync(bool isDone)
     {
-        var backups = Directory.GetDirectories(Shelf, "*Z").Order().Select(Backup.At).ToList();
+        var backups = Directory.GetDirectories(Shelf, "*Z").Order().Select(Backup.Open).ToList();
         foreach (var backup in backups)
             await backup.VerifyAsync(default);
         var outside = await _site.ReadAsync("file", "ac_file_object");
@@ -280,11 +284,11 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         HashSet<string> tables = [];
         if (_restored!.Address.File is not { } file || File.Exists(file))
         {
-            using var database = await WholeStore.OpenAsync(_restored.Address, writes: true);
+            using var database = await BulkConnection.OpenAsync(_restored.Address, writes: true);
             tables = await database.TablesAsync();
         }
 
-        var wouldServe = tables.Count > 0 && !tables.Contains(StorePreparation.HalfRestored);
+        var wouldServe = tables.Count > 0 && !tables.Contains(StorePreparation.RestoreMarkerTable);
         Assert.True(wouldServe || !isDone, "It says that it is done.");
         if (wouldServe)
             await _restored.ExpectReadableAsync(All);
@@ -297,7 +301,9 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         await _site.ExpectReadableAsync(All);
     }
 
-    /// <summary>A real node stores one file of Ann in the database, and then one of Bob and two of Ann in the store.</summary>
+    /// <summary>
+    /// A real node stores one file of Ann in the database, and then one of Bob and two of Ann in the store.
+    /// </summary>
     private async Task FillAsync()
     {
         var options = NewOptions();
@@ -323,8 +329,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
 
     private SweepSite SiteOf(string database, FileStoreOptions options) =>
         postgres is null
-            ? new(StoreLocation.Of(new() { Sqlite = database }), $"sqlite:{database}", options)
-            : new(StoreLocation.Of(new() { Postgres = database }), $"postgres:{database}", options);
+            ? new(StoreLocation.Resolve(new() { Sqlite = database }), $"sqlite:{database}", options)
+            : new(StoreLocation.Resolve(new() { Postgres = database }), $"postgres:{database}", options);
 
     private FileStoreOptions NewOptions() =>
         s3 is null

@@ -2,7 +2,9 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files.Sweep;
 
-/// <summary>The quick part of the <see cref="FaultSweep"/>: one operation of each kind, with SQLite and a folder.</summary>
+/// <summary>
+/// The quick part of the <see cref="FaultSweep"/>: one operation of each kind, with SQLite and a folder.
+/// </summary>
 public sealed class QuickSweepTests(ITestOutputHelper output)
 {
     [Theory]

@@ -7,7 +7,9 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Tests.Files.Sweep;
 
-/// <summary>A database and a file store without a node: the code that a node and the tool run on them, and what they hold.</summary>
+/// <summary>
+/// A database and a file store without a node: the code that a node and the tool run on them, and what they hold.
+/// </summary>
 /// <param name="address">The database.</param>
 /// <param name="storeOption">The same for the tool.</param>
 /// <param name="options">The file store.</param>
@@ -46,7 +48,7 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
             "--store",
             storeOption,
             .. OptionValues
-                .Of(options, "Cluster:Files")
+                .Flatten(options, "Cluster:Files")
                 .SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
         ]);
 
@@ -95,7 +97,9 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
             await Store.WriteAsync(key, new MemoryStream(_savedObjects[key]), _savedObjects[key].Length, default);
     }
 
-    /// <summary>Cleans up as a node does two days later. Then the store must have the files' objects, and no others.</summary>
+    /// <summary>
+    /// Cleans up as a node does two days later. Then the store must have the files' objects, and no others.
+    /// </summary>
     public async Task TidyLaterAsync()
     {
         await RunAsync(
@@ -104,7 +108,7 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
             )
         );
         using (var node = NewNode())
-            await node.TidyAsync();
+            await node.CleanUpAsync();
         Assert.Equal(
             (await ReadAsync("o.id", "ac_file_object o JOIN ac_file f ON f.id = o.file")).Order(),
             (await ObjectsAsync()).Order()

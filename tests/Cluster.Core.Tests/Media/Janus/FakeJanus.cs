@@ -26,7 +26,9 @@ internal sealed class FakeJanus : IAsyncDisposable
     /// <summary>What was asked, in order, by its name.</summary>
     public ConcurrentQueue<string> Asked { get; } = new();
 
-    /// <summary>Messages for a request in place of the usual answer; <c>$T</c> stands for its transaction. Null: the usual one.</summary>
+    /// <summary>
+    /// Messages for a request in place of the usual answer; <c>$T</c> stands for its transaction. Null: the usual one.
+    /// </summary>
     public Func<string, JsonObject, string[]?> Script { get; set; } = (_, _) => null;
 
     /// <summary>A media server that uses this Janus.</summary>

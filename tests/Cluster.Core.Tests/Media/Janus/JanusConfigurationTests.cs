@@ -27,7 +27,7 @@ public sealed class JanusConfigurationTests
         string.Join(
             '\n',
             JanusConfiguration
-                .Files(new JanusPlace("janus", "/data \"x\"", "secret"), options, [IPAddress.Parse("10.0.0.1")])
+                .Files(new JanusLocation("janus", "/data \"x\"", "secret"), options, [IPAddress.Parse("10.0.0.1")])
                 .Select(f => f.Text)
         );
 }

@@ -222,9 +222,9 @@ public sealed class JanusProtocolTests : IAsyncLifetime
     {
         for (var watch = Stopwatch.StartNew(); !isSo(); await Task.Delay(5))
         {
-            if (watch.Elapsed > TestCluster.Patience)
+            if (watch.Elapsed > TestCluster.DefaultTimeout)
                 Assert.Fail(
-                    $"There was not {what} within {TestCluster.Patience}. Found: {_server.Status}, {_heard.LastOrDefault()}"
+                    $"There was not {what} within {TestCluster.DefaultTimeout}. Found: {_server.Status}, {_heard.LastOrDefault()}"
                 );
         }
     }

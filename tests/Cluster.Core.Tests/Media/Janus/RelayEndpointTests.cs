@@ -32,7 +32,7 @@ public sealed class RelayEndpointTests : IDisposable
             .Range(0, 4)
             .Select(_ =>
             {
-                var reaches = Enumerable.Range(0, 20).All(_ => _endpoint.Reaches(Peer));
+                var reaches = Enumerable.Range(0, 20).All(_ => _endpoint.Probe(Peer));
                 _time.Advance(TimeSpan.FromSeconds(1));
                 return reaches;
             });
@@ -43,9 +43,9 @@ public sealed class RelayEndpointTests : IDisposable
     [Fact]
     public void A_pause_of_this_process_cuts_no_path()
     {
-        _endpoint.Reaches(Peer);
+        _endpoint.Probe(Peer);
         _time.Advance(TimeSpan.FromSeconds(8));
-        Assert.True(_endpoint.Reaches(Peer));
+        Assert.True(_endpoint.Probe(Peer));
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class RelayEndpointTests : IDisposable
             NullLogger.Instance
         );
 
-        var failure = Assert.Throws<MediaException>(() => ports.Take());
+        var failure = Assert.Throws<MediaException>(() => ports.AllocatePair());
 
         Assert.Equal(
             (MediaFailure.Full, "No port of Cluster:Media:RelayPorts is free; widen the range."),

@@ -34,8 +34,8 @@ public sealed class CutWalkTests
     )
     {
         var groups = cut.Split(" | ");
-        var outcome = CutWalk.Play(
-            DowningRules.Named(Options(settings))!,
+        var outcome = CutWalk.Simulate(
+            DowningRules.FindResolver(Options(settings))!,
             [.. groups],
             [.. groups],
             [groups[^1]],
@@ -112,7 +112,7 @@ public sealed class CutWalkTests
         Assert.All(CutWalk.All(own, 3).Where(c => c.Groups.Length == 2), cut =>
             Assert.Equal((2, 11.5), (cut.Lives.Length, cut.Seconds))
         );
-        Assert.Equal("The resolver own:broken threw InvalidOperationException: no zones", own.Fault);
+        Assert.Equal("The resolver own:broken threw InvalidOperationException: no zones", own.FirstError);
     }
 
     [Theory]
@@ -147,7 +147,7 @@ public sealed class CutWalkTests
     public void What_cannot_work_is_refused_with_key_value_and_mend(string settings, string fault) =>
         Assert.StartsWith(
             $"Cluster:Downing:{fault}",
-            Assert.Single(DowningOptionsValidator.Faults(Options(settings), ["ann", "bob", "carl"])),
+            Assert.Single(DowningOptionsValidator.Validate(Options(settings), ["ann", "bob", "carl"])),
             StringComparison.Ordinal
         );
 

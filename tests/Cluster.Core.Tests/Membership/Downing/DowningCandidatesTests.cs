@@ -48,7 +48,8 @@ public sealed class DowningCandidatesTests
         4.0,
         "ann:Crashed,Unresponsive carl:Crashed,Unresponsive"
     )]
-    // A member already by the actor system's word, and cut off before it could enter: while it is not heard, nobody else can come or go.
+    // A member already by the actor system's word, and cut off before it could enter: while it is not heard, nobody
+    // else can come or go.
     [InlineData("ann", "ann bob dora:starting", Nobody, "dora", Nobody, 2.5, Nobody)]
     [InlineData("ann", "ann bob dora:starting", Nobody, "dora", Nobody, 3.0, "dora:Partitioned")]
     // Who only starts knows nothing of the others' links.
@@ -80,7 +81,7 @@ public sealed class DowningCandidatesTests
                 TimeSpan.FromSeconds(100) + passed
             );
 
-        var told = DowningCandidates.Of(
+        var told = DowningCandidates.Select(
             snapshot,
             snapshot.Find(judge),
             monitor,
@@ -103,7 +104,7 @@ public sealed class DowningCandidatesTests
         {
             monitor.Observe(snapshot, row => row.Name != "bob", TimeSpan.FromSeconds(second));
             if (second >= 2)
-                monitor.Expect(snapshot.Find("bob").Id);
+                monitor.ExpectRecovery(snapshot.Find("bob").Id);
         }
         Assert.Equal(TimeSpan.FromSeconds(8), monitor.UnreachableFor(snapshot.Find("bob")));
     }
@@ -128,7 +129,8 @@ public sealed class DowningCandidatesTests
     }
 
     [Theory]
-    // Since when, in seconds, ann has not heard each of the others, and since when one is heard again: whom she may cut off at second 10.
+    // Since when, in seconds, ann has not heard each of the others, and since when one is heard again: whom she may cut
+    // off at second 10.
     [InlineData("dora:2 eve:2", Nobody, "dora eve")]
     [InlineData("dora:2 eve:6", Nobody, "dora eve")]
     [InlineData("dora:2 eve:6.5", Nobody, Nobody)] // The far side is cut off as a whole.
@@ -147,7 +149,7 @@ public sealed class DowningCandidatesTests
             );
         }
 
-        var told = DowningCandidates.Of(
+        var told = DowningCandidates.Select(
             snapshot,
             snapshot.Find("ann"),
             monitor,
@@ -178,7 +180,7 @@ public sealed class DowningCandidatesTests
             snapshot.Incarnations[0],
             Assert
                 .Single(
-                    DowningCandidates.Of(
+                    DowningCandidates.Select(
                         snapshot,
                         snapshot.Incarnations[2],
                         new PeerMonitor(),

@@ -64,7 +64,7 @@ public sealed class ResolverTests(ITestOutputHelper output)
             StringComparison.Ordinal
         );
 
-        Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended.WaitAsync(TestCluster.Patience));
+        Assert.Equal(ExitCodes.Rejected, await net.Start("bob").Ended.WaitAsync(TestCluster.DefaultTimeout));
         await net.NotedAsync("Cluster:Downing:Role is 'core', which none of ann, bob has.");
     }
 

@@ -22,7 +22,7 @@ public sealed class WitnessTests(ITestOutputHelper output)
     public async Task What_counts(string says, int more, bool isSeen, string answer)
     {
         using var witness = Listen();
-        var asked = WitnessCall.AskAsync($"http://{witness.LocalEndpoint}/", default);
+        var asked = WitnessProbe.ProbeAsync($"http://{witness.LocalEndpoint}/", default);
         using var caller = await witness.AcceptSocketAsync();
         await caller.SendAsync(Encoding.ASCII.GetBytes(says + new string('x', more)));
         Assert.Equal((isSeen, answer), await asked);

@@ -9,15 +9,15 @@ public sealed class LiveSettingsTests
     public void The_first_node_with_a_value_decides_until_all_have_ended_and_an_operator_for_good()
     {
         var live = LiveSettings
-            .First.Joined("one", "ann", Own(0))
-            .Joined("one", "bob", Own(5))
-            .Joined("one", "carl", Own(9));
+            .First.WithJoinedNode("one", "ann", Own(0))
+            .WithJoinedNode("one", "bob", Own(5))
+            .WithJoinedNode("one", "carl", Own(9));
         Assert.Equal((2, 5), (live.Version, Size(live)));
-        Assert.Equal(9, Size(live.Joined("two", "carl", Own(9))));
+        Assert.Equal(9, Size(live.WithJoinedNode("two", "carl", Own(9))));
 
-        live = live.Changed([new(" jobs__controllerrequestsize", " 0 ")]).Joined("two", "carl", Own(9));
+        live = live.WithChanges([new(" jobs__controllerrequestsize", " 0 ")]).WithJoinedNode("two", "carl", Own(9));
         Assert.Equal(0, Size(live));
-        Assert.Equal(9, Size(live.Changed([new("Cluster:Jobs:ControllerRequestSize", null)])));
+        Assert.Equal(9, Size(live.WithChanges([new("Cluster:Jobs:ControllerRequestSize", null)])));
 
         static LiveOptions Own(int size) => new() { Jobs = { ControllerRequestSize = size } };
         static int Size(LiveSettings live) => live.Options.Jobs.ControllerRequestSize;
@@ -26,23 +26,23 @@ public sealed class LiveSettingsTests
     [Fact]
     public void A_node_brings_its_own_mode_anew_with_each_start()
     {
-        var live = LiveSettings.First.Joined(
+        var live = LiveSettings.First.WithJoinedNode(
             "one",
             "ann",
-            LiveOptions.Of(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } })
+            LiveOptions.FromConfiguration(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } })
         );
-        Assert.Equal(NodeMode.FrontEnd, live.Joined("one", "bob", new()).Options.Modes["ann"]);
-        Assert.Empty(live.Joined("one", "ann", new()).Options.Modes);
+        Assert.Equal(NodeMode.FrontEnd, live.WithJoinedNode("one", "bob", new()).Options.Modes["ann"]);
+        Assert.Empty(live.WithJoinedNode("one", "ann", new()).Options.Modes);
     }
 
     [Fact]
     public void A_default_that_another_node_has_overruled_is_a_difference_and_can_be_had_back()
     {
         var live = LiveSettings
-            .First.Joined("one", "ann", new() { Failover = { Enabled = false } })
-            .Joined("one", "bob", new());
+            .First.WithJoinedNode("one", "ann", new() { Failover = { Enabled = false } })
+            .WithJoinedNode("one", "bob", new());
         Assert.Equal("Cluster:Failover:Enabled", Assert.Single(live.DifferencesTo(new())).Key);
-        Assert.True(live.Changed([new("Failover:Enabled", null)]).Options.Failover.Enabled);
+        Assert.True(live.WithChanges([new("Failover:Enabled", null)]).Options.Failover.Enabled);
     }
 
     [Theory]
@@ -60,7 +60,7 @@ public sealed class LiveSettingsTests
     public void What_cannot_be_is_refused_with_its_mend(string key, string? value, string why) =>
         Assert.Contains(
             why,
-            Assert.Throws<ArgumentException>(() => LiveSettings.First.Changed([new(key, value)])).Message,
+            Assert.Throws<ArgumentException>(() => LiveSettings.First.WithChanges([new(key, value)])).Message,
             StringComparison.Ordinal
         );
 }

@@ -9,7 +9,9 @@ internal sealed class Client(string name)
 
     public HubTransport? Hub { get; set; }
 
-    /// <summary>The stay in a conference that the hub connection has joined, and keeps whether or not it listens.</summary>
+    /// <summary>
+    /// The stay in a conference that the hub connection has joined, and keeps whether or not it listens.
+    /// </summary>
     public Stay? HubStay { get; set; }
 
     /// <summary>Only makes single requests, and so misses messages.</summary>

@@ -3,7 +3,9 @@ using ActorCluster.Feed;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>The application's handler of the feed and of missed messages, which keeps what it gets by room. Thread-safe.</summary>
+/// <summary>
+/// The application's handler of the feed and of missed messages, which keeps what it gets by room. Thread-safe.
+/// </summary>
 internal sealed class FeedRecorder : IFeedHandler, IMissedMessageHandler
 {
     private readonly ConcurrentDictionary<string, Inbox> _rooms = [];

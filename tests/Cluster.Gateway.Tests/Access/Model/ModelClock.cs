@@ -1,7 +1,8 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
 /// <summary>
-/// The node's clock. Elapsed time stands still unless the run advances it, so no timeout decides an outcome by chance. Timers are real.
+/// The node's clock. Elapsed time stands still unless the run advances it, so no timeout decides an outcome by chance.
+/// Timers are real.
 /// </summary>
 internal sealed class ModelClock : TimeProvider
 {
@@ -23,7 +24,8 @@ internal sealed class ModelClock : TimeProvider
     public void Advance(TimeSpan by) => Interlocked.Add(ref _elapsed, by.Ticks);
 
     /// <summary>
-    /// Rows get the system's time, so the date stops exactly one retention ahead: all rows so far expire, and no later one.
+    /// Rows get the system's time, so the date stops exactly one retention ahead: all rows so far expire, and no later
+    /// one.
     /// </summary>
     public void ExpireAll(TimeSpan retention) =>
         Volatile.Write(ref _stoppedAt, (base.GetUtcNow() + retention).UtcTicks);

@@ -4,7 +4,8 @@ using System.Diagnostics;
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
 /// <summary>
-/// Runs sequences in batches. Those of a batch share a node, and wait for each other where the node restarts or time passes.
+/// Runs sequences in batches. Those of a batch share a node, and wait for each other where the node restarts or time
+/// passes.
 /// </summary>
 /// <param name="firstSeed">The others follow.</param>
 /// <param name="count">How many sequences.</param>
@@ -23,7 +24,9 @@ internal sealed class ModelRun(int firstSeed, int count)
     /// <summary>Makes an empty PostgreSQL database, and returns its connection string; null for SQLite.</summary>
     public Func<string>? NewDatabase { get; init; }
 
-    /// <summary>Lets the 20 s pass after which a conference drops absent participants. That takes 9 s of each batch.</summary>
+    /// <summary>
+    /// Lets the 20 s pass after which a conference drops absent participants. That takes 9 s of each batch.
+    /// </summary>
     public bool Lingers { get; init; }
 
     /// <summary>Takes no further steps once something was found.</summary>
@@ -65,7 +68,9 @@ internal sealed class ModelRun(int firstSeed, int count)
         _time.Stop();
     }
 
-    /// <summary>Nodes tell a conference every 2 s of real time who is there, so the clock runs fast and does not jump.</summary>
+    /// <summary>
+    /// Nodes tell a conference every 2 s of real time who is there, so the clock runs fast and does not jump.
+    /// </summary>
     private static async Task LingerAsync(ModelClock clock)
     {
         using var second = new PeriodicTimer(TimeSpan.FromSeconds(1));

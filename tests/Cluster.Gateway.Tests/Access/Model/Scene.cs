@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>The model of one sequence beside the real clients. It makes each call in both, and compares what follows.</summary>
+/// <summary>
+/// The model of one sequence beside the real clients. It makes each call in both, and compares what follows.
+/// </summary>
 internal sealed class Scene : IAsyncDisposable
 {
     private readonly Coverage _coverage;
@@ -52,7 +54,9 @@ internal sealed class Scene : IAsyncDisposable
     public string TokenOf(Client client) =>
         client.Pass?.Token ?? $"{client.Name}-{World.Profiles[client.Name].DisplayName}";
 
-    /// <summary>Makes a call by any transport that carries it. Returns null if the user has none, or the sequence has ended.</summary>
+    /// <summary>
+    /// Makes a call by any transport that carries it. Returns null if the user has none, or the sequence has ended.
+    /// </summary>
     public async Task<Answer?> CallAsync(Call call, ITransport? via = null)
     {
         if (Findings.HasDiverged)

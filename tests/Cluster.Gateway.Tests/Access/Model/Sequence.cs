@@ -1,6 +1,8 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>One seeded sequence. It has a few rooms, and favours some kinds of step, so that it gets deep into those features.</summary>
+/// <summary>
+/// One seeded sequence. It has a few rooms, and favours some kinds of step, so that it gets deep into those features.
+/// </summary>
 internal sealed class Sequence
 {
     private readonly RoomSteps _rooms;

@@ -4,7 +4,10 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>The application's policy. Each sequence is a tenant that decides for its own rooms, and sees no other's. Thread-safe.</summary>
+/// <summary>
+/// The application's policy. Each sequence is a tenant that decides for its own rooms, and sees no other's.
+/// Thread-safe.
+/// </summary>
 internal sealed partial class TenantPolicy : IRoomPolicy
 {
     /// <summary>By the tag that ends all names of a sequence.</summary>

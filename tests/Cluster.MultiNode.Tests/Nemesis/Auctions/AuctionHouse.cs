@@ -6,7 +6,9 @@ using Npgsql;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 
-/// <summary>Bidders and watchers who go from one short auction to the next, whatever happens, and record what they are told.</summary>
+/// <summary>
+/// Bidders and watchers who go from one short auction to the next, whatever happens, and record what they are told.
+/// </summary>
 internal sealed class AuctionHouse : IDisposable
 {
     public const string Scenario = "auctions";
@@ -35,7 +37,9 @@ internal sealed class AuctionHouse : IDisposable
         _selling = Task.WhenAll(Enumerable.Range(0, LotsAtOnce).Select(_ => Task.Run(SellAsync)));
     }
 
-    /// <summary>Lets the open lots end, and compares all lots with the database's rows. The nodes must still run.</summary>
+    /// <summary>
+    /// Lets the open lots end, and compares all lots with the database's rows. The nodes must still run.
+    /// </summary>
     public async Task<AuctionReport> JudgeAsync(NpgsqlConnection store, TimeSpan within, Action<string> violate)
     {
         _isClosing = true;
@@ -130,7 +134,10 @@ internal sealed class AuctionHouse : IDisposable
         }
     }
 
-    /// <summary>Every fourth lot has no watchers and is left early, so that nothing but its stored timer can wake it after a crash.</summary>
+    /// <summary>
+    /// Every fourth lot has no watchers and is left early, so that nothing but its stored timer can wake it after a
+    /// crash.
+    /// </summary>
     private async Task SellAsync(string id, int number)
     {
         var isLeftAlone = number % 4 == 0;

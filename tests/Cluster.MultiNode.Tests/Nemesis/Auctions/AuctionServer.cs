@@ -14,7 +14,9 @@ using Lots = ActorCluster.Entities.IEntities<
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 
-/// <summary>An application with lots as entities, which offers <c>SendAsync</c> and <c>ListenAsync</c> over HTTP.</summary>
+/// <summary>
+/// An application with lots as entities, which offers <c>SendAsync</c> and <c>ListenAsync</c> over HTTP.
+/// </summary>
 internal static class AuctionServer
 {
     public const string Flag = "--Auctions=true";
@@ -49,7 +51,10 @@ internal static class AuctionServer
         }
     }
 
-    /// <summary>Writes a line for each event. Empty lines keep a watcher on a living node, so that a stream that is stuck is found.</summary>
+    /// <summary>
+    /// Writes a line for each event. Empty lines keep a watcher on a living node, so that a stream that is stuck is
+    /// found.
+    /// </summary>
     private static async Task ListenAsync(
         string id,
         long after,

@@ -32,7 +32,9 @@ internal sealed record Closed(string? Winner, int Price) : LotEvent;
 /// <summary>An event at its place in a lot's history.</summary>
 internal sealed record LotEntry(long Seq, LotEvent Event);
 
-/// <summary>An auction that does not guard itself: an opening or a timer that took effect twice would show in its history.</summary>
+/// <summary>
+/// An auction that does not guard itself: an opening or a timer that took effect twice would show in its history.
+/// </summary>
 internal sealed class LotRules : IEntityRules<Lot, LotCommand, LotEvent>
 {
     public const string Kind = "auction";

@@ -3,7 +3,9 @@ using System.Globalization;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
-/// <summary>What can happen to a mirror. Each fault begins with a whole mirror, is healed, and reports how long users waited.</summary>
+/// <summary>
+/// What can happen to a mirror. Each fault begins with a whole mirror, is healed, and reports how long users waited.
+/// </summary>
 /// <param name="site">The hosts.</param>
 /// <param name="crowd">The users.</param>
 /// <param name="report">Takes the name of a step, and the longest wait of a user in it.</param>
@@ -78,7 +80,9 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
         await ExpectStateAsync(server, "mirrored");
     }
 
-    /// <summary>The primary dies while its standby has every acknowledged commit, but lacks log that no commit has waited for.</summary>
+    /// <summary>
+    /// The primary dies while its standby has every acknowledged commit, but lacks log that no commit has waited for.
+    /// </summary>
     private async Task StandbyLagsAsync()
     {
         const long BehindMin = 50 << 20;
@@ -110,7 +114,9 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
         await SqlAsync(_primary, "ALTER SYSTEM RESET wal_sender_timeout", "SELECT pg_reload_conf()");
     }
 
-    /// <summary>A plain run of the installer keeps the installed certificate and says so, and its flag replaces that.</summary>
+    /// <summary>
+    /// A plain run of the installer keeps the installed certificate and says so, and its flag replaces that.
+    /// </summary>
     private async Task CertificateAsync()
     {
         const string Renew =
@@ -159,7 +165,8 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
     }
 
     /// <summary>
-    /// The standby returns with a majority of the votes, but without the commits that the survivor has acknowledged alone.
+    /// The standby returns with a majority of the votes, but without the commits that the survivor has acknowledged
+    /// alone.
     /// </summary>
     private async Task SurvivorDiesAsync()
     {

@@ -3,7 +3,9 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
-/// <summary>A host of the mirror: a network namespace, and while it is on, its own processes, <c>/etc</c> and <c>/var/lib</c>.</summary>
+/// <summary>
+/// A host of the mirror: a network namespace, and while it is on, its own processes, <c>/etc</c> and <c>/var/lib</c>.
+/// </summary>
 /// <param name="index">Its place in the network.</param>
 /// <param name="name">Its name in the mirror.</param>
 /// <param name="folder">Of the run. It has the generated files, and gets the host's disk and logs.</param>

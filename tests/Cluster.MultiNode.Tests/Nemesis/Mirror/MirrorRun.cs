@@ -5,7 +5,9 @@ using Xunit.Sdk;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
-/// <summary>The scenario <c>mirror</c>: users with default settings talk at the virtual address, while faults come in turn.</summary>
+/// <summary>
+/// The scenario <c>mirror</c>: users with default settings talk at the virtual address, while faults come in turn.
+/// </summary>
 internal static class MirrorRun
 {
     public const string Scenario = "mirror";

@@ -8,7 +8,9 @@ namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 /// <summary>Three hosts that run the files of <c>actorcluster mirror</c>, set up by the steps of the manual.</summary>
 internal sealed class MirrorSite(string folder, NemesisNetwork network)
 {
-    /// <summary>The sample believes the users' names only at a loopback address, which <see cref="NemesisNetwork"/> routes.</summary>
+    /// <summary>
+    /// The sample believes the users' names only at a loopback address, which <see cref="NemesisNetwork"/> routes.
+    /// </summary>
     public const string Address = "127.77.0.100";
 
     public const string Patronictl = "patronictl -c /etc/actorcluster/patroni/patroni.yml";
@@ -64,7 +66,9 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
         await server.StartNodeAsync();
     }
 
-    /// <summary>Waits until both nodes serve, and either server may fail. Returns the primary and the standby.</summary>
+    /// <summary>
+    /// Waits until both nodes serve, and either server may fail. Returns the primary and the standby.
+    /// </summary>
     public async Task<(MirrorMachine Primary, MirrorMachine Standby)> WholeAsync()
     {
         await Await.UntilAsync(

@@ -19,9 +19,9 @@ internal static class JanusConfiguration
         "libjanus_http.so,libjanus_mqtt.so,libjanus_nanomsg.so,libjanus_pfunix.so,libjanus_rabbitmq.so";
 
     public static ImmutableArray<(string Name, string Text)> Files(
-        JanusPlace location,
+        JanusLocation location,
         MediaOptions options,
-        IReadOnlyCollection<IPAddress> own
+        IReadOnlyCollection<IPAddress> localAddresses
     ) =>
         [
             (
@@ -43,7 +43,7 @@ internal static class JanusConfiguration
                 nat: {
                   ignore_mdns = true
                   full_trickle = false
-                  {{AddressSetting(options.PublicAddress, own)}}
+                  {{AddressSetting(options.PublicAddress, localAddresses)}}
                 }
                 plugins: { disable = "{{OtherPlugins}}" }
                 transports: { disable = "{{OtherTransports}}" }

@@ -50,7 +50,7 @@ internal sealed class JanusProcess : IAsyncDisposable
     public static string[] Shell(OSPlatform system) => system == OSPlatform.Linux ? ["setsid", "sh"] : ["sh"];
 
     /// <exception cref="MediaException">Janus cannot be started on this machine.</exception>
-    public static JanusProcess Start(JanusPlace location, ILogger log)
+    public static JanusProcess Start(JanusLocation location, ILogger log)
     {
         var shell = Shell(CurrentSystem.Platform);
         string[] janus =

@@ -99,7 +99,7 @@ internal sealed class JanusConnection : IAsyncDisposable
         {
             if (!_outgoing.Writer.TryWrite(Encoding.UTF8.GetBytes(request.Json.ToJsonString())))
                 pending.Fail("The connection to Janus has ended, or its send queue is full.");
-            return await pending.Answer.WaitAsync(cancel).ConfigureAwait(false);
+            return await pending.Reply.WaitAsync(cancel).ConfigureAwait(false);
         }
         finally
         {
@@ -196,7 +196,7 @@ internal sealed class JanusConnection : IAsyncDisposable
             _onEvent(message);
         else if (!_pending.TryGetValue(message.Transaction, out var pending))
             _log.IgnoredMessage("a reply to no pending request");
-        else if (!pending.Take(message))
+        else if (!pending.TryAccept(message))
             _log.IgnoredMessage("a reply for another session");
     }
 

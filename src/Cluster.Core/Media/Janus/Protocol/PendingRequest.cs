@@ -8,13 +8,13 @@ internal sealed class PendingRequest(JanusRequest request)
         TaskCreationOptions.RunContinuationsAsynchronously
     );
 
-    public Task<JanusMessage> Answer => _source.Task;
+    public Task<JanusMessage> Reply => _source.Task;
 
     /// <summary>
     /// Accepts an acknowledgement or the reply. Returns false, and keeps waiting, if the message is not a reply or
     /// belongs to another session or handle.
     /// </summary>
-    public bool Take(JanusMessage message)
+    public bool TryAccept(JanusMessage message)
     {
         if (!IsReplyToRequest(message))
             return false;

@@ -83,7 +83,7 @@ internal sealed class VideoRoom(string room, string secret)
         Request("configure", new() { ["descriptions"] = Describe(streams) });
 
     /// <summary>Asks a sender for a key frame.</summary>
-    public static JsonObject Refresh(string mid) =>
+    public static JsonObject RequestKeyFrame(string mid) =>
         Request(
             "configure",
             new() { ["streams"] = new JsonArray(new JsonObject { ["mid"] = mid, ["keyframe"] = true }) }
@@ -106,16 +106,16 @@ internal sealed class VideoRoom(string room, string secret)
         );
 
     /// <summary>Changes a subscription.</summary>
-    /// <param name="more">The streams to add.</param>
+    /// <param name="added">The streams to add.</param>
     /// <param name="removedMids">
     /// The <c>mid</c>s of the subscriber's own sections to remove. They are not named by their feed, because Janus 1.1
     /// would then iterate over a list while it shortens it.
     /// </param>
-    public static JsonObject Update(IReadOnlyCollection<FeedStream> more, IReadOnlyCollection<string> removedMids)
+    public static JsonObject Update(IReadOnlyCollection<FeedStream> added, IReadOnlyCollection<string> removedMids)
     {
         var body = Request("update", []);
-        if (more.Count > 0)
-            body["subscribe"] = Sources(more);
+        if (added.Count > 0)
+            body["subscribe"] = Sources(added);
         if (removedMids.Count > 0)
             body["unsubscribe"] = new JsonArray([.. removedMids.Select(mid => new JsonObject { ["sub_mid"] = mid })]);
         return body;

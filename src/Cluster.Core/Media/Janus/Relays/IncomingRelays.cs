@@ -7,7 +7,7 @@ namespace ActorCluster.Media.Janus;
 /// All streams go into one <see cref="RemotePublisher"/> until it is full, so a room needs few ports however often its
 /// senders change.
 /// </remarks>
-internal sealed class IncomingRelays(JanusRoom room, JanusLife janus, RelayPorts? ports)
+internal sealed class IncomingRelays(JanusRoom room, JanusInstance janus, RelayPorts? ports)
 {
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(2);
 
@@ -68,14 +68,14 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife janus, RelayPorts
     /// <summary>
     /// Waits for a running call to finish. The room must no longer be open, so that no further call follows.
     /// </summary>
-    public async Task SettleAsync(CancellationToken cancel)
+    public async Task WaitUntilIdleAsync(CancellationToken cancel)
     {
         await _gate.WaitAsync(cancel).ConfigureAwait(false);
         _gate.Release();
     }
 
     /// <summary>Stops listening for key frame requests, once the room has ended.</summary>
-    public void Forget()
+    public void StopListening()
     {
         foreach (var publisher in _publishers)
             ports?.Endpoint?.StopListening(publisher.RtcpPort);
@@ -92,7 +92,7 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife janus, RelayPorts
     private async Task AddAsync(long origin, RelaySource[] sources, CancellationToken cancel)
     {
         var isNew = _nextIndex + sources.Length > RemotePublisher.StreamsMax;
-        var publisher = isNew ? new RemotePublisher(ports!.Take()) : _publishers[^1];
+        var publisher = isNew ? new RemotePublisher(ports!.AllocatePair()) : _publishers[^1];
         var first = isNew ? 0 : _nextIndex;
         var streams = sources.Select((source, i) => (Index: first + i, Source: source)).ToList();
 
@@ -129,7 +129,10 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife janus, RelayPorts
     {
         foreach (var publisher in _publishers.SkipLast(1))
         {
-            if (_relays.Exists(relay => relay.Publisher == publisher) || room.People.Receive(publisher.Feed))
+            if (
+                _relays.Exists(relay => relay.Publisher == publisher)
+                || room.Participants.HasSubscribers(publisher.Feed)
+            )
                 continue;
             await janus.AdministerAsync(room.Plugin.RemoveRemote(publisher.Feed), cancel).ConfigureAwait(false);
             endpoint.StopListening(publisher.RtcpPort);

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>The media relays that a room sends to other servers. Thread-safe.</summary>
-internal sealed class OutgoingRelays(JanusRoom room, JanusLife janus, RelayPorts? ports)
+internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayPorts? ports)
 {
     private const int SimulcastSizes = 3;
 
@@ -24,7 +24,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife janus, RelayPorts
     {
         foreach (var (stream, at) in room.Feeds.Streams)
         {
-            if (room.People.Find(stream.Person)?.Sender is not { } sender || sender.Feed != at.Feed)
+            if (room.Participants.Find(stream.Person)?.Sender is not { } sender || sender.Feed != at.Feed)
                 continue;
             var connectionNumber = at.Feed[at.Feed.LastIndexOf('#')..];
             var id = $"{_generation:x}{connectionNumber}/{at.Mid.GetHashCode(StringComparison.Ordinal):x}";
@@ -38,7 +38,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife janus, RelayPorts
         var probeEndpoint = targets is [var first, ..]
             ? new IPEndPoint(IPAddress.Parse(first.Address), first.ProbePort)
             : null;
-        var isUnreachable = probeEndpoint is not null && ports?.Endpoint?.Reaches(probeEndpoint) != true;
+        var isUnreachable = probeEndpoint is not null && ports?.Endpoint?.Probe(probeEndpoint) != true;
         await _gate.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
@@ -60,12 +60,12 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife janus, RelayPorts
             );
     }
 
-    public async Task RefreshAsync(IReadOnlyCollection<string> sources, CancellationToken cancel)
+    public async Task RequestKeyFramesAsync(IReadOnlyCollection<string> sources, CancellationToken cancel)
     {
         foreach (var (source, at) in Sources().Where(sent => sources.Contains(sent.Source.Id)))
         {
-            if (room.People.Find(source.Stream.Person)?.Sender.Handle is { } sender)
-                await sender.AskAsync(VideoRoom.Refresh(at.Mid), cancel).ConfigureAwait(false);
+            if (room.Participants.Find(source.Stream.Person)?.Sender.Handle is { } sender)
+                await sender.AskAsync(VideoRoom.RequestKeyFrame(at.Mid), cancel).ConfigureAwait(false);
         }
     }
 

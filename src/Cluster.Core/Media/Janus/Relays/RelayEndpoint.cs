@@ -67,7 +67,7 @@ internal sealed class RelayEndpoint : IDisposable
     /// Probes the path to another node. Returns false once the node has not echoed the probes for some seconds, during
     /// which this method was being called.
     /// </summary>
-    public bool Reaches(IPEndPoint other)
+    public bool Probe(IPEndPoint other)
     {
         var now = _time.GetElapsedTime(0);
         lock (_paths)

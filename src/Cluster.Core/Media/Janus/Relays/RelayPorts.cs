@@ -68,7 +68,7 @@ internal sealed class RelayPorts : IDisposable
     /// ended relay do not reach another conference.
     /// </summary>
     /// <exception cref="MediaException">No pair is free.</exception>
-    public int Take()
+    public int AllocatePair()
     {
         lock (_lock)
         {

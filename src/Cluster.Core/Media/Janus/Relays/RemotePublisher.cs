@@ -29,7 +29,7 @@ internal sealed record RemotePublisher(int Port)
 
     public int RtcpPort => Port + 1;
 
-    public static bool Is(string feed) =>
+    public static bool IsRemoteFeed(string feed) =>
         feed.StartsWith(Prefix, StringComparison.Ordinal) && feed.LastIndexOf('#') == 0;
 
     public static uint SsrcOf(int index) => FirstSsrc + (SsrcStep * (uint)index);

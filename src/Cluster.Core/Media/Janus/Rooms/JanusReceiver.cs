@@ -5,8 +5,8 @@ using System.Text.Json;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>The peer connection over which a participant receives.</summary>
-internal sealed class JanusReceiver(JanusRoom room, string user, Candidates candidates)
-    : JanusEnd(room, user, MediaWay.Receiving, candidates)
+internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter candidates)
+    : JanusPeer(room, user, MediaWay.Receiving, candidates)
 {
     /// <summary>
     /// The delays before a change of size is repeated. Janus asks the sender for a key frame only once, and Chromium
@@ -40,7 +40,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, Candidates cand
         if (wanted.Count > MediaStream.ReceivedMax)
             throw MediaStream.TooMany(wanted.Count);
         var offer = new MediaOffer(null, IsNew: false, []);
-        await InTurnAsync(
+        await RunExclusiveAsync(
                 async () => offer = await UpdateSubscriptionAsync(wanted, cancel).ConfigureAwait(false),
                 cancel
             )
@@ -52,7 +52,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, Candidates cand
     /// <returns>The number of sections that now carry a small picture.</returns>
     public async Task<int> ChooseSmallAsync(IReadOnlyCollection<string> senders, CancellationToken cancel)
     {
-        await InTurnAsync(
+        await RunExclusiveAsync(
                 async () =>
                 {
                     var wanted = Sections
@@ -73,7 +73,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, Candidates cand
     }
 
     /// <summary>Handles a plugin event about this connection.</summary>
-    public void Hear(JsonElement data)
+    public void OnEvent(JsonElement data)
     {
         if (data.Text("mid") is { } mid && data.Member("substream").ValueKind == JsonValueKind.Number)
             _forwardsSmall[mid] = data.Number("substream") == 0;
@@ -82,13 +82,13 @@ internal sealed class JanusReceiver(JanusRoom room, string user, Candidates cand
     public Task AnswerAsync(string answer, CancellationToken cancel)
     {
         var sdp = SessionDescription.Read(answer, Candidates);
-        return InTurnAsync(
+        return RunExclusiveAsync(
             async () =>
             {
                 if (Handle is not { } handle || !_awaitsAnswer)
                     throw new MediaException(
                         MediaFailure.NotThere,
-                        $"No offer awaits an answer of {Person}. Choose streams again to get one."
+                        $"No offer awaits an answer of {User}. Choose streams again to get one."
                     );
                 await handle.AskAsync(VideoRoom.Start(), "answer", sdp.Text, cancel).ConfigureAwait(false);
                 _awaitsAnswer = false;
@@ -154,7 +154,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, Candidates cand
             {
                 await Task.Delay(pause).ConfigureAwait(false);
                 using var limit = new CancellationTokenSource(MediaTimes.CallMax);
-                await InTurnAsync(
+                await RunExclusiveAsync(
                         () =>
                         {
                             var wrong = _isSmall
@@ -188,13 +188,15 @@ internal sealed class JanusReceiver(JanusRoom room, string user, Candidates cand
     {
         if (origin != 0)
             return Room.Incoming.Find(stream, origin);
-        return Room.Feeds.Streams.TryGetValue(stream, out var sent) && Room.People.Has(sent.Feed) ? sent : null;
+        return Room.Feeds.Streams.TryGetValue(stream, out var sent) && Room.Participants.IsCurrentFeed(sent.Feed)
+            ? sent
+            : null;
     }
 
     private bool IsSimulcast(ReceivedSection section) =>
-        RemotePublisher.Is(section.Source.Feed)
+        RemotePublisher.IsRemoteFeed(section.Source.Feed)
             ? Room.Incoming.IsSimulcast(section.Source)
-            : Room.People.Find(section.Stream.Person)?.Sender.FormatOf(section.Stream.Kind).IsSimulcast == true;
+            : Room.Participants.Find(section.Stream.Person)?.Sender.FormatOf(section.Stream.Kind).IsSimulcast == true;
 
     private MediaOffer CreateOffer(string? sdp, bool isNew) =>
         new(sdp, isNew, [.. Sections.Select(section => new MediaSection(section.Mid, section.Stream))]);

@@ -12,24 +12,24 @@ internal sealed class JanusRoom
     private const string ObserverFeed = "#0";
 
     private readonly string _name;
-    private readonly JanusLife _janus;
+    private readonly JanusInstance _janus;
     private readonly ILogger _log;
     private readonly SemaphoreSlim _gate = new(1, 1);
     private readonly Lock _lock = new();
-    private readonly Dictionary<long, (JanusEnd End, JanusHandle Handle)> _peers = [];
+    private readonly Dictionary<long, (JanusPeer End, JanusHandle Handle)> _peers = [];
     private Action<MediaEvent> _listener = _ => { };
     private long _session;
     private long _observerHandle;
     private long _lastConnectionNumber;
     private volatile State _state;
 
-    public JanusRoom(string name, JanusLife janus, bool takesLoopback, RelayPorts? ports, ILogger log)
+    public JanusRoom(string name, JanusInstance janus, bool allowsLoopback, RelayPorts? ports, ILogger log)
     {
         _name = name;
         _janus = janus;
         _log = log;
-        Plugin = new(name, janus.Place.Secret);
-        People = new(user => new JanusPerson(this, user, takesLoopback));
+        Plugin = new(name, janus.Location.Secret);
+        Participants = new(user => new JanusParticipant(this, user, allowsLoopback));
         Incoming = new(this, janus, ports);
         Outgoing = new(this, janus, ports);
     }
@@ -46,7 +46,7 @@ internal sealed class JanusRoom
 
     public VideoRoom Plugin { get; }
 
-    public RoomPeople People { get; }
+    public RoomParticipants Participants { get; }
 
     public IncomingRelays Incoming { get; }
 
@@ -121,14 +121,14 @@ internal sealed class JanusRoom
     }
 
     /// <summary>Ends the room because Janus or its session is gone, and notifies the listener.</summary>
-    public void Lose(string reason)
+    public void MarkLost(string reason)
     {
         lock (_lock)
         {
             if (_state == State.Over)
                 return;
             _state = State.Over;
-            Incoming.Forget();
+            Incoming.StopListening();
             Notify(new MediaRoomLost(_name, reason));
         }
     }
@@ -147,7 +147,7 @@ internal sealed class JanusRoom
     }
 
     /// <summary>Creates a plugin handle for a participant's connection.</summary>
-    public async Task<JanusHandle> AttachAsync(JanusEnd peer, CancellationToken cancel)
+    public async Task<JanusHandle> AttachAsync(JanusPeer peer, CancellationToken cancel)
     {
         CheckOpen();
         var handle = await JanusHandle.AttachAsync(_janus, _session, cancel).ConfigureAwait(false);
@@ -171,7 +171,7 @@ internal sealed class JanusRoom
 
         // Feeds is of no use here: Janus reports a stream only once it flows, and a muted user would be audible until
         // then.
-        if (People.Find(stream.Person)?.Sender is not { } sender || sender.MidOf(stream.Kind) is not { } mid)
+        if (Participants.Find(stream.Person)?.Sender is not { } sender || sender.MidOf(stream.Kind) is not { } mid)
             throw new MediaException(
                 MediaFailure.NotThere,
                 $"{stream.Person} sends no {stream.Kind} in media room {_name}."
@@ -180,7 +180,7 @@ internal sealed class JanusRoom
 
         // Without a key frame, the other participants would see nothing for seconds.
         if (!isMuted && stream.Kind != MediaKind.Audio && sender.Handle is { } handle)
-            await handle.AskAsync(VideoRoom.Refresh(mid), cancel).ConfigureAwait(false);
+            await handle.AskAsync(VideoRoom.RequestKeyFrame(mid), cancel).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -192,21 +192,21 @@ internal sealed class JanusRoom
         _state == State.Open ? _janus.AskAsync(JanusRequest.KeepAlive(_session), cancel) : Task.CompletedTask;
 
     /// <summary>Handles an event of the room's Janus session.</summary>
-    public void Hear(JanusMessage message)
+    public void OnEvent(JanusMessage message)
     {
         lock (_lock)
         {
             if (_state != State.Open)
                 return;
             if (message.Type == "timeout")
-                Lose("Janus ended the room's session.");
+                MarkLost("Janus ended the room's session.");
             else if (message.Sender == _observerHandle)
                 OnObserverEvent(message);
             else if (message.Type == "event")
-                (_peers.GetValueOrDefault(message.Sender).End as JanusReceiver)?.Hear(message.Data);
+                (_peers.GetValueOrDefault(message.Sender).End as JanusReceiver)?.OnEvent(message.Data);
             else if (message.Type is "hangup" or "detached" && _peers.Remove(message.Sender, out var ended))
             {
-                Notify(new MediaDropped(_name, ended.End.Person, ended.End.Way, message.Reason));
+                Notify(new MediaDropped(_name, ended.End.User, ended.End.Way, message.Reason));
                 _ = ended.End.DropAsync(ended.Handle);
             }
         }
@@ -216,12 +216,16 @@ internal sealed class JanusRoom
     {
         if (message.Data.Text("videoroom") is "talking" or "stopped-talking")
         {
-            if (message.Data.Text("id") is { } feed && People.Has(feed) && FeedName.TryRead(feed, out var user, out _))
+            if (
+                message.Data.Text("id") is { } feed
+                && Participants.IsCurrentFeed(feed)
+                && FeedName.TryRead(feed, out var user, out _)
+            )
                 Notify(new MediaSpeaking(_name, user, message.Data.Text("videoroom") == "talking"));
             return;
         }
         var before = Feeds;
-        Feeds = before.Apply(message.Data, People.Has);
+        Feeds = before.Apply(message.Data, Participants.IsCurrentFeed);
 
         // Notify also if the same streams come over a new connection, because their receivers must subscribe again.
         if (!Feeds.Streams.SequenceEqual(before.Streams))
@@ -247,9 +251,9 @@ internal sealed class JanusRoom
 
     private async Task DestroyAsync(CancellationToken cancel)
     {
-        await Incoming.SettleAsync(cancel).ConfigureAwait(false);
+        await Incoming.WaitUntilIdleAsync(cancel).ConfigureAwait(false);
         await RoomRemoval.RunAsync(_janus, Plugin, _session, cancel).ConfigureAwait(false);
-        Incoming.Forget();
+        Incoming.StopListening();
         _state = State.Over;
         _janus.Forget(_session);
     }

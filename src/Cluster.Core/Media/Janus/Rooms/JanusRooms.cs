@@ -24,23 +24,23 @@ internal sealed class JanusRooms
     public void Remove(string name, JanusRoom room) => _rooms.TryRemove(KeyValuePair.Create(name, room));
 
     /// <summary>Removes all rooms and marks them as lost, because Janus is gone. Returns how many there were.</summary>
-    public int Lose(string reason)
+    public int MarkAllLost(string reason)
     {
         var lost = 0;
         foreach (var (name, room) in _rooms)
         {
             Remove(name, room);
-            room.Lose(reason);
+            room.MarkLost(reason);
             lost++;
         }
         return lost;
     }
 
     /// <summary>Sends a keep-alive for each room, because Janus ends a session that is idle for a minute.</summary>
-    public void KeepAlive(TimeSpan max)
+    public void KeepAlive(TimeSpan timeout)
     {
         foreach (var room in All)
-            _ = KeepAliveAsync(room, max);
+            _ = KeepAliveAsync(room, timeout);
     }
 
     private static async Task KeepAliveAsync(JanusRoom room, TimeSpan timeout)

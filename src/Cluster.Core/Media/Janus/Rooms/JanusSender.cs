@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>The peer connection over which a participant sends.</summary>
-internal sealed class JanusSender(JanusRoom room, string user, Candidates candidates)
-    : JanusEnd(room, user, MediaWay.Sending, candidates)
+internal sealed class JanusSender(JanusRoom room, string user, CandidateFilter candidates)
+    : JanusPeer(room, user, MediaWay.Sending, candidates)
 {
     private string _sdpSession = "";
     private ImmutableArray<(string Mid, MediaKind Kind)> _streams = [];
@@ -28,9 +28,9 @@ internal sealed class JanusSender(JanusRoom room, string user, Candidates candid
     public async Task<string> PublishAsync(string offer, IReadOnlyList<MediaKind> kinds, CancellationToken cancel)
     {
         var sdp = SessionDescription.Read(offer, Candidates);
-        var streams = sdp.Name(kinds);
+        var streams = sdp.AssignKinds(kinds);
         var answer = "";
-        await InTurnAsync(
+        await RunExclusiveAsync(
                 async () =>
                 {
                     // An offer from another RTCPeerConnection, as after a page reload, needs a new connection.
@@ -50,7 +50,7 @@ internal sealed class JanusSender(JanusRoom room, string user, Candidates candid
         Task<JanusMessage> JoinAsync(JanusHandle handle)
         {
             _sdpSession = sdp.Session;
-            Feed = FeedName.Of(Person, Room.NextNumber());
+            Feed = FeedName.Of(User, Room.NextNumber());
             return handle.AskAsync(Room.Plugin.Publish(Feed, streams), "offer", sdp.Text, cancel);
         }
     }

@@ -23,7 +23,7 @@ internal readonly record struct ReceivedSection(string Mid, FeedStream Source, M
 
     private static MediaStream? StreamOf(string feed, string? description)
     {
-        if (RemotePublisher.Is(feed))
+        if (RemotePublisher.IsRemoteFeed(feed))
             return RemotePublisher.StreamOf(description);
         if (FeedName.TryRead(feed, out var user, out _) && RoomFeeds.TryReadKind(description, out var kind))
             return new MediaStream(user, kind);

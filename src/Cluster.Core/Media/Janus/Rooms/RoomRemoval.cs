@@ -20,13 +20,15 @@ internal static class RoomRemoval
     /// </param>
     /// <param name="cancel">Aborts the removal, which may leave the room with some or none of its participants.</param>
     /// <exception cref="MediaException">The room may still exist, with some or none of its participants.</exception>
-    public static async Task RunAsync(JanusLife janus, VideoRoom room, long session, CancellationToken cancel)
+    public static async Task RunAsync(JanusInstance janus, VideoRoom room, long session, CancellationToken cancel)
     {
         var pin = RandomNumberGenerator.GetHexString(32);
         var locked = await janus.AdministerAsync(room.Lock(pin), cancel).ConfigureAwait(false);
         if (locked.Error == JanusErrors.NoSuchRoom)
             return;
-        var feedsByIsRemote = (await ListAsync(janus, room, cancel).ConfigureAwait(false)).ToLookup(RemotePublisher.Is);
+        var feedsByIsRemote = (await ListAsync(janus, room, cancel).ConfigureAwait(false)).ToLookup(
+            RemotePublisher.IsRemoteFeed
+        );
         foreach (var feed in feedsByIsRemote[false])
             await janus.AdministerAsync(room.Kick(feed), cancel).ConfigureAwait(false);
         if (session != 0)
@@ -53,7 +55,7 @@ internal static class RoomRemoval
 
     /// <summary>Returns the feeds that Janus has in a room.</summary>
     public static async Task<ImmutableArray<string>> ListAsync(
-        JanusLife janus,
+        JanusInstance janus,
         VideoRoom room,
         CancellationToken cancel
     )

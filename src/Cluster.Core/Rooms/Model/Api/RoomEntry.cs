@@ -117,7 +117,7 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
             text
         )
         {
-            Of = facts.Reply > 0 ? facts.Reply : facts.Of,
+            Of = facts.Reply > 0 ? facts.Reply : facts.MessageSeq,
             IsOff = facts.IsOff || facts.IsDeleted,
             Act = facts.Act as RoomAct?,
             Whom = facts.Act is null or RoomAct ? facts.Whom : "", // A conference's actions have their own entry type.

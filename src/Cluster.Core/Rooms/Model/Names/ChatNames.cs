@@ -26,7 +26,7 @@ internal static class ChatNames
     /// <see cref="RoomName"/>.
     /// </summary>
     /// <exception cref="ArgumentException">The name is invalid.</exception>
-    public static string Room(string room)
+    public static string ValidateRoom(string room)
     {
         ArgumentNullException.ThrowIfNull(room);
         return RoomKey.KindOf(room) switch
@@ -42,30 +42,30 @@ internal static class ChatNames
 
     /// <summary>Validates a conference's name, and returns its normal form.</summary>
     /// <exception cref="ArgumentException">The name is invalid.</exception>
-    public static string Conference(string conference) => Normalize(conference, "Conference");
+    public static string ValidateConference(string conference) => Normalize(conference, "Conference");
 
     /// <summary>
     /// Validates a user's id, and returns it. It is not normalized, because the application's authentication defines
     /// the identity.
     /// </summary>
     /// <exception cref="ArgumentException">The id is invalid.</exception>
-    public static string User(string user) =>
+    public static string ValidateUser(string user) =>
         FindError(user, "User") is { } error ? throw new ArgumentException(error, nameof(user)) : user;
 
     /// <summary>Returns whether a text is a valid user id.</summary>
     public static bool IsUser(string user) => FindError(user, "") is null;
 
     /// <summary>Returns a name's normal form; null if the name is invalid.</summary>
-    public static string? TryForm(string name) =>
-        FindError(name, "") is null && NameForm.Of(name) is { Length: > 0 } form ? form : null;
+    public static string? TryNormalize(string name) =>
+        FindError(name, "") is null && NameForm.Normalize(name) is { Length: > 0 } form ? form : null;
 
     /// <summary>
     /// Converts a room name of the classic engine, which accepted any name. If several names have the same normal form,
     /// all but the first get their <paramref name="number"/> as a suffix.
     /// </summary>
-    public static string Former(string room, int number)
+    public static string FromClassicName(string room, int number)
     {
-        if (NameForm.Of(room) is not { Length: > 0 } form)
+        if (NameForm.Normalize(room) is not { Length: > 0 } form)
             form = "unnamed";
         if (number == 1)
             return form;
@@ -82,15 +82,15 @@ internal static class ChatNames
     public static bool IsEmoji(string emoji) =>
         emoji.Length is >= 1 and <= EmojiMax
         && FindError(emoji, "") is null
-        && NameForm.Of(emoji).Length > 0
+        && NameForm.Normalize(emoji).Length > 0
         && new StringInfo(emoji).LengthInTextElements == 1;
 
     /// <summary>Validates a message's text, and returns it. The room checks its length.</summary>
     /// <exception cref="ArgumentException">The text has an unpaired surrogate.</exception>
-    public static string Text(string text)
+    public static string ValidateText(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        return HasHalfPair(text)
+        return HasUnpairedSurrogate(text)
             ? throw new ArgumentException(
                 "The text has half a surrogate pair, which is no character; split text only between characters.",
                 nameof(text)
@@ -103,8 +103,8 @@ internal static class ChatNames
     /// accept all of them.
     /// </summary>
     /// <exception cref="ArgumentException">The text is invalid.</exception>
-    public static string Line(string text) =>
-        IsLine(Text(text))
+    public static string ValidateLine(string text) =>
+        IsLine(ValidateText(text))
             ? text
             : throw new ArgumentException("The text has a control character; give one without.", nameof(text));
 
@@ -119,7 +119,7 @@ internal static class ChatNames
     {
         if (FindError(name, noun) is { } error)
             throw new ArgumentException(error, argument);
-        return NameForm.Of(name) is { Length: > 0 } form
+        return NameForm.Normalize(name) is { Length: > 0 } form
             ? form
             : throw new ArgumentException(
                 $"{noun} name '{name}' has nothing to see in it; give one that can be read.",
@@ -134,7 +134,7 @@ internal static class ChatNames
             return $"{noun} name '' has 0 characters; give 1 to {CharactersMax}.";
         if (name.Any(char.IsControl))
             return $"{noun} name '{name}' has a control character; give one without.";
-        if (HasHalfPair(name))
+        if (HasUnpairedSurrogate(name))
             return $"{noun} name '{name}' has half a surrogate pair, which is no character; give one without.";
         if (name.Length <= CharactersMax)
             return null;
@@ -149,7 +149,7 @@ internal static class ChatNames
             : null;
     }
 
-    public static bool HasHalfPair(string text)
+    public static bool HasUnpairedSurrogate(string text)
     {
         for (var i = 0; i < text.Length; i++)
         {

@@ -20,10 +20,10 @@ internal static class FileName
     /// Returns the name without its path, control characters and bidirectional controls; null if nothing visible is
     /// left, or it is too long.
     /// </summary>
-    public static string? Of(string given)
+    public static string? Sanitize(string given)
     {
         var last = given[(given.AsSpan().LastIndexOfAny('/', '\\') + 1)..];
         var name = string.Concat(last.Where(c => !char.IsControl(c) && !s_bidiControls.Contains(c))).Trim();
-        return NameForm.Of(name).Trim('.').Length > 0 && name.Length <= CharactersMax ? name : null;
+        return NameForm.Normalize(name).Trim('.').Length > 0 && name.Length <= CharactersMax ? name : null;
     }
 }

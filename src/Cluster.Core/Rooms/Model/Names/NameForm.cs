@@ -20,7 +20,7 @@ internal static class NameForm
 
     /// <summary>Returns the normal form of a name; empty if the name has no visible character.</summary>
     /// <param name="name">A name without control characters and unpaired surrogates.</param>
-    public static string Of(string name)
+    public static string Normalize(string name)
     {
         if (IsPlain(name))
             return name;

@@ -9,7 +9,7 @@ namespace ActorCluster.Rooms;
 internal static class RoomKey
 {
     /// <summary>Separates the two users in the key of a conversation.</summary>
-    public const char Between = '\u0001';
+    public const char UserSeparator = '\u0001';
 
     public static RoomKind KindOf(string key) => RoomTraits.Of(key).Kind;
 
@@ -17,7 +17,9 @@ internal static class RoomKey
 
     /// <summary>Returns the key of the conversation between two users. Their order does not matter.</summary>
     public static string Direct(string one, string other) =>
-        DirectOf(string.CompareOrdinal(one, other) <= 0 ? $"{one}{Between}{other}" : $"{other}{Between}{one}");
+        DirectOf(
+            string.CompareOrdinal(one, other) <= 0 ? $"{one}{UserSeparator}{other}" : $"{other}{UserSeparator}{one}"
+        );
 
     /// <summary>Returns the key of a conversation from the result of <see cref="NameOf"/>.</summary>
     public static string DirectOf(string name) => RoomTraits.Of(RoomKind.Direct).KeyOf(name);
@@ -26,16 +28,16 @@ internal static class RoomKey
     public static string NameOf(string key) => KindOf(key) == RoomKind.Public ? key : key[1..];
 
     /// <summary>Returns both users of a conversation, or the single user of a note to oneself.</summary>
-    public static IReadOnlyList<string> PeopleOf(string directKey) =>
-        [.. directKey[1..].Split(Between).Distinct(StringComparer.Ordinal)];
+    public static IReadOnlyList<string> UsersOf(string directKey) =>
+        [.. directKey[1..].Split(UserSeparator).Distinct(StringComparer.Ordinal)];
 
     /// <summary>Returns whether a room is a conversation, and the user is one of its two users.</summary>
     public static bool IsConversationOf(string key, string user) =>
-        KindOf(key) == RoomKind.Direct && PeopleOf(key).Contains(user);
+        KindOf(key) == RoomKind.Direct && UsersOf(key).Contains(user);
 
     /// <summary>Returns the other user of a conversation, or the same user for a note to oneself.</summary>
     public static string OtherOf(string directKey, string user) =>
-        PeopleOf(directKey).FirstOrDefault(one => one != user) ?? user;
+        UsersOf(directKey).FirstOrDefault(one => one != user) ?? user;
 
     /// <summary>
     /// Returns a room's name for error messages, such as "room lobby" or "conference standup". With

@@ -15,7 +15,7 @@ public static class RoomName
     /// <exception cref="ArgumentException">The value is invalid.</exception>
     public static string Private(string id) =>
         RoomKey.Private(
-            ChatNames.TryForm(id)
+            ChatNames.TryNormalize(id)
                 ?? throw new ArgumentException(
                     $"'{id}' cannot be the id of a private room; "
                         + $"give 1 to {ChatNames.CharactersMax} characters that can be read.",
@@ -25,7 +25,8 @@ public static class RoomName
 
     /// <summary>Returns the name of the conversation between two users. Their order does not matter.</summary>
     /// <exception cref="ArgumentException">One of the user ids is invalid.</exception>
-    public static string Direct(string one, string other) => RoomKey.Direct(ChatNames.User(one), ChatNames.User(other));
+    public static string Direct(string one, string other) =>
+        RoomKey.Direct(ChatNames.ValidateUser(one), ChatNames.ValidateUser(other));
 
     /// <summary>Returns the kind of the room with this name.</summary>
     public static RoomKind KindOf(string room)
@@ -39,12 +40,12 @@ public static class RoomName
     /// none.
     /// </summary>
     public static IReadOnlyList<string> UsersOf(string room) =>
-        KindOf(room) == RoomKind.Direct ? RoomKey.PeopleOf(room) : [];
+        KindOf(room) == RoomKind.Direct ? RoomKey.UsersOf(room) : [];
 
     /// <summary>
     /// Returns the name of a public room or a conference, the id of a private room, or both users of a conversation
     /// with a comma between.
     /// </summary>
     public static string DisplayOf(string room) =>
-        KindOf(room) == RoomKind.Direct ? string.Join(',', RoomKey.PeopleOf(room)) : RoomKey.NameOf(room);
+        KindOf(room) == RoomKind.Direct ? string.Join(',', RoomKey.UsersOf(room)) : RoomKey.NameOf(room);
 }

@@ -4,12 +4,12 @@ namespace ActorCluster.Rooms;
 
 /// <summary>How the kinds of rooms differ, for code that serves all of them.</summary>
 /// <param name="Kind">The public name of the kind.</param>
-/// <param name="Mark">
+/// <param name="KeyPrefix">
 /// The control character that begins this kind's keys; empty for none. No name may contain it.
 /// </param>
 /// <param name="IdPrefix">The prefix of this kind's persistence ids.</param>
 /// <param name="Noun">The word for such a room in error messages.</param>
-internal sealed record RoomTraits(RoomKind Kind, string Mark, string IdPrefix, string Noun)
+internal sealed record RoomTraits(RoomKind Kind, string KeyPrefix, string IdPrefix, string Noun)
 {
     private static readonly RoomTraits[] s_all =
     [
@@ -47,7 +47,7 @@ internal sealed record RoomTraits(RoomKind Kind, string Mark, string IdPrefix, s
             return s_all[0];
         for (var i = 1; i < s_all.Length; i++)
         {
-            if (s_all[i].Mark[0] == key[0])
+            if (s_all[i].KeyPrefix[0] == key[0])
                 return s_all[i];
         }
 
@@ -65,5 +65,5 @@ internal sealed record RoomTraits(RoomKind Kind, string Mark, string IdPrefix, s
         return s_all[0];
     }
 
-    public string KeyOf(string name) => Mark + name;
+    public string KeyOf(string name) => KeyPrefix + name;
 }

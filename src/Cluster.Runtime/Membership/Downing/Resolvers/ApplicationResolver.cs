@@ -6,27 +6,27 @@ namespace ActorCluster.Membership;
 /// Wraps the application's own split-brain resolver. If that throws or returns an invalid wait, all sides act late, the
 /// larger one first.
 /// </summary>
-internal sealed class ApplicationResolver(ISplitBrainResolver own) : ISplitBrainResolver
+internal sealed class ApplicationResolver(ISplitBrainResolver inner) : ISplitBrainResolver
 {
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
 
-    public string Name { get; } = $"own:{own.Name}";
+    public string Name { get; } = $"own:{inner.Name}";
 
     /// <summary>The resolver's first failure; null if there was none.</summary>
-    public string? Fault { get; private set; }
+    public string? FirstError { get; private set; }
 
     public TimeSpan? Wait(Side side)
     {
         try
         {
-            var wait = own.Wait(side);
+            var wait = inner.Wait(side);
             if (wait is null || (wait >= TimeSpan.Zero && wait <= WaitMax))
                 return wait;
-            Fault ??= $"The resolver {Name} gave a wait of {wait}; give 0 to {WaitMax}, or null.";
+            FirstError ??= $"The resolver {Name} gave a wait of {wait}; give 0 to {WaitMax}, or null.";
         }
         catch (Exception cause)
         {
-            Fault ??= $"The resolver {Name} threw {cause.GetType().Name}: {cause.Message}";
+            FirstError ??= $"The resolver {Name} threw {cause.GetType().Name}: {cause.Message}";
         }
         return 2 * Side.Last + new KeepMajority().Wait(side);
     }

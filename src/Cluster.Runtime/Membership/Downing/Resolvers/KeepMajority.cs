@@ -13,7 +13,7 @@ internal sealed class KeepMajority(bool minorityStops = false) : ISplitBrainReso
     public TimeSpan? Wait(Side side)
     {
         if (2 * side.VotersHeard > side.Voters)
-            return side.AsWinner;
+            return side.WinnerWait;
         var isHalf = 2 * side.VotersHeard == side.Voters;
         if (isHalf && side.HearsOldest)
             return TimeSpan.FromSeconds(1);

@@ -19,7 +19,7 @@ internal sealed class KeepOldest(bool downIfAlone, bool isStrict) : ISplitBrainR
         var isOldestAlone = side.Voters > 2 && side.VotersHeard == (side.HearsOldest ? 1 : side.Voters - 1);
         var wins = downIfAlone && isOldestAlone ? !side.HearsOldest : side.HearsOldest;
         if (wins)
-            return side.AsWinner;
+            return side.WinnerWait;
         return isStrict ? null : 2 * Side.Last;
     }
 }

@@ -19,7 +19,7 @@ internal sealed class KeepReferee(string referee, int voters, int witnesses, boo
     public TimeSpan? Wait(Side side)
     {
         if (referee.Length > 0 && side.Members.Any(m => m.Name == referee && m.IsHeard) && side.VotersHeard >= voters)
-            return side.AsWinner;
+            return side.WinnerWait;
         // Both sides may reach the witnesses, so their size decides between them.
         if (referee.Length == 0 && side.WitnessesSeen >= witnesses)
             return BySize.Wait(side);

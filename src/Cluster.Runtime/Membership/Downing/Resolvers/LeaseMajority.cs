@@ -10,5 +10,5 @@ internal sealed class LeaseMajority : ISplitBrainResolver
 {
     public string Name => "lease-majority";
 
-    public TimeSpan? Wait(Side side) => 2 * side.VotersHeard >= side.Voters ? side.AsWinner : Side.Last;
+    public TimeSpan? Wait(Side side) => 2 * side.VotersHeard >= side.Voters ? side.WinnerWait : Side.Last;
 }

@@ -10,5 +10,5 @@ internal sealed class StaticQuorum(int size) : ISplitBrainResolver
 {
     public string Name => "static-quorum";
 
-    public TimeSpan? Wait(Side side) => side.VotersHeard >= size ? side.AsWinner : null;
+    public TimeSpan? Wait(Side side) => side.VotersHeard >= size ? side.WinnerWait : null;
 }

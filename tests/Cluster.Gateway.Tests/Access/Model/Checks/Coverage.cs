@@ -6,10 +6,14 @@ using ActorCluster.Conferences;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>Compares what the product offers with what the sequences have used, so that a new command needs a rule. Thread-safe.</summary>
+/// <summary>
+/// Compares what the product offers with what the sequences have used, so that a new command needs a rule. Thread-safe.
+/// </summary>
 internal sealed class Coverage
 {
-    /// <summary>The model has none of the application's entities. <see cref="ClientEntityTests"/> checks who may use them.</summary>
+    /// <summary>
+    /// The model has none of the application's entities. <see cref="ClientEntityTests"/> checks who may use them.
+    /// </summary>
     /// <remarks><c>focus</c> only keeps frames back, which <see cref="RoomListTests"/> checks.</remarks>
     private static readonly string[] s_coveredElsewhere =
     [

@@ -1,8 +1,9 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
 /// <summary>
-/// The feed must bring every event in its room's order, and tell of missed messages. It runs behind the steps, so it may show what held
-/// at any moment since an event, and must show what has held all the time. Only an erasure ends that at once.
+/// The feed must bring every event in its room's order, and tell of missed messages. It runs behind the steps, so it
+/// may show what held at any moment since an event, and must show what has held all the time. Only an erasure ends that
+/// at once.
 /// </summary>
 /// <param name="world">The model.</param>
 /// <param name="feed">What the handlers got.</param>
@@ -34,8 +35,8 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
 
     /// <summary>Checks what has come so far.</summary>
     /// <param name="erased">
-    /// The user whose erasure has just run. Meanwhile their messages may have lost their content already, and the erasure's own events may
-    /// name the reactions that they take back.
+    /// The user whose erasure has just run. Meanwhile their messages may have lost their content already, and the
+    /// erasure's own events may name the reactions that they take back.
     /// </param>
     public void Drain(string? erased = null)
     {

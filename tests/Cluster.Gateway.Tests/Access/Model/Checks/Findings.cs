@@ -32,7 +32,8 @@ internal sealed partial record Finding(Violation Kind, string Where, string What
 }
 
 /// <summary>
-/// What one sequence has found. After a finding that leaves the model and the product in different states, it cannot go on.
+/// What one sequence has found. After a finding that leaves the model and the product in different states, it cannot go
+/// on.
 /// </summary>
 internal sealed class Findings(int seed)
 {

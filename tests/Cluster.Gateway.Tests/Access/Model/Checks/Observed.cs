@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>Reads an answer as the sentences that <see cref="Facts"/> has. A marker counts in whichever field it stands.</summary>
+/// <summary>
+/// Reads an answer as the sentences that <see cref="Facts"/> has. A marker counts in whichever field it stands.
+/// </summary>
 internal static class Observed
 {
     public static IEnumerable<string> In(Call call, Answer answer)

@@ -1,8 +1,9 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
 /// <summary>
-/// An open stream, by any transport. It must bring each event once, in order and as the user may read it, and end with the membership.
-/// Each step waits for that, so whatever comes in excess is found by a later step, and nothing waits for an absence.
+/// An open stream, by any transport. It must bring each event once, in order and as the user may read it, and end with
+/// the membership. Each step waits for that, so whatever comes in excess is found by a later step, and nothing waits
+/// for an absence.
 /// </summary>
 /// <param name="call">What has opened it.</param>
 /// <param name="via">Its connection.</param>

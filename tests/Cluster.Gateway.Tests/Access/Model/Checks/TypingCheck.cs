@@ -1,6 +1,8 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>Who must see a user typing, and how often anybody may have. A notification may be overtaken by later steps.</summary>
+/// <summary>
+/// Who must see a user typing, and how often anybody may have. A notification may be overtaken by later steps.
+/// </summary>
 internal sealed class TypingCheck(World world)
 {
     private readonly List<(RoomModel Room, string Typist, HashSet<string> Viewers)> _typed = [];

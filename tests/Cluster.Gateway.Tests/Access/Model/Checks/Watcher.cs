@@ -1,6 +1,8 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>A WebSocket of one user that only listens: for changes of that user's list of rooms, and for the presence of all.</summary>
+/// <summary>
+/// A WebSocket of one user that only listens: for changes of that user's list of rooms, and for the presence of all.
+/// </summary>
 internal sealed class Watcher(SocketTransport socket, World world, Findings findings) : IAsyncDisposable
 {
     private readonly HashSet<string> _statuses = [];
@@ -8,7 +10,9 @@ internal sealed class Watcher(SocketTransport socket, World world, Findings find
 
     public SocketTransport Socket => socket;
 
-    /// <summary>Repeats what causes a notification until one comes: the node then knows where to reach the user.</summary>
+    /// <summary>
+    /// Repeats what causes a notification until one comes: the node then knows where to reach the user.
+    /// </summary>
     public async Task BeginAsync(Action cause)
     {
         using var limit = new CancellationTokenSource(ModelRun.Patience);

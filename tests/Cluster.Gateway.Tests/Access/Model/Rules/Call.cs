@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>A command or query, with the names and fields of the client protocol, whichever transport carries it.</summary>
+/// <summary>
+/// A command or query, with the names and fields of the client protocol, whichever transport carries it.
+/// </summary>
 internal sealed record Call(string User, string Name, RoomModel? Room = null)
 {
     /// <summary>A <see cref="Device"/> of which a race decides whether the conference knows it.</summary>
@@ -24,7 +26,9 @@ internal sealed record Call(string User, string Name, RoomModel? Room = null)
     /// <summary>For a guest: how often links had been revoked when theirs was made.</summary>
     public int? GuestLink { get; init; }
 
-    /// <summary>It invites a user who is not shown their present invitation, because they have blocked its sender.</summary>
+    /// <summary>
+    /// It invites a user who is not shown their present invitation, because they have blocked its sender.
+    /// </summary>
     public bool ReplacesInvitation { get; init; }
 
     public string Act => Text("act");

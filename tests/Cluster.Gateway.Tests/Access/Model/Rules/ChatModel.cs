@@ -1,6 +1,8 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>The messages, files, pins and description that public rooms, private rooms and conversations have.</summary>
+/// <summary>
+/// The messages, files, pins and description that public rooms, private rooms and conversations have.
+/// </summary>
 internal abstract class ChatModel(string kind, string name) : RoomModel(kind, name)
 {
     private Entry? _topic;

@@ -100,7 +100,9 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
             _madeBy = null;
     }
 
-    /// <summary>One of them replaces an erased last host: the earliest participant, or else anybody who may come in.</summary>
+    /// <summary>
+    /// One of them replaces an erased last host: the earliest participant, or else anybody who may come in.
+    /// </summary>
     public List<string> Successors()
     {
         var accounts = People.Where(person => !person.IsGuest).ToList();

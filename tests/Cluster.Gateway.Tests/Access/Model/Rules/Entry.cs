@@ -3,7 +3,9 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 /// <summary>An event of a room, as it reads now.</summary>
 internal sealed class Entry(long seq, string kind, string user)
 {
-    /// <summary>The kind of an event that the product wrote of its own accord, and that the model does not predict.</summary>
+    /// <summary>
+    /// The kind of an event that the product wrote of its own accord, and that the model does not predict.
+    /// </summary>
     public const string Unknown = "unknown";
 
     public long Seq => seq;
@@ -15,7 +17,9 @@ internal sealed class Entry(long seq, string kind, string user)
     /// <summary>The message that it changes.</summary>
     public Entry? Of { get; set; }
 
-    /// <summary>It is about a member of a webinar's audience, so the streams of others must count it in a digest.</summary>
+    /// <summary>
+    /// It is about a member of a webinar's audience, so the streams of others must count it in a digest.
+    /// </summary>
     public bool IsOfAudience { get; set; }
 
     public long Reply { get; set; }

@@ -2,14 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>What a user must be shown and what they may be shown, as short sentences. Any other sentence is forbidden.</summary>
+/// <summary>
+/// What a user must be shown and what they may be shown, as short sentences. Any other sentence is forbidden.
+/// </summary>
 internal sealed partial class Facts
 {
     private readonly HashSet<string> _required = [];
     private readonly HashSet<string> _allowed = [];
     private readonly List<string> _allowedBeginnings = [];
 
-    /// <summary>Every text that a sequence writes has a marker of its own, by which it is found in any answer.</summary>
+    /// <summary>
+    /// Every text that a sequence writes has a marker of its own, by which it is found in any answer.
+    /// </summary>
     public static IEnumerable<string> MarkersIn(string? text) =>
         Marker().Matches(text ?? "").Select(found => found.Value);
 

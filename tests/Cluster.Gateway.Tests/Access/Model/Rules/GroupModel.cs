@@ -87,7 +87,9 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
         return left;
     }
 
-    /// <summary>Returns whether the room has lost its last owner and has other members, so that it says who succeeds.</summary>
+    /// <summary>
+    /// Returns whether the room has lost its last owner and has other members, so that it says who succeeds.
+    /// </summary>
     private bool Remove(string user, string code)
     {
         Invited.Remove(user);

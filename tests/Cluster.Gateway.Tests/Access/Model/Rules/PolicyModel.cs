@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>What the application's policy answers at present, and which questions a call must pass. Thread-safe.</summary>
+/// <summary>
+/// What the application's policy answers at present, and which questions a call must pass. Thread-safe.
+/// </summary>
 internal sealed class PolicyModel
 {
     public const string Admin = "Admin";

@@ -49,7 +49,9 @@ internal sealed class Queries(World world, Call call)
             _ => null,
         };
 
-    /// <summary>The export has what the user wrote and has not deleted, and besides it only the titles of their rooms.</summary>
+    /// <summary>
+    /// The export has what the user wrote and has not deleted, and besides it only the titles of their rooms.
+    /// </summary>
     public Facts Export()
     {
         var profile = world.Profiles[User];

@@ -1,7 +1,8 @@
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
 /// <summary>
-/// The model of one sequence: its users and rooms, as the manual describes them. Nothing in this folder uses the product's code.
+/// The model of one sequence: its users and rooms, as the manual describes them. Nothing in this folder uses the
+/// product's code.
 /// </summary>
 internal sealed class World
 {

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>A streamed message from its beginning to its end. It is one step, because time would interrupt the message.</summary>
+/// <summary>
+/// A streamed message from its beginning to its end. It is one step, because time would interrupt the message.
+/// </summary>
 internal sealed class DraftSteps(Scene scene) : Steps(scene)
 {
     public IEnumerable<Step> All => [new(4, () => StreamAsync(AnyChat))];

@@ -39,7 +39,9 @@ internal sealed class PolicySteps(Scene scene) : Steps(scene)
         await Scene.CatchUpAsync();
     }
 
-    /// <summary>A rejected subscription takes the user out of the conference. So may one that the client has only just closed.</summary>
+    /// <summary>
+    /// A rejected subscription takes the user out of the conference. So may one that the client has only just closed.
+    /// </summary>
     private async Task ExpelAsync(ConferenceModel room, string user)
     {
         var mustLeave = Scene.Attends(user, room);

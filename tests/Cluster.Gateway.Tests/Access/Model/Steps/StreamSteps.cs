@@ -54,7 +54,8 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         }
         else if (next == "leave")
         {
-            // Declining an invitation looks like a leave whose answer was lost. It may show only what a join would show too.
+            // Declining an invitation looks like a leave whose answer was lost. It may show only what a join would show
+            // too.
             var mayCatchUp =
                 room.Kind == "room" && room.Head > head && World.Policy.Allows(hello, room, "Read", "Join");
             var shown = before ?? (mayCatchUp ? new Stay(room.Head, from: 1) : null);
@@ -69,7 +70,8 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         }
         else
         {
-            // The node may have told the user that they are no member before the join arrived, and then forgot the cursor.
+            // The node may have told the user that they are no member before the join arrived, and then forgot the
+            // cursor.
             var isForgotten = before is null && inbox.Peek()?.Name == "left" && inbox.Take() is not null;
             var after = claimed == 0 || isForgotten ? stay.Since : Math.Min(claimed, room.Head);
             var first = Math.Max(after, stay.From - 1);
@@ -90,7 +92,9 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
         await Scene.CatchUpAsync();
     }
 
-    /// <summary>Connects the watcher, unless it is connected, and waits until the node knows where to reach it.</summary>
+    /// <summary>
+    /// Connects the watcher, unless it is connected, and waits until the node knows where to reach it.
+    /// </summary>
     public async Task WatchAsync()
     {
         if (Scene.Watcher is not null)
@@ -102,7 +106,7 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
             new Call(client.Name, "watch") { Fields = new JsonObject { ["users"] = users } },
             watcher.Socket
         );
-        await watcher.BeginAsync(() => Scene.Node.Get<IChatHost>().Notice(client.Name));
+        await watcher.BeginAsync(() => Scene.Node.Get<IChatHost>().NotifyRoomsChanged(client.Name));
     }
 
     private Stay? ReadableStay(RoomModel room, Client client) =>

@@ -2,7 +2,9 @@ using ActorCluster.Conferences;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>A sequence's part in what happens to all that share its node: time passes, the node restarts, history expires.</summary>
+/// <summary>
+/// A sequence's part in what happens to all that share its node: time passes, the node restarts, history expires.
+/// </summary>
 internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps queries) : Steps(scene)
 {
     private readonly List<(RoomModel Room, string User, bool IsSocket, long After)> _interrupted = [];
@@ -13,7 +15,9 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
             await Scene.DisconnectAsync(client);
     }
 
-    /// <summary>A conference keeps those who are connected, and drops those who came over a connection and have none any more.</summary>
+    /// <summary>
+    /// A conference keeps those who are connected, and drops those who came over a connection and have none any more.
+    /// </summary>
     public async Task AfterLingeringAsync()
     {
         Scene.Findings.Trace.Add("more than 20 s pass");
@@ -80,7 +84,7 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
             room.ExpiredUpTo = room.Head;
 
         // The node looks four times a second for expired items in its memory.
-        var memory = Scene.Node.Get<ClusterGateway>().Relays;
+        var memory = Scene.Node.Get<ClusterGateway>().Fanouts;
         foreach (var room in World.Rooms.FindAll(room => room.Head > 0))
         {
             await Eventually.IsAsync(
@@ -102,7 +106,9 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
         || Scene.Watcher?.Socket.User == user
         || Scene.Subscriptions.Exists(open => open.User == user);
 
-    /// <summary>The manual leaves open whether a connection counts that has nothing to do with the conference.</summary>
+    /// <summary>
+    /// The manual leaves open whether a connection counts that has nothing to do with the conference.
+    /// </summary>
     private bool MustStay(ConferenceModel room, ConferenceModel.Person person) =>
         room.Stays.TryGetValue(person.Name, out var stay)
         && (Scene.Attends(person.Name, room) || !(person.IsAttended || stay.WasConnected));

@@ -3,7 +3,9 @@ using ActorCluster.Users;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
-/// <summary>Export and erasure. After an erasure the id has a new owner, who looks for what the former one has left.</summary>
+/// <summary>
+/// Export and erasure. After an erasure the id has a new owner, who looks for what the former one has left.
+/// </summary>
 internal sealed class UserDataSteps(
     Scene scene,
     RoomSteps rooms,

@@ -27,7 +27,8 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
     public override string ToString() => "HTTP";
 
     /// <summary>
-    /// In a path, <c>~</c> is the room, and a name in braces takes that field. The other fields go into the query or the body.
+    /// In a path, <c>~</c> is the room, and a name in braces takes that field. The other fields go into the query or
+    /// the body.
     /// </summary>
     private static string? RouteOf(Call call) =>
         call.Name switch

@@ -19,7 +19,9 @@ internal sealed record Answer(string Code, JsonObject Body, Inbox? Stream = null
 }
 
 /// <summary>Something that a stream brings.</summary>
-/// <param name="Name"><c>item</c>, <c>typing</c>, <c>ready</c>, <c>skip</c>, <c>rewind</c>, <c>left</c> or <see cref="Closed"/>.</param>
+/// <param name="Name">
+/// <c>item</c>, <c>typing</c>, <c>ready</c>, <c>skip</c>, <c>rewind</c>, <c>left</c> or <see cref="Closed"/>.
+/// </param>
 /// <param name="Data">The item, or the frame.</param>
 internal sealed record Signal(string Name, JsonObject Data)
 {

@@ -1,0 +1,154 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Diagnostics;
+using ActorCluster.Events;
+using ActorCluster.Jobs;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using ActorCluster.UserData;
+
+namespace ActorCluster.Admin;
+
+/// <summary>
+/// Reads the views that operators can request through the control centre and the command-line tool, by name.
+/// </summary>
+internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSession db, AdminArguments arguments)
+{
+    private const int DefaultRows = 50;
+    private const int RowsMax = 1_000;
+
+    private readonly int _limit = (int)Math.Max(1, arguments.Number("limit", RowsMax) ?? DefaultRows);
+
+    public async Task<JsonObject> ReadAsync(string view) =>
+        view switch
+        {
+            "nodes" => await new NodeViews(node, sources, db).ReadAsync().ConfigureAwait(false),
+            "load" => await new NodeViews(node, sources, db)
+                .ReadLoadAsync(arguments.Required("node"))
+                .ConfigureAwait(false),
+            "usage" => await new UsageViews(node, db).CurrentAsync().ConfigureAwait(false),
+            "history" => await new UsageViews(node, db).HistoryAsync().ConfigureAwait(false),
+            "tasks" => new() { ["tasks"] = await new TaskTable(node.Store, db).ReadAsync().ConfigureAwait(false) },
+            "rooms" => await new RoomViews(node, db, arguments, _limit).RoomsAsync().ConfigureAwait(false),
+            "conferences" => await new RoomViews(node, db, arguments, _limit)
+                .ConferencesAsync(sources.Links)
+                .ConfigureAwait(false),
+            "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
+            "feed" => await new FeedOperations(node).ViewAsync(db, _limit).ConfigureAwait(false),
+            "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
+            "settings" => ViewFormat.Settings(await new SettingTable(node.Store, db).ReadAsync().ConfigureAwait(false)),
+            "audit" => new()
+            {
+                ["audit"] = await new AuditTable(node.Store, db).ReadNewestAsync(_limit).ConfigureAwait(false),
+            },
+            "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
+            _ => throw new ArgumentException(
+                $"There is no view '{view}'; there are overview, nodes, usage, history, tasks, rooms, conferences, "
+                    + "jobs, feed, events, settings, audit, erasures and bundle."
+            ),
+        };
+
+    /// <summary>
+    /// Returns the newest erasures, or that of one user. The argument is called <c>of</c>, because a server may
+    /// identify its caller by a <c>user</c> query parameter.
+    /// </summary>
+    private async Task<JsonObject> ErasuresAsync(ErasureTable table) =>
+        new()
+        {
+            ["erasures"] = ViewFormat.Table(
+                arguments["of"].Length == 0 ? await table.NewestAsync(db, _limit).ConfigureAwait(false)
+                    : await table.FindAsync(db, arguments["of"]).ConfigureAwait(false) is { } found ? [found]
+                    : [],
+                erasure =>
+                    new()
+                    {
+                        ["at"] = ViewFormat.Time(erasure.RequestedAt),
+                        ["user"] = erasure.User,
+                        ["state"] = erasure.IsDone ? "Done" : "Running",
+                        ["progress"] = Math.Round(erasure.Progress, 2),
+                        ["messages"] = erasure.Messages,
+                        ["remains"] = erasure.Remains,
+                    }
+            ),
+        };
+
+    private async Task<JsonObject> EventsAsync(EventTable events) =>
+        new()
+        {
+            ["decisions"] = ViewFormat.Table(
+                await events.ReadNewestAsync(_limit, [ClusterEvent.Lost]).ConfigureAwait(false),
+                e =>
+                    new()
+                    {
+                        ["at"] = ViewFormat.Time(e.At),
+                        ["decision"] = e.Text,
+                        ["inputs"] = e.Inputs,
+                    }
+            ),
+            ["events"] = ViewFormat.Table(
+                await events.ReadNewestAsync(_limit, ClusterEvent.Kinds).ConfigureAwait(false),
+                e =>
+                    new()
+                    {
+                        ["at"] = ViewFormat.Time(e.At),
+                        ["kind"] = e.Kind,
+                        ["text"] = e.Text,
+                    }
+            ),
+        };
+
+    private async Task<JsonObject> JobsAsync(JobTable table)
+    {
+        if (arguments["id"].Length > 0)
+            return new()
+            {
+                ["jobs"] = ViewFormat.Table(
+                    [
+                        await table.FindAsync(arguments.Id("id")).ConfigureAwait(false)
+                            ?? throw new ArgumentException($"There is no job {arguments["id"]}."),
+                    ],
+                    Row
+                ),
+            };
+        var counts = new JsonObject();
+        var jobs = new List<Job>();
+        var snapshot = node.Membership!.Snapshot;
+        JobState[] states =
+            arguments["state"].Length > 0
+                ? [arguments.Choice<JobState>("state")]
+                : [JobState.Running, JobState.Queued, JobState.Failed, JobState.Done, JobState.Cancelled];
+        foreach (var state in states)
+        {
+            counts[$"{state}".ToLowerInvariant()] = await table.CountAsync(state).ConfigureAwait(false);
+            jobs.AddRange(await table.NewestAsync(state, Math.Max(1, _limit / states.Length)).ConfigureAwait(false));
+        }
+        return new()
+        {
+            ["queue"] = new JsonArray(counts),
+            ["kinds"] = ViewFormat.Table(
+                await new JobKindTable(node.Store, db).ReadAsync(snapshot).ConfigureAwait(false),
+                kind =>
+                    new()
+                    {
+                        ["kind"] = kind.Name,
+                        ["nodes"] = kind.Takers.Count,
+                        ["meanMs"] = Math.Round(kind.MeanMs),
+                    }
+            ),
+            ["jobs"] = ViewFormat.Table(jobs, Row),
+        };
+
+        static JsonObject Row(Job job) =>
+            new()
+            {
+                ["id"] = $"{job.Id}",
+                ["kind"] = job.Kind,
+                ["state"] = $"{job.State}",
+                ["since"] = ViewFormat.Time(job.Since),
+                ["node"] = job.Node,
+                ["attempts"] = job.Attempts,
+                ["progress"] = Math.Round(job.Progress, 2),
+                ["result"] = job.Result,
+                ["error"] = job.Error,
+            };
+    }
+}

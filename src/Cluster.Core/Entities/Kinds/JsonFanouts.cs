@@ -1,0 +1,50 @@
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// The fanouts of the application's entities on this node. An event that cannot be read is not logged; its readers get
+/// an exception.
+/// </summary>
+internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(host, static _ => { })
+{
+    /// <summary>A page of large events stays within a few megabytes.</summary>
+    private const int PageMax = 100;
+
+    private readonly EntityHost _host = host;
+
+    private readonly string _readSql = $"""
+        SELECT sequence_number, manifest, message FROM {host.Setup.Journal.Store.Table(JournalSchema.Journal)}
+        WHERE persistence_id = @id AND sequence_number > @after AND NOT deleted
+        ORDER BY sequence_number LIMIT @limit
+        """;
+
+    public override async Task<StreamBounds> BoundsAsync(string key)
+    {
+        var result = await JsonQuery.AskAsync(_host.Calls, key).ConfigureAwait(false);
+        return new StreamBounds(1, result.Seq, result.HeadAt);
+    }
+
+    protected override async Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit)
+    {
+        var statement = new StoreStatement(
+            _readSql,
+            ("id", EntityKind.PersistenceIdOf(key)),
+            ("after", after),
+            ("limit", Math.Min(limit, PageMax))
+        );
+        try
+        {
+            return await _host
+                .Setup.Journal.Reader.ReadAsync(statement, row =>
+                    JsonRow.Read(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))
+                )
+                .ConfigureAwait(false);
+        }
+        catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
+        {
+            return HostException.OfStore(cause) is { IsRetryable: false } final ? throw final : null;
+        }
+    }
+}

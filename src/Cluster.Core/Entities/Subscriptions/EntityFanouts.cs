@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using ActorCluster.Common;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// The fanouts of one family of entities, such as all rooms: one <see cref="EntityFanout{TItem}"/> for each entity that
+/// has subscribers on this node. Thread-safe.
+/// </summary>
+internal abstract class EntityFanouts<TItem> : IDisposable
+    where TItem : EntityItem
+{
+    private const int ReportedErrorsMax = 1_000;
+
+    private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(250);
+
+    private readonly ConcurrentDictionary<string, byte> _reportedErrors = new(StringComparer.Ordinal);
+    private readonly Action<string> _reportError;
+    private readonly Timer _timer;
+
+    /// <param name="subscriptions">Subscribes to the entities.</param>
+    /// <param name="reportError">
+    /// Called once for each distinct error in reading events, such as an event that a newer release wrote.
+    /// </param>
+    protected EntityFanouts(IEntitySubscriptions subscriptions, Action<string> reportError)
+    {
+        Subscriptions = subscriptions;
+        _reportError = reportError;
+        subscriptions.CommitsLost += InvalidateAll;
+        _timer = new Timer(_ => Tick(), null, TimerAlignment.UntilNextTick(s_tickEvery), s_tickEvery);
+    }
+
+    public IEntitySubscriptions Subscriptions { get; }
+
+    protected ConcurrentDictionary<string, EntityFanout<TItem>> Fanouts { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Adds a subscriber to an entity's fanout. It is woken whenever there may be something to read, until it is
+    /// removed.
+    /// </summary>
+    public EntityFanout<TItem> Subscribe(string key, IFanoutSubscriber subscriber)
+    {
+        while (true)
+        {
+            var fanout = Fanouts.GetOrAdd(key, static (key, fanouts) => fanouts.NewFanout(key), this);
+            if (fanout.Add(subscriber))
+                return fanout;
+        }
+    }
+
+    /// <summary>
+    /// Reads the events after a sequence number from the journal. Returns null while the database is unavailable.
+    /// </summary>
+    /// <exception cref="InvalidDataException">
+    /// This release does not know one of the events. The message names the fix.
+    /// </exception>
+    public async Task<IReadOnlyList<TItem>?> ReadAsync(string key, long after, int limit)
+    {
+        if (after >= long.MaxValue - 1)
+            return []; // The next number would overflow.
+        try
+        {
+            return await ReadJournalAsync(key, after, limit).ConfigureAwait(false);
+        }
+        catch (Exception cause)
+        {
+            if (_reportedErrors.Count < ReportedErrorsMax && _reportedErrors.TryAdd(cause.Message, 0))
+                _reportError(cause.Message);
+            throw;
+        }
+    }
+
+    /// <inheritdoc cref="StreamRewind.FindAsync" path="/summary" />
+    /// <exception cref="HostException">The database is unavailable.</exception>
+    public Task<long> FindLastCommonEventAsync(string key, long after, long at, StreamBounds bounds) =>
+        StreamRewind.FindAsync(after, at, bounds, async seq =>
+        {
+            var page = await PageAsync(key, seq - 1, 1, seq).ConfigureAwait(false)
+                ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
+            return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
+        });
+
+    /// <summary>Reads a page like <see cref="ReadAsync"/>, but an override may take the events from memory.</summary>
+    /// <param name="key">The entity's key.</param>
+    /// <param name="after">The sequence number before the first event.</param>
+    /// <param name="limit">The maximum number of events.</param>
+    /// <param name="head">
+    /// The newest event that the entity has reported to the reader. A short page must not end before it.
+    /// </param>
+    public virtual Task<IReadOnlyList<TItem>?> PageAsync(string key, long after, int limit, long head) =>
+        ReadAsync(key, after, limit);
+
+    /// <summary>Asks the entity for the bounds of its whole event stream.</summary>
+    /// <exception cref="HostException">There was no reply.</exception>
+    public abstract Task<StreamBounds> BoundsAsync(string key);
+
+    public void Forget(EntityFanout<TItem> fanout) => Fanouts.TryRemove(KeyValuePair.Create(fanout.Key, fanout));
+
+    public virtual void Dispose()
+    {
+        Subscriptions.CommitsLost -= InvalidateAll;
+        _timer.Dispose();
+    }
+
+    protected abstract Task<IReadOnlyList<TItem>?> ReadJournalAsync(string key, long after, int limit);
+
+    protected virtual EntityFanout<TItem> NewFanout(string key) => new(key, this, new EventWindow<TItem>());
+
+    protected virtual void Tick()
+    {
+        var count = Fanouts.Count;
+        foreach (var (_, fanout) in Fanouts)
+            fanout.Tick(count);
+    }
+
+    private void InvalidateAll()
+    {
+        foreach (var (_, fanout) in Fanouts)
+        {
+            Forget(fanout);
+            fanout.Invalidate();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+namespace ActorCluster.Files;
+
+/// <summary>
+/// A difference between the locations at which the nodes and the CLI have a file store. It means that the CLI may have
+/// been given an outdated copy of the store.
+/// </summary>
+/// <param name="Store">The store's name.</param>
+/// <param name="ClusterLocation">
+/// The location that the nodes recorded, or null if only nodes of 0.3.0 have used the store.
+/// </param>
+/// <param name="ToolLocation">The location that the CLI was given.</param>
+internal sealed record LocationMismatch(string Store, string? ClusterLocation, string ToolLocation)
+{
+    public string Text =>
+        ClusterLocation is null
+            ? $"No node of 0.4.0 or newer has recorded where the store '{Store}' is, "
+                + $"so the tool cannot tell whether {ToolLocation} is an old copy."
+            : $"The cluster has the store '{Store}' at {ClusterLocation}, and the tool at {ToolLocation}. "
+                + "Unless that is another way to the same files, it is an old copy: correct --files.";
+
+    /// <summary>
+    /// The warning after a restore with adoption, where the nodes may be meant to use a copy of the store.
+    /// </summary>
+    public string AfterAdoption =>
+        (
+            ClusterLocation is null
+                ? $"The backup does not say where its nodes had the store '{Store}'. "
+                : $"The backup's nodes had the store '{Store}' at {ClusterLocation}. "
+        )
+        + $"If {ToolLocation} is a copy, the original is not adopted, and no erasure reaches it. "
+        + "Then start the nodes with the copy, and delete the original once it is retired. "
+        + "Or start them with the original, and run files adopt and files put-back with that.";
+}

@@ -1,0 +1,18 @@
+using ActorCluster.Entities;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The dependencies that all room actors on a node share.</summary>
+/// <param name="Journal">Reads the rooms' events and tables.</param>
+/// <param name="Retention">How long their history is kept.</param>
+internal sealed record RoomActorSetup(RoomJournal Journal, EventRetention Retention)
+{
+    /// <summary>
+    /// The dependencies that rooms share with all other entities. The default sends no batches, and replies to each
+    /// caller directly.
+    /// </summary>
+    public EntitySetup Entities { get; init; } = new(Journal, new BatchSender(), TimeProvider.System);
+
+    /// <summary>Called with each user whose list of rooms has changed other than by their own command.</summary>
+    public Action<string> NotifyRoomsChanged { get; init; } = static _ => { };
+}

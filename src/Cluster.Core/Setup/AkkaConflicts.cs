@@ -1,0 +1,66 @@
+using ActorCluster.Lifecycle;
+using ActorCluster.Sharding;
+using Akka.Actor;
+using Akka.Cluster.Sharding;
+using Akka.Cluster.Tools.Singleton;
+using Akka.Configuration;
+using Akka.Configuration.Hocon;
+using Akka.Hosting;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>
+/// Resolves conflicts with the application's other Akka.Hosting calls, so that a node works whatever comes before or
+/// after it in <c>AddAkka</c>.
+/// </summary>
+internal static class AkkaConflicts
+{
+    private const string SeedNodes = OwnClusterFeature.SeedNodes;
+
+    /// <summary>
+    /// Overrides the conflicting settings, and returns warnings. Call it when the node is added, and again after the
+    /// application's last call.
+    /// </summary>
+    public static IEnumerable<string> Resolve(AkkaConfigurationBuilder akka)
+    {
+        // WithRemoting selects the remote provider, which takes precedence over the cluster provider in our HOCON.
+        if (akka.ActorRefProvider is not { HasValue: true, Value: ProviderSelection.Custom })
+            akka.WithActorRefProvider(ProviderSelection.Cluster.Instance);
+        var present = akka.Configuration.GetOrElse(Config.Empty);
+        if (HiddenShardingSettings(present) is { Length: > 0 } overrides)
+            akka.AddHocon(overrides, HoconAddMode.Prepend);
+        if (!present.HasPath(SeedNodes) || present.GetStringList(SeedNodes).Count == 0)
+            return [];
+        akka.AddHocon($"{SeedNodes} = []", HoconAddMode.Prepend);
+        return
+        [
+            $"{SeedNodes} is ignored: nodes find each other through the database, "
+                + "and a first seed node would form a second cluster. Remove it.",
+        ];
+    }
+
+    /// <summary>
+    /// Returns HOCON with our sharding value for each key that has Akka's default value. <c>WithClustering</c> and
+    /// similar calls add Akka's reference settings, which hide ours if they come first.
+    /// </summary>
+    private static string HiddenShardingSettings(Config present)
+    {
+        if (!present.HasPath("akka.cluster.sharding.guardian-name"))
+            return ""; // Only the reference settings have this key, so they were not added.
+        var akkaDefaults = ClusterSharding.DefaultConfig().WithFallback(ClusterSingleton.DefaultConfig());
+        return string.Join(
+            '\n',
+            from key in KeysOf(ShardRegions.Tuning.Root, "")
+            where
+                present.HasPath(key)
+                && akkaDefaults.HasPath(key)
+                && present.GetString(key) == akkaDefaults.GetString(key)
+            select $"{key} = \"{ShardRegions.Tuning.GetString(key)}\""
+        );
+    }
+
+    private static IEnumerable<string> KeysOf(HoconValue value, string path) =>
+        value.IsObject()
+            ? value.GetObject().Items.SelectMany(item => KeysOf(item.Value, $"{path}.{item.Key}"))
+            : [path[1..]];
+}

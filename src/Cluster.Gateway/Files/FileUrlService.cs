@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>
+/// Issues and serves the URLs of uploads and downloads. The token in a URL identifies the user, so cookies are ignored
+/// and a page of another origin cannot exploit them.
+/// </summary>
+internal sealed class FileUrlService(
+    IChatHost host,
+    IRoomFiles files,
+    Func<ImmutableArray<string>> secrets,
+    TimeProvider time
+) : IDisposable
+{
+    private readonly TokenSeal _seal = FilePass.CreateSeal(secrets);
+
+    public FileTransfers Transfers { get; } = new(files, time);
+
+    public long BytesMax => files.BytesMax;
+
+    /// <summary>Returns the token that forms the last segment of a file's URL.</summary>
+    public string Issue(FilePass pass) => pass.Issue(_seal, time.GetUtcNow());
+
+    public void Dispose() => Transfers.Dispose();
+
+    /// <summary>
+    /// Returns a file that the user may download. Returns null both if the file does not exist and if the user may not
+    /// read it, so that clients cannot tell which.
+    /// </summary>
+    /// <exception cref="HostException">The database is unavailable.</exception>
+    public async Task<RoomFile?> FindAsync(RoomAccess access, string room, string id) =>
+        access.IsMember
+        && RoomFile.IsId(id)
+        && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message)
+        && access.Covers(message)
+            ? file
+            : null;
+
+    public async Task ServeAsync(HttpContext context, string token)
+    {
+        var headers = context.Response.Headers;
+        FileTransfers.SetSecurityHeaders(headers);
+
+        // A page may be connected to a different node than the one that served it.
+        headers.AccessControlAllowOrigin = "*";
+        headers.AccessControlExposeHeaders = "Accept-Ranges, Content-Range, ETag";
+        headers.CacheControl = "private";
+        if (HttpMethods.IsOptions(context.Request.Method))
+        {
+            headers.AccessControlAllowMethods = "GET, HEAD, POST";
+            headers.AccessControlAllowHeaders = "Content-Type, Range, If-Range, If-Match, If-None-Match";
+            headers.AccessControlMaxAge = "7200";
+            context.Response.StatusCode = StatusCodes.Status204NoContent;
+            return;
+        }
+
+        if (await TransferAsync(context, token).ConfigureAwait(false) is not { } rejection)
+            return;
+        context.Response.StatusCode = rejection.Status;
+        if (rejection.Status == 503)
+            headers.RetryAfter = "1";
+        await context.Response.WriteAsJsonAsync(rejection, FileJson.Default.Rejection).ConfigureAwait(false);
+    }
+
+    private async Task<FileRejection?> TransferAsync(HttpContext context, string token)
+    {
+        var isUpload = HttpMethods.IsPost(context.Request.Method);
+        if (Transfers.IsStopping)
+            return new(503, "Unavailable", "This node is stopping; try again.", Retry: true);
+        if (
+            FilePass.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass
+            || (pass.Bytes > 0) != isUpload
+        )
+            return new(403, "BadToken", reason, Retry: true);
+        if (host.State != HostState.Serving)
+        {
+            var code = host.State == HostState.StoreUnavailable ? "StoreUnavailable" : "Unavailable";
+            return new(503, code, "This node cannot serve now; try again.", Retry: true);
+        }
+
+        try
+        {
+            var membership = await host.MembershipAsync(pass.Room, pass.User).ConfigureAwait(false);
+            if (isUpload)
+            {
+                return RoomAccess.MayUpload(pass.Room, pass.User, membership)
+                    ? await Transfers
+                        .UploadAsync(context, new FileUpload(pass.Room, pass.User, pass.File, pass.Bytes))
+                        .ConfigureAwait(false)
+                    : new(
+                        403,
+                        nameof(RoomRefusal.NotInRoom),
+                        $"You are not in {RoomKey.Describe(pass.Room)} any more."
+                    );
+            }
+
+            return await FindAsync(RoomAccess.Of(membership), pass.Room, pass.File).ConfigureAwait(false) is { } file
+                ? await Transfers.DownloadAsync(context, pass.User, file).ConfigureAwait(false)
+                : FileTransfers.NoSuchFile;
+        }
+        catch (HostException cause)
+        {
+            return FileRejection.From(cause);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+namespace ActorCluster.Common;
+
+/// <summary>
+/// The keys of the classic engine that have no effect in this one. They are still accepted, because existing
+/// applications and service files contain them.
+/// </summary>
+internal static class ClassicSettings
+{
+    private static readonly string[] s_keys =
+    [
+        "AllowPlaintext",
+        "Times",
+        "Node:ControlLink",
+        "Node:ExitWithin",
+        "Limits:Mailbox",
+        "Limits:FrameBytes",
+        "Retention:Logs",
+        "Retention:DownMembers",
+        "Downing:Unstable",
+        "Downing:BrokenEdges",
+        "Downing:Failsafe",
+    ];
+
+    /// <param name="key">A key relative to the section <c>Cluster</c>, such as <c>Node:ControlLink</c>.</param>
+    public static bool Contains(string key) => s_keys.Contains(key, StringComparer.OrdinalIgnoreCase);
+}

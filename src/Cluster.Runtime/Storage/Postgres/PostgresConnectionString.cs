@@ -1,0 +1,200 @@
+using System.Text.RegularExpressions;
+using Npgsql;
+
+namespace ActorCluster.Storage;
+
+/// <summary>
+/// Parses a connection string in Npgsql's format, or in one of libpq's two: a URL, or <c>key=value</c> pairs separated
+/// by spaces.
+/// </summary>
+/// <remarks>No message quotes the text or a value in it, since any part may be a password.</remarks>
+internal static partial class PostgresConnectionString
+{
+    /// <summary>The parameters of libpq that have a counterpart in Npgsql.</summary>
+    private static readonly Dictionary<string, string> s_keys = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["host"] = "Host",
+        ["hostaddr"] = "Host",
+        ["port"] = "Port",
+        ["user"] = "Username",
+        ["password"] = "Password",
+        ["dbname"] = "Database",
+        ["passfile"] = "Passfile",
+        ["options"] = "Options",
+        ["connect_timeout"] = "Timeout",
+        ["application_name"] = "Application Name",
+        ["sslmode"] = "SSL Mode",
+        ["sslcert"] = "SSL Certificate",
+        ["sslkey"] = "SSL Key",
+        ["sslpassword"] = "SSL Password",
+        ["sslrootcert"] = "Root Certificate",
+        ["sslnegotiation"] = "SSL Negotiation",
+        ["channel_binding"] = "Channel Binding",
+        ["gssencmode"] = "GSS Encryption Mode",
+        ["target_session_attrs"] = "Target Session Attributes",
+        ["search_path"] = "Search Path",
+        ["schema"] = "Search Path",
+        ["currentSchema"] = "Search Path",
+    };
+
+    public static bool IsUrl(string text) => Scheme().IsMatch(text);
+
+    /// <exception cref="FormatException">The text is invalid; the message says why.</exception>
+    public static NpgsqlConnectionStringBuilder Parse(string text)
+    {
+        try
+        {
+            var builder =
+                IsUrl(text) ? FromPairs(PairsOfUrl(text))
+                : IsKeywordFormat(text) ? FromPairs(PairsOfKeywords(text))
+                : new NpgsqlConnectionStringBuilder(text);
+            if (string.IsNullOrEmpty(builder.Host))
+                throw new FormatException("it names no Host");
+            if (builder.RootCertificate == "system")
+                UseSystemCertificates(builder);
+            // Other parts of the text that were mistaken for the host would be logged, and may include the password.
+            if (Hosts(builder).Any(host => host.AsSpan().ContainsAny(PostgresHostName.IsSocket(host) ? "=;?" : "=@;?")))
+                throw new FormatException("its Host is not a host name");
+            return builder;
+        }
+        catch (Exception cause)
+            when (cause is ArgumentException or InvalidCastException or OverflowException or KeyNotFoundException)
+        {
+            var key = (cause as ArgumentException)?.ParamName;
+            throw new FormatException(
+                key is not null && new NpgsqlConnectionStringBuilder().ContainsKey(key)
+                    ? $"the value of {key} is not valid"
+                    : "it has an unknown keyword, or a value with ';' that is not in quotes"
+            );
+        }
+    }
+
+    private static string[] Hosts(NpgsqlConnectionStringBuilder builder) =>
+        (builder.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
+
+    /// <summary>
+    /// Applies libpq's <c>sslrootcert=system</c>. Npgsql uses the system's certificates when no file is named. As in
+    /// libpq, the setting implies full verification unless an SSL mode is given.
+    /// </summary>
+    private static void UseSystemCertificates(NpgsqlConnectionStringBuilder builder)
+    {
+        builder.RootCertificate = null;
+        if (!builder.ShouldSerialize("SSL Mode") && !Hosts(builder).All(PostgresHostName.IsSocket))
+            builder.SslMode = SslMode.VerifyFull;
+    }
+
+    /// <summary>
+    /// Whether the text has libpq's <c>key=value</c> format. Npgsql's format has a semicolon after its first value.
+    /// </summary>
+    private static bool IsKeywordFormat(string text)
+    {
+        if (Keyword().Match(text) is not { Success: true, Index: 0 } first)
+            return false;
+        if (!s_keys.ContainsKey(first.Groups["key"].Value) || first.Value.Contains(';', StringComparison.Ordinal))
+            return false;
+        return first.NextMatch() is { Success: true } second
+            ? second.Index == first.Length
+            : first.Length == text.Length;
+    }
+
+    private static IEnumerable<(string Key, string Value)> PairsOfKeywords(string text)
+    {
+        var matches = Keyword().Matches(text);
+        if (matches.Sum(match => match.Length) != text.Length)
+            throw new FormatException("a value with spaces is not in single quotes");
+        return matches.Select(match =>
+            (match.Groups["key"].Value, Regex.Replace(match.Groups["value"].Value, @"\\(.)", "$1"))
+        );
+    }
+
+    private static IEnumerable<(string Key, string Value)> PairsOfUrl(string text)
+    {
+        if (Url().Match(text) is not { Success: true } url)
+            throw new FormatException(
+                "it is not a valid URL; encode special characters in the password, as %2F for '/'"
+            );
+        var query = url.Groups["query"]
+            .Value.Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .Select(pair => pair.Split('=', 2))
+            .Select(pair => (Key: pair[0], Value: Uri.UnescapeDataString(pair.ElementAtOrDefault(1) ?? "")))
+            .ToList();
+        var host = Part("host");
+        var port = "";
+        // The port becomes a separate setting if it belongs to a socket, or to a host that a query parameter names.
+        if (
+            Port().Match(url.Groups["host"].Value) is { Success: true } singleHost
+            && (
+                PostgresHostName.IsSocket(host)
+                || singleHost.Groups["host"].Length == 0
+                || query.Exists(pair => pair.Key == "host")
+            )
+        )
+        {
+            host = Uri.UnescapeDataString(singleHost.Groups["host"].Value);
+            port = singleHost.Groups["port"].Value;
+        }
+        return
+        [
+            ("user", Part("user")),
+            ("password", Part("password")),
+            ("host", host),
+            ("port", port),
+            ("dbname", Part("dbname")),
+            .. query,
+        ];
+
+        string Part(string name) => Uri.UnescapeDataString(url.Groups[name].Value);
+    }
+
+    private static NpgsqlConnectionStringBuilder FromPairs(IEnumerable<(string Key, string Value)> pairs)
+    {
+        var builder = new NpgsqlConnectionStringBuilder();
+        string[] ports = [];
+        foreach (var (libpqKey, value) in pairs.Where(pair => pair.Value.Length > 0))
+        {
+            var key = s_keys.GetValueOrDefault(libpqKey)
+                ?? throw new FormatException($"it has a parameter other than {string.Join(", ", s_keys.Keys)}");
+            if (key == "Port" && value.Contains(',', StringComparison.Ordinal))
+                ports = value.Split(',');
+            else
+                builder[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
+        }
+
+        if (ports.Length > 0)
+            builder.Host = string.Join(',', Hosts(builder).Zip(ports, PostgresHostName.Join));
+        if (Hosts(builder).All(PostgresHostName.IsSocket))
+            builder.Remove("SSL Mode"); // libpq ignores it for a socket, where no server offers TLS.
+        if (
+            string.IsNullOrEmpty(builder.SearchPath)
+            && SearchPath().Match(builder.Options ?? "") is { Success: true } path
+        )
+            builder.SearchPath = path.Groups[1].Value;
+        return builder;
+    }
+
+    [GeneratedRegex("^postgres(ql)?://", RegexOptions.IgnoreCase)]
+    private static partial Regex Scheme();
+
+    [GeneratedRegex(
+        """
+            ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>[^/?]*) )? @ )?
+            (?<host> (?:
+                (?: (?: \[[0-9a-f:.]+ (?: %[\w.-]+ )? \] | [\w.%-]+ ) (?: :\d+ )? | :\d+ )
+                (?: ,(?!/) | (?=[/?]|$) )
+            )* )
+            (?: /(?<dbname>[^?@]*) )? (?: \?(?<query>.*) )? $
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace,
+        matchTimeoutMilliseconds: 1_000
+    )]
+    private static partial Regex Url();
+
+    [GeneratedRegex(@"(?<key>\w+)\s*=\s*(?:'(?<value>(?:\\.|[^'\\])*)'|(?<value>(?:\\.|[^\s'\\])(?:\\.|[^\s\\])*))\s*")]
+    private static partial Regex Keyword();
+
+    [GeneratedRegex(@"^(?<host>[^,]*):(?<port>\d+)$")]
+    private static partial Regex Port();
+
+    [GeneratedRegex(@"search_path=(\w+)(?:\s|$)")]
+    private static partial Regex SearchPath();
+}

@@ -1,0 +1,36 @@
+using ActorCluster.Gateway;
+using ActorCluster.Hosting;
+using ActorCluster.Sample.SignIn;
+using Akka.Hosting;
+
+namespace ActorCluster.Sample;
+
+/// <summary>
+/// Registers the <see cref="Beacon"/> controller if it is configured, and the operator routes, which require the admin
+/// role.
+/// </summary>
+internal static class OperatorSetup
+{
+    private const string OperatorsPolicy = "operators";
+
+    public static AkkaConfigurationBuilder WithBeacon(
+        this AkkaConfigurationBuilder akka,
+        IConfiguration configuration
+    ) => IsBeaconConfigured(configuration) ? akka.WithController<Beacon>() : akka;
+
+    public static void AddOperators(this IServiceCollection services) =>
+        services
+            .AddAuthorizationBuilder()
+            .AddPolicy(OperatorsPolicy, policy => policy.RequireRole(UserPrincipal.AdminRole));
+
+    public static void MapOperators(this WebApplication app)
+    {
+        app.UseAuthorization();
+        app.MapClusterDrain(OperatorsPolicy);
+        app.MapClusterSwitch(OperatorsPolicy);
+        app.MapClusterCentre(OperatorsPolicy);
+    }
+
+    private static bool IsBeaconConfigured(IConfiguration configuration) =>
+        configuration[Beacon.Key] is { Length: > 0 };
+}

@@ -1,9 +1,0 @@
-namespace ActorCluster.Sample.SignIn;
-
-/// <summary>The result of a sign-in or registration: either the account or the rejection.</summary>
-internal sealed record AccountAnswer(Account? Account, Rejection? Rejection)
-{
-    public static implicit operator AccountAnswer(Account account) => new(account, null);
-
-    public static implicit operator AccountAnswer(Rejection rejection) => new(null, rejection);
-}
