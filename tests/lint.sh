@@ -21,6 +21,7 @@ layout() { dotnet tool restore -v quiet >/dev/null && dotnet csharpier check .; 
 check "the layout and the order of usings; run: dotnet csharpier format ." layout
 check "the layout of promise/; run: dotnet format whitespace promise --folder" \
   dotnet format whitespace promise --folder --verify-no-changes
+check "the patches of tests/model-faults/ still apply" git apply --check --unidiff-zero tests/model-faults/*.patch
 
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

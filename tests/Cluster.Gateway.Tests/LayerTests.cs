@@ -23,6 +23,20 @@ public sealed partial class LayerTests
         .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),
     ];
 
+    /// <summary>
+    /// The order of the folders in Rooms. Those in one string may use each other; "" is Rooms itself.
+    /// </summary>
+    private static readonly string[] s_partsOfRooms =
+    [
+        "Model Commands Streams",
+        "Serialization",
+        "Storage Mentions",
+        "Calls",
+        "Subscriptions",
+        "Actors",
+        "",
+    ];
+
     private static readonly Lazy<Architecture> s_product = new(() =>
         new ArchLoader()
             .LoadAssemblies(
@@ -37,6 +51,15 @@ public sealed partial class LayerTests
     [Fact]
     public void No_type_uses_a_later_layer() =>
         Assert.Equal("", string.Join('\n', Violations(s_product.Value, LayersOfTheSources())));
+
+    [Fact]
+    public void No_part_of_the_rooms_uses_a_later_part()
+    {
+        var layers = LayersOfTheSources(PartOfRooms);
+
+        Assert.Equal(Enumerable.Range(0, s_partsOfRooms.Length), layers.Values.Distinct().Order());
+        Assert.Equal("", string.Join('\n', Violations(s_product.Value, layers)));
+    }
 
     [Fact]
     public void Every_type_has_a_layer()
@@ -95,7 +118,20 @@ public sealed partial class LayerTests
             ? layer
             : null;
 
-    private static Dictionary<string, int> LayersOfTheSources()
+    /// <summary>
+    /// Returns the position of a file in <see cref="s_partsOfRooms"/>; null for a file that has none.
+    /// </summary>
+    private static int? PartOfRooms(string[] path)
+    {
+        if (path is not ["Cluster.Core", "Rooms", .. var folders, var file] || Path.GetExtension(file) != ".cs")
+            return null;
+        return Array.FindIndex(s_partsOfRooms, part => part.Split(' ').Contains(folders.FirstOrDefault("")));
+    }
+
+    private static Dictionary<string, int> LayersOfTheSources() =>
+        LayersOfTheSources(path => Array.IndexOf(s_layers, $"{path[0]}/{path[1]}"));
+
+    private static Dictionary<string, int> LayersOfTheSources(Func<string[], int?> layerOfPath)
     {
         var layers = new Dictionary<string, int>();
         var sources = Path.Combine(Repository.Root, "src");
@@ -108,7 +144,9 @@ public sealed partial class LayerTests
                 var folders = Path.GetRelativePath(sources, file).Split(Path.DirectorySeparatorChar);
                 if (folders[1] is "bin" or "obj" || Path.GetExtension(file) is not (".cs" or ".proto"))
                     continue;
-                var (text, layer) = (File.ReadAllText(file), Array.IndexOf(s_layers, $"{folders[0]}/{folders[1]}"));
+                if (layerOfPath(folders) is not { } layer)
+                    continue;
+                var text = File.ReadAllText(file);
                 var space = Namespace().Match(text).Groups[1].Value;
                 if (file.EndsWith(".proto", StringComparison.Ordinal))
                     layers[space] = layer;
