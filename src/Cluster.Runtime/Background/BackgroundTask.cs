@@ -6,7 +6,7 @@ namespace ActorCluster.Background;
 /// </summary>
 /// <param name="Name">The task's name. It is shown to operators and is a tag of a metric, so it never changes.</param>
 /// <param name="Consequence">
-/// What goes wrong while it fails, as the first clause of a sentence: "Mentions are not stored".
+/// What goes wrong while the task fails, as the first clause of a sentence: "Mentions are not stored".
 /// </param>
 /// <param name="Period">The pause between two steps.</param>
 /// <param name="Step">
@@ -24,7 +24,7 @@ internal sealed record BackgroundTask(
     /// </summary>
     public Func<bool> ShouldRunHere { get; init; } = static () => true;
 
-    /// <summary>Whether the task must wait although the database is available.</summary>
+/// <summary>Whether the runner must skip the task's steps for now. During a database outage, it skips them anyway.</summary>
     public Func<bool> IsPaused { get; init; } = static () => false;
 
     /// <summary>
@@ -56,7 +56,9 @@ internal readonly record struct NextStep(TimeSpan? Pause, bool HasMore)
 {
     public static NextStep AfterPeriod => default;
 
+/// <summary>Runs the next step after the given pause.</summary>
     public static NextStep After(TimeSpan pause) => new(pause, HasMore: false);
 
+/// <summary>Runs the next step soon if more work is waiting, and otherwise after the task's period.</summary>
     public static NextStep SoonIf(bool hasMore) => new(null, hasMore);
 }

@@ -11,9 +11,7 @@ namespace ActorCluster.Background;
 
 /// <summary>The successes and failures of one background task on this node. Thread-safe.</summary>
 /// <remarks>
-/// During an <i>outage</i> the node's database heartbeat fails, which the node reports anyway. An error that looks like
-/// an outage is not logged at first. It is logged once it persists, because a timeout while the heartbeat works is this
-/// task's own failure.
+/// During a database outage the node's database heartbeat fails, and the node itself reports that. So a task's error that looks like an outage, such as a timeout, is not logged at first. If the error persists while the heartbeat works, the problem is this task's own, and it is logged.
 /// </remarks>
 internal sealed partial class TaskHealth(string name, string consequence, NodeState node, ILogger log)
 {
@@ -38,7 +36,7 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     public Func<bool> ShouldRunHere { get; init; } = static () => true;
 
     /// <summary>
-    /// How long all steps have been failing, or the current one has been hanging; zero while the task works.
+/// How long the task has been failing without a success, or how long its hanging step has run; zero while the task works.
     /// </summary>
     public TimeSpan FailingFor
     {

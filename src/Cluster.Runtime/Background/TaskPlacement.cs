@@ -17,7 +17,7 @@ internal static class TaskPlacement
     /// </summary>
     /// <param name="candidates">The candidates, in order of preference.</param>
     /// <param name="allKnowDrains">
-    /// False while a node of 0.3.0 or older runs, because that node always chooses the first candidate.
+/// Whether all nodes announce <see cref="Capability"/>. Release 0.3.0 and older always choose the first candidate, even if it is draining. While such a node runs, the others must choose the same way.
     /// </param>
     public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allKnowDrains)
     {
@@ -44,8 +44,7 @@ internal static class TaskPlacement
         member is not null && member.Id == node.Membership?.Self.Id;
 
     /// <summary>
-    /// Whether this node takes part in work that all nodes share. It does unless it is draining while another member
-    /// with the required roles is not.
+/// Whether this node takes part in work that all nodes share. Only a draining node or a front end stays out of that work, and only while another member with the required roles takes part.
     /// </summary>
     /// <param name="node">This node.</param>
     /// <param name="roles">The Akka.Cluster roles that the work requires. Null entries are ignored.</param>

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorCluster.Common;
 
 /// <summary>
-/// The operating system as a value. Rules take it as an argument, so that each branch can be tested anywhere.
+/// The current operating system as a value. Code that depends on the system takes this value as an argument, so that a test can run the branch of any system on any machine.
 /// </summary>
 internal static class CurrentSystem
 {

@@ -11,7 +11,7 @@ namespace ActorCluster.Controllers;
 /// Runs one controller on this node. It carries out the steps that <see cref="ControllerRule"/> decides: it takes,
 /// renews and releases the controller's row, and starts and stops its work.
 /// </summary>
-/// <remarks>Not thread-safe.</remarks>
+/// <remarks>Not thread-safe. A term is one run of the controller on one node.</remarks>
 internal sealed class ControllerRunner(
     ControllerSetup setup,
     ControllerTimes times,
@@ -172,7 +172,7 @@ internal sealed class ControllerRunner(
 
     private async Task<bool> TakeAsync(ControllerRow row, MembershipSnapshot snapshot)
     {
-        // The term counts from before the call, because no other node's wait can have begun earlier than that.
+// The term's duration counts from before the database call. Other nodes count from when they read the changed row, which is later, so the term expires here before they consider the row free.
         var requestedAt = Now;
         var token = row.NextToken(store.Timeline);
         if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false))

@@ -9,8 +9,7 @@ namespace ActorCluster.Controllers;
 /// the first wins.
 /// </summary>
 /// <remarks>
-/// Thread-safe. It has its own connection, because membership decisions may take seconds. In the SQL, <c>life</c> is an
-/// incarnation's id, and the state <c>'In'</c> means that it is up.
+/// Thread-safe. It does not share the membership table's connection, on which a call may take seconds. In the SQL, <c>life</c> is an incarnation's id, <c>wanted</c> is the target node of a move request, and the state <c>'In'</c> means that an incarnation is up.
 /// </remarks>
 internal sealed class ControllerStore : IAsyncDisposable
 {
@@ -32,8 +31,7 @@ internal sealed class ControllerStore : IAsyncDisposable
     }
 
     /// <summary>
-    /// The timeline of the database that replied last; empty if the database does not report one. It changes when a
-    /// standby is promoted. That breaks every connection, so it is read once for each.
+/// The timeline of the database that replied last; empty if the database does not report one. The timeline changes when a standby is promoted. A promotion breaks every connection, so it is enough to read the timeline once per connection.
     /// </summary>
     public string Timeline { get; private set; } = "";
 

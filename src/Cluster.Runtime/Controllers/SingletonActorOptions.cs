@@ -9,8 +9,7 @@ namespace ActorCluster.Controller;
 public sealed class SingletonActorOptions
 {
     /// <summary>
-    /// The names of the nodes that may run it, separated by commas, the preferred one first. Empty, the default, allows
-    /// all.
+/// The names of the nodes that may run the actor, separated by commas, the preferred one first. Empty, the default, allows all nodes.
     /// </summary>
     public string Hosts { get; set; } = "";
 
@@ -24,8 +23,7 @@ public sealed class SingletonActorOptions
     public int BufferSize { get; set; } = 1_000;
 
     /// <summary>
-    /// Sent to the actor in a graceful hand-over, after all messages that were delivered to it; it must then stop. The
-    /// default is <see cref="PoisonPill"/>. An actor whose term could not be renewed is stopped without it.
+/// The message that the actor receives in a graceful hand-over, after all other messages that were delivered to it. The actor must then stop. The default is <see cref="PoisonPill"/>. If the node could not renew its right to run the actor in the database, the actor is stopped without this message.
     /// </summary>
     public object TerminationMessage { get; set; } = PoisonPill.Instance;
 }

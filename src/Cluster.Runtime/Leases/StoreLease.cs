@@ -25,7 +25,8 @@ public sealed class StoreLease : Lease
         }
         """;
 
-    private const int NameMax = 500; // An entry of a PostgreSQL index has at most 2,700 bytes.
+/// <summary>The maximum length of a name in UTF-16 code units. An entry of a PostgreSQL index has at most 2,700 bytes.</summary>
+private const int NameMax = 500;
 
     private readonly LeaseRenewer _renewer;
 

@@ -9,8 +9,7 @@ using Microsoft.Extensions.Configuration;
 namespace ActorCluster.Lifecycle;
 
 /// <summary>
-/// A node, which is the list of features of one actor system. A host has one node incarnation; to rejoin, the
-/// application builds another host.
+/// The ActorCluster node of one actor system: its state, and the list of its features (see <see cref="NodeFeature"/>). A .NET host runs the node only once. To rejoin the cluster, the application builds another host.
 /// </summary>
 internal sealed class ClusterNode
 {

@@ -115,8 +115,7 @@ internal sealed class NodeStages
         }
         catch (Exception cause) when (!_node.OwnsCluster)
         {
-            // No caller awaits this start. A member without its regions would block the shard coordinators of all
-            // others.
+// In a cluster that the application runs, no caller awaits this start, so the error must stop the application here. A member that stayed without its shard regions would block the shard coordinators for all other members.
             if (IsApplicationStopping || _node.IsStopping)
                 return;
             _context!.Log.NodeLoopFailed(cause);
@@ -208,8 +207,7 @@ internal sealed class NodeStages
 
     /// <summary>
     /// Runs the readiness probes. Clients are admitted only after every region has replied, because the first call is
-    /// the slowest, and a region may have no coordinator.
-    /// </summary>
+/// Runs the readiness probes. Clients are admitted only after every shard region has replied to a probe. The first call to a region is the slowest, and it gets no reply at all while the region has no shard coordinator.
     /// <returns>False if the probe has timed out, so that this node must restart.</returns>
     private async Task<bool> ProbeAsync(NodeContext context, MembershipAgent membership)
     {
@@ -272,7 +270,7 @@ internal sealed class NodeStages
         var shutdown = CoordinatedShutdown.Get(system);
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorcluster-stop-serving", async () =>
         {
-            // Another member may tell this node that it is down before it has read its row.
+// Akka.Cluster's gossip may tell this node that it is down before the node has read that in the membership table.
             if (_node.End is null && shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
                 EndWith(new NodeEnd(ExitCodes.Down, "other members downed it while it was running", Restarts: true));
             await StopServingAsync().ConfigureAwait(false);
@@ -313,8 +311,7 @@ internal sealed class NodeStages
     }
 
     /// <summary>
-    /// Stops the node when its incarnation ends. A downed node stops at once, never gracefully, because its rooms
-    /// already run elsewhere.
+/// Stops the node when its incarnation ends. A downed node stops at once, without a graceful hand-over, because the other nodes already take over its rooms.
     /// </summary>
     private async Task EndWithTheIncarnationAsync(ActorSystem system, MembershipAgent membership)
     {

@@ -5,12 +5,11 @@ namespace ActorCluster.Lifecycle;
 
 /// <summary>
 /// Starts the web server before the actor system, so that health checks are answered while the node waits for its
-/// database or for others.
+/// database or for other nodes.
 /// </summary>
 /// <remarks>
 /// ASP.NET Core registers its server last, when the host is built, and offers no way to move it. Starting all services
-/// concurrently would break those that rely on their order. So the host's own list, which the container caches, is
-/// reordered for the start, and put back for the stop.
+/// concurrently would break those that rely on their order. So this class reorders the host's array of hosted services in place, which works because the container caches that array. It restores the order after the start, so that the services stop in the usual order.
 /// </remarks>
 internal sealed class WebServerFirst(IServiceProvider services) : HostLifecycle
 {

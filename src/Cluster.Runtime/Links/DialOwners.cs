@@ -5,13 +5,10 @@ using Akka.Remote;
 namespace ActorCluster.Links;
 
 /// <summary>
-/// Detects when the Akka.Remote actor that requested an outbound link (the link's owner) has stopped. Akka.Remote does
-/// not tell the transport. A link that is established after that would exchange heartbeats forever without a reader,
-/// and the other node would read from no other link.
+/// Detects when the Akka.Remote actor that requested an outbound link (the link's owner) has stopped, because Akka.Remote does not tell the transport. A link that is established after its owner has stopped would exchange heartbeats forever, while no actor reads its messages. The other node would keep using that link, and read from no other.
 /// </summary>
 /// <remarks>
-/// Thread-safe. It has no mailbox, because the notification that one owner has stopped must not arrive after the next
-/// owner has dialled.
+/// Thread-safe. It handles Akka.Remote's events on the publisher's thread instead of through a mailbox. A queued event that one owner has stopped could arrive after the next owner has dialled, and would be mistaken for the end of that next owner.
 /// </remarks>
 internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
 {

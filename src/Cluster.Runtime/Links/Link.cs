@@ -27,7 +27,7 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     private long _lastReceivedAt = Environment.TickCount64;
 
     /// <summary>
-    /// Whether this node has opened the link. Only Akka.Remote knows which node an inbound link belongs to.
+/// Whether this node has opened the link. Only then does the remote address identify the peer: for an inbound link, it is just the socket's source address.
     /// </summary>
     public bool IsOutbound { get; init; }
 
@@ -116,7 +116,10 @@ internal sealed class Link(Connection connection, Address local, Address remote)
         catch (Exception cause) when (cause is TimeoutException || Connection.IsConnectionFailure(cause))
         {
             if (cause is InvalidDataException)
-                warn($"The link with {RemoteAddress} is closed: {cause.Message}. Give all nodes the same value.");
+warn(
+$"The link with {RemoteAddress} is closed: {cause.Message}. "
++ "Give all nodes the same maximum-frame-size."
+);
         }
         finally
         {

@@ -111,7 +111,7 @@ internal sealed class LinkTransport : Transport
                 if (_handshakeSlots.CurrentCount == 0)
                     Warn(
                         $"{HandshakesMax} connections to this node's link port have not authenticated, "
-                            + "and members wait behind them. Let only other nodes reach the port."
++ "and connections from other nodes must wait. Let only cluster nodes reach the port."
                     );
                 // This wait needs no token: a stop ends all handshakes, which releases their slots.
                 await _handshakeSlots.WaitAsync().ConfigureAwait(false);
@@ -156,7 +156,8 @@ internal sealed class LinkTransport : Transport
         {
             if (cause is AuthenticationException)
                 Warn(
-                    $"A link from {from.Address} is refused; if that is a node, compare Cluster:Secret. {cause.Message}"
+$"A link from {from.Address} is refused; if that is a node, "
++ $"check that it has the same Cluster:Secret as this one. {cause.Message}"
                 );
         }
 

@@ -2,7 +2,8 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Membership;
 
-/// <summary>How long a node waits before it considers others failed. Tests shorten these times.</summary>
+/// <summary>How long a node waits before it considers other nodes failed, and the intervals of its periodic checks. Tests shorten these times.</summary>
+/// <remarks>A heartbeat here is the database heartbeat, which each node writes once a second. Each node also holds a lock while it runs, so a free lock proves a crash.</remarks>
 internal sealed record NodeTimes
 {
     /// <summary>The times for the default options on SQLite.</summary>
@@ -31,7 +32,7 @@ internal sealed record NodeTimes
     /// <summary>The time that the failure detector needs to detect a network partition.</summary>
     public required TimeSpan UnreachableAfter { get; init; }
 
-    /// <summary>The time from the detection until the first side acts.</summary>
+/// <summary>The time from the detection of a network partition until the first side may down the others.</summary>
     public required TimeSpan StableAfter { get; init; }
 
     /// <summary>

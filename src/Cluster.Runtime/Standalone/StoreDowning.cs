@@ -136,7 +136,7 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 )
                 .Select(m => m.UniqueAddress)
                 .ToList();
-            // Nothing fences the actors of a plain system, and the unreachable nodes may still reach the database.
+// The unreachable nodes may still reach the database, and down this member without its knowledge. In a plain actor system, nothing would then keep its actors from running beside their replacements, so it stops itself.
             if (
                 unreachable.Count > 0
                 && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter

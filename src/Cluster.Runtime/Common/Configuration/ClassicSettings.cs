@@ -1,8 +1,7 @@
 namespace ActorCluster.Common;
 
 /// <summary>
-/// The keys of the classic engine that have no effect in this one. They are still accepted, because existing
-/// applications and service files contain them.
+/// The setting keys of the classic engine, ActorCluster's earlier implementation, that have no effect in the current one. They are still accepted, because existing applications and service files contain them.
 /// </summary>
 internal static class ClassicSettings
 {

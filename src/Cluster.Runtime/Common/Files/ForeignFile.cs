@@ -6,7 +6,7 @@ namespace ActorCluster.Common;
 
 /// <summary>
 /// The text of a settings file that another program or an editor has written, in an unknown encoding. The encoding is
-/// detected from the bytes, because editors change it without updating its declaration.
+/// detected from the bytes, because an editor may save a file in another encoding than the file declares, as in an XML header.
 /// </summary>
 internal sealed partial record ForeignFile(string Path, string Text)
 {
@@ -66,7 +66,7 @@ internal sealed partial record ForeignFile(string Path, string Text)
     }
 
     /// <summary>
-    /// Whether all lines except comments are valid UTF-8. A comment may have been added in another editor.
+/// Whether all lines except comments are valid UTF-8. Comments are ignored, because one may have been added with an editor that uses another encoding.
     /// </summary>
     private static bool IsUtf8(byte[] bytes) =>
         Encoding

@@ -4,8 +4,7 @@ namespace ActorCluster.Common;
 internal static class SharedFile
 {
     /// <summary>
-    /// Reads the file without blocking or being blocked. On Windows, <see cref="File.ReadAllText(string)"/> would fail
-    /// until the process that renames the file has closed it.
+/// Reads the file while other processes may write, rename or delete it. On Windows, <see cref="File.ReadAllText(string)"/> would fail until the process that renames the file has closed it.
     /// </summary>
     public static string ReadAllText(string path)
     {

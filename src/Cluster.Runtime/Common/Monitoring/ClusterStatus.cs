@@ -19,7 +19,7 @@ namespace ActorCluster.Hosting;
 /// <param name="View">The version of the member list, which grows when a node joins or goes down.</param>
 /// <param name="Members">The running nodes and those that went down recently, ordered by incarnation number.</param>
 /// <param name="Shards">How many shards of each entity type each node owns.</param>
-/// <param name="Singletons">Which node holds each controller.</param>
+/// <param name="Singletons">Which node runs each controller, which is work that runs on one node at a time.</param>
 /// <param name="JoinBlockedBy">What this node waits for before it is up.</param>
 /// <param name="LastDecisions">
 /// The nodes that this incarnation has recently seen go down, with the reasons; the newest last.
@@ -27,7 +27,7 @@ namespace ActorCluster.Hosting;
 /// <param name="LastEnd">Why this node's incarnation has ended; null if it has not.</param>
 /// <param name="ActiveEntities">The number of entities in this node's memory.</param>
 /// <param name="UncommittedRows">Always 0; kept for compatibility.</param>
-/// <param name="Witnesses">This node's last probe of each witness in <c>Cluster:Downing:Witnesses</c>.</param>
+/// <param name="Witnesses">This node's last probe of each witness in <c>Cluster:Downing:Witnesses</c>. A witness is an external address that helps to resolve network partitions.</param>
 /// <param name="BrokenLinks">The members that this node reaches only through an intermediate node.</param>
 /// <param name="Settings">The settings that the cluster shares.</param>
 /// <param name="FailingTimers">Always 0; kept for compatibility.</param>
@@ -61,7 +61,7 @@ public sealed record ClusterStatus(
 )
 {
     /// <summary>
-    /// The problems that this node has found with itself, the database or the settings; faults come first.
+/// The problems that this node has found with itself, the database or the settings. Violated guarantees (<see cref="Finding.IsFault"/>) come before warnings.
     /// </summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
@@ -97,7 +97,7 @@ public sealed record MemberStatusLine(
     public DateTimeOffset? EmptyBy { get; init; }
 }
 
-/// <summary>The holder of a controller.</summary>
+/// <summary>Which node holds a controller, which is work that runs on one node of the cluster at a time.</summary>
 /// <param name="Name">The controller's name.</param>
 /// <param name="Holder">The name of the node that holds it; empty while no node does.</param>
 /// <param name="Term">The fencing token, which grows with each holder; 0 before the first.</param>

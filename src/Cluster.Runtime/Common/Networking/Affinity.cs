@@ -1,6 +1,6 @@
 namespace ActorCluster.Hosting;
 
-/// <summary>How the host list that a client receives is ordered.</summary>
+/// <summary>The order of the list of nodes that a client receives, and that it uses to reconnect when its node fails.</summary>
 public enum Affinity
 {
     /// <summary>

@@ -1,12 +1,12 @@
 namespace ActorCluster.Membership;
 
-/// <summary>Why an incarnation may be downed.</summary>
+/// <summary>Why an incarnation, which is one run of a node, may be downed.</summary>
 internal enum DownReason
 {
-    /// <summary>Its process has ended: its lock could be taken.</summary>
+/// <summary>Its process has ended: another node could take the lock that the process holds while it runs.</summary>
     Crashed,
 
-    /// <summary>It has written no heartbeat for a long time, while the deciding node wrote all of its own.</summary>
+/// <summary>It has written no database heartbeat for a long time, while the deciding node could reach the database throughout.</summary>
     Silent,
 
     /// <summary>

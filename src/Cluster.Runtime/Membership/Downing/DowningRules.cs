@@ -6,7 +6,7 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Membership;
 
 /// <summary>The rules by which a node resolves a network partition.</summary>
-/// <param name="Resolver">Determines how long a side waits before it downs the others.</param>
+/// <param name="Resolver">Determines how long a side of the partition waits before it downs the nodes that it cannot reach. The first side to do so survives.</param>
 /// <param name="Role">The role of the voters; empty if all members vote.</param>
 internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = "")
 {
@@ -16,8 +16,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
-    /// Selects the member that survives if only its link to one other member fails, and the resolver favours neither;
-    /// null for no preference.
+/// Selects the <i>spared</i> member. If only the link between two members fails, and the resolver lets both act first, the spared one survives. Null for no preference.
     /// </summary>
     public Func<Incarnation, bool>? IsSpared { get; init; }
 
@@ -80,7 +79,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         TimeSpan partitionedFor
     )
     {
-        // The unreachable node is not a member yet, so it cannot compete.
+// All members are reachable, so the unreachable node is still joining. It cannot down any member, so there is no other side to wait for.
         if (members.All(isReachable))
             return Side.First;
         var allVote = !members.Any(m => m.Has(Role));
@@ -93,8 +92,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         if (IsSpared is null || members.Count < 3)
             return wait;
         var wouldDownSpared = wait == Side.First && members.Any(m => !isReachable(m) && IsSpared(m));
-        // All later sides are delayed too. Otherwise a node with several failed links would act before the nodes that
-        // spare it.
+// A side that would down the spared member waits longer. All sides that do not act first are delayed by as much. Otherwise a spared member with several failed links could act before the others, which have delayed for its sake.
         return wait == Side.First && !wouldDownSpared ? wait : wait + SparedFor;
     }
 

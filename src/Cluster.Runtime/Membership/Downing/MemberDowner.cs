@@ -37,7 +37,7 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
                 _quarantined.Remove(incarnation.Id);
                 continue;
             }
-            // A member that Akka.Cluster has downed has read its row, or another node has waited for it.
+// A member that is already down in Akka.Cluster needs no grace period: either it has read its row and downed itself, or another node has downed it after the grace period.
             if (member.Status != MemberStatus.Down && !IsGracePeriodOver(incarnation, now))
             {
                 isAnyInGracePeriod = true;
@@ -55,7 +55,7 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
 
     /// <summary>Downs members that have no row, and returns their addresses.</summary>
     /// <param name="members">
-    /// The members from before the table was read, because a node registers before it joins.
+/// The members of Akka.Cluster as of before the table was read. A node writes its row before it joins, so each of these members must have a row in the snapshot, while a later member might not.
     /// </param>
     /// <param name="snapshot">The membership table.</param>
     public List<Address> DownUnregistered(IEnumerable<Member> members, MembershipSnapshot snapshot)

@@ -5,10 +5,10 @@ using Akka.Actor;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Asks members whether their database has this node's row. If not, this node runs on a copy. Thread-safe.
+/// Asks members whether their database has this node's row. If it does not, this node runs on a copy of the cluster's database. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Nodes of 0.2.0 do not reply. A node joins them only if their heartbeats arrive in its own database.
+/// Release 0.2.0 does not have this check, so its nodes never reply. A starting node joins such members only if it sees their heartbeats in its own database.
 /// </remarks>
 internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
 {
@@ -26,8 +26,7 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
         system.ActorOf(Props.Create(() => new Responder(read)), ActorName);
 
     /// <summary>
-    /// Returns true once the member has replied that it does not know this node. It never blocks: it starts a query if
-    /// none is running or has succeeded.
+/// Returns true once the member has replied that its database lacks this node's row. It never blocks: it starts a query at the first call, and again after a query has failed.
     /// </summary>
     public bool IsUnknownTo(Incarnation member)
     {

@@ -22,8 +22,7 @@ namespace ActorCluster.Membership;
 internal static class NodeSchema
 {
     /// <summary>
-    /// Stays 1 while older releases may share the database, because they reject a higher version. Changes are
-    /// migrations.
+/// The schema version in <c>ac_cluster</c>. It stays 1 while older releases may share the database, because they reject a higher version. Change the schema by adding a <see cref="Migration"/> instead.
     /// </summary>
     public const int Version = 1;
 

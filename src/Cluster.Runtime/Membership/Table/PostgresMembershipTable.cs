@@ -4,8 +4,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// On PostgreSQL, an incarnation holds an advisory lock on its connection. The server releases it when the process or
-/// its machine is gone.
+/// The membership table on PostgreSQL. Each incarnation (one run of a node) holds an advisory lock on its connection. The server releases the lock when the process or its machine is gone, which lets other nodes detect a crash.
 /// </summary>
 internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes times) : MembershipTable(store)
 {
@@ -13,6 +12,7 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     private bool _holdsLock;
     private bool _knowsTimeline;
 
+/// <summary>Whether an incarnation holds its lock, in any database of the server or only in the session's.</summary>
     public static async Task<bool> IsLockedAsync(StoreSession db, long incarnationId, bool inAnyDatabase = true)
     {
         const string CountLocks =

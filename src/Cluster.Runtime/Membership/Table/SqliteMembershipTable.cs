@@ -6,8 +6,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// On SQLite, an incarnation locks a file beside the database, and the kernel releases the lock when the process ends.
-/// The heartbeat is a file too, so that writers of messages cannot delay it.
+/// The membership table on SQLite. Each incarnation (one run of a node) locks a file beside the database. The kernel releases the lock when the process ends, which lets other nodes detect a crash. The heartbeat is written to a file too, so that it never waits for SQLite's write lock.
 /// </summary>
 internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTable(store)
 {
@@ -22,8 +21,7 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     private long _heartbeat;
 
     /// <summary>
-    /// The folder of the locks and heartbeats. Symbolic links are resolved: otherwise a node that uses one would not
-    /// find the others' locks, and would conclude that they have crashed.
+/// Returns the folder of the lock and heartbeat files. A symbolic link to the database is resolved. Otherwise a node that opens the database through the link would look in another folder, find no locks there, and conclude that the other nodes have crashed.
     /// </summary>
     public static string FolderOf(StoreAddress store)
     {
@@ -101,7 +99,7 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         {
             using var file = File.OpenHandle(HeartbeatFileOf(incarnationId), share: ShareWithAll);
             Span<byte> bytes = stackalloc byte[sizeof(long)];
-            // A short read means that it is being written, so its owner is running.
+// A short read means that the file is being written, so its owner is running. The value -1 differs from every real heartbeat, and so counts as a change.
             return RandomAccess.Read(file, bytes, 0) == sizeof(long)
                 ? BinaryPrimitives.ReadInt64LittleEndian(bytes)
                 : -1;

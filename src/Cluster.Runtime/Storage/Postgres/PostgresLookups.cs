@@ -11,14 +11,13 @@ namespace ActorCluster.Storage;
 internal sealed class PostgresLookups
 {
     /// <summary>
-    /// Forces a generic plan. That plan serves all parameter values, so it must not read all of a room's rows into a
-    /// bitmap. Both settings last only for the lookup.
+/// Forces a generic plan, which PostgreSQL reuses for all parameter values. Bitmap scans are disabled, because such a plan would collect all rows of a chat room, however large, to return a few. Both settings last only for the lookup.
     /// </summary>
     private const string PlannerSettings =
         "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), "
         + "set_config('enable_bitmapscan', 'off', true)";
 
-    /// <summary>The server processes whose plans were made after <see cref="_renewedAt"/>.</summary>
+/// <summary>The ids of the server processes that have discarded their plans since <see cref="_renewedAt"/>.</summary>
     private readonly HashSet<int> _renewed = [];
     private long _renewedAt = Stopwatch.GetTimestamp();
 

@@ -1,9 +1,7 @@
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// Queues a time-critical write fairly among the writers of a SQLite file, by taking the <see cref="WriteTurnstile"/>
-/// with a timeout. SQLite alone would admit the write only by chance while other writers follow each other closely. On
-/// PostgreSQL, it does nothing.
+/// Queues a time-critical write fairly among the writers of a SQLite file, by taking the <see cref="WriteTurnstile"/> with a timeout. SQLite itself has no queue: a waiting writer polls, and may never find the lock free while other writers follow each other closely. On PostgreSQL, this class does nothing.
 /// </summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class WriteTurn(StoreAddress store) : IDisposable

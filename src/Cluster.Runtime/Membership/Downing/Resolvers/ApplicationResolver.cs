@@ -3,8 +3,7 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Wraps the application's own split-brain resolver. If that throws or returns an invalid wait, all sides act late, the
-/// larger one first.
+/// Wraps the application's own split-brain resolver. If that resolver throws or returns an invalid wait, this class falls back to <see cref="KeepMajority"/> with an additional delay.
 /// </summary>
 internal sealed class ApplicationResolver(ISplitBrainResolver inner) : ISplitBrainResolver
 {

@@ -1,8 +1,7 @@
 namespace ActorCluster.Downing;
 
 /// <summary>
-/// Selects which side of a network partition should survive. The database lets only the first side act, so a wrong
-/// answer costs time but never data.
+/// Selects which side of a network partition should survive. A side <i>acts</i> by downing the members that it cannot reach. The database lets only the first side act, so a wrong choice costs time but never data.
 /// </summary>
 /// <remarks>
 /// It must be a pure function that returns at once. It is consulted only about competing sides: a node that has
@@ -20,8 +19,7 @@ public interface ISplitBrainResolver
     /// <c>Cluster:Downing:StableAfter</c>.
     /// </summary>
     /// <returns>
-    /// Zero to one minute, with at least a second between sides that should differ; null if this side never acts, and
-    /// stops.
+/// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null means that this side never acts, and that its nodes stop.
     /// </returns>
     TimeSpan? Wait(Side side);
 }
