@@ -17,7 +17,7 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// <summary>Forwards signalling requests to media servers; null if this node reaches none.</summary>
     public IMediaCalls? Media { get; init; }
 
-    /// <summary>Null if the application has no policy.</summary>
+/// <summary>Checks requests against the application's policy; null if the application has none.</summary>
     public Authorizer? Authorizer { get; init; }
 
     /// <summary>Whether clients may read the directory of public rooms.</summary>
@@ -58,7 +58,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         if (request.Validate(caller) is { } invalid)
             return new(invalid);
 
-        // Not an async method: each call that waits for a commit would keep one more state machine alive.
+// This method is deliberately not async. Otherwise each call that waits for a commit would keep one more state machine in memory.
         if (caller.Principal is not { } user)
             return Handle(caller, request);
         if (Authorizer is not null)
@@ -124,8 +124,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         if (result.Rejection is not null || !request.Effects.HasFlag(RoomEffects.Read))
             return result;
 
-        // The reply opens a subscription, so it must report the current membership, and the user must still be allowed
-        // to read.
+// The earlier attempt took effect. But the reply to this command also opens a subscription, so check that the user may still read, and then send the command again to get the current membership.
         return await AuthorizeAsync(caller, RoomEffects.Read, request.Room!).ConfigureAwait(false)
             ?? await request.HandleAsync(CreateContext(caller)).ConfigureAwait(false);
     }

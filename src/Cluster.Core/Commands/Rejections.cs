@@ -32,7 +32,7 @@ internal static class Rejections
             },
             { Remark: ReplyRemark.HostAway } => new(
                 nameof(RoomRefusal.Waiting),
-                "No host is here. You wait until one comes and lets you in; join again to see."
+"No host is present. You must wait until one comes and lets you in; join again to check."
             ),
             _ => Of(reply.Refusal, room),
         };
@@ -64,19 +64,21 @@ internal static class Rejections
                 + "split or shorten it.",
             RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
             RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
-            RoomRefusal.Waiting => "You wait until a host lets you in, or until it opens; join again to see.",
+RoomRefusal.Waiting =>
+"You must wait until a host lets you in, or until the conference opens; join again to check.",
             RoomRefusal.Locked => $"{RoomKey.Describe(room, asBeginning: true)} is locked; ask a host to unlock it.",
             RoomRefusal.Ended => $"{RoomKey.Describe(room, asBeginning: true)} has ended.",
             RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
-            RoomRefusal.NotHost => "Only a host may do that, or only the user concerned.",
+RoomRefusal.NotHost => "Only a host may do that; some actions are only for the user concerned.",
             RoomRefusal.NobodyThere => "No user of that name is in the conference or its lobby.",
-            RoomRefusal.LastHost => "A conference keeps one host; make another user a host first.",
-            RoomRefusal.MediaNotAllowed => $"{RoomKey.Describe(room, asBeginning: true)} is not for such media.",
+RoomRefusal.LastHost => "A conference must keep at least one host; make another user a host first.",
+RoomRefusal.MediaNotAllowed =>
+$"{RoomKey.Describe(room, asBeginning: true)} does not allow this kind of media.",
             RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
             RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
             RoomRefusal.Closed => $"{RoomKey.Describe(room, asBeginning: true)} is closed: "
                 + "it can be read, and an owner can open it again.",
-            RoomRefusal.LastOwner => "A room keeps one owner; make another user an owner first.",
+RoomRefusal.LastOwner => "A room must keep at least one owner; make another user an owner first.",
             RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
             RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, "
                 + $"by {ChatRoom.ReactingMax} people each.",

@@ -15,7 +15,7 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Conferences;
 
 /// <summary>Starts the conferences' shard region, and hosts media rooms if this node has a media server.</summary>
-/// <param name="node">The node's state.</param>
+/// <param name="node">This node's state.</param>
 /// <param name="rooms">The services that all kinds of rooms share.</param>
 /// <param name="tell">Sends a one-way message to a room.</param>
 internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Action<IEntityMessage> tell)

@@ -6,7 +6,7 @@ namespace ActorCluster.Media;
 
 /// <summary>
 /// Validates and counts the ICE candidates of one participant. The media server sends packets to each candidate, so a
-/// candidate must not name this machine, a link-local or multicast address, or a privileged port.
+/// candidate must not name a loopback, link-local or multicast address, or a privileged port.
 /// </summary>
 /// <param name="allowsLoopback">
 /// Whether to accept loopback addresses, because the server itself is on loopback, as in tests.

@@ -44,7 +44,7 @@ internal interface IRelayServer
 internal sealed record RelaySource(MediaStream Stream, string Id, RtpFormat Format);
 
 /// <summary>The RTP parameters that a sender has negotiated.</summary>
-/// <param name="IsSimulcast">Whether the stream is sent in several sizes.</param>
+/// <param name="IsSimulcast">Whether the stream is sent in several resolutions.</param>
 /// <param name="AudioLevelId">The id of the RTP header extension for the audio level; 0 for none.</param>
 /// <param name="OrientationId">
 /// The id of the RTP header extension for the rotation of a phone's camera; 0 for none.
@@ -57,11 +57,11 @@ internal readonly record struct RtpFormat(bool IsSimulcast, int AudioLevelId, in
 /// <param name="Port">The receiving server's UDP port for the packets.</param>
 /// <param name="ProbePort">The receiving node's UDP port that answers probes.</param>
 /// <param name="Ssrc">
-/// The stream's RTP synchronization source. The larger simulcast sizes use the next two numbers.
+/// The stream's RTP synchronization source. With simulcast, this is the lowest layer's, and the higher layers use the next two numbers.
 /// </param>
 internal sealed record RelayTarget(string Source, string Address, int Port, int ProbePort, uint Ssrc)
 {
-    /// <summary>Whether only the small picture is needed.</summary>
+/// <summary>Whether only the lowest simulcast layer is needed.</summary>
     public bool IsSmall { get; init; }
 }
 

@@ -73,7 +73,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                         .WriteAsync(MediaRoom.Of(decision, existing.Zones, existing, now), now)
                         .ConfigureAwait(false);
 
-                // Disable media relays after an operator's move, because they would undo it.
+// If an operator has named the target node, disable media relays for the conference. They would assign the participants to other servers again, and so undo the move.
                 return to is null ? decision : decision with { HasRelays = false };
             }
         );
@@ -186,7 +186,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         PlacementView view
     )
     {
-        // Participants who are present count, whatever was announced.
+// Once participants have come, their actual load overrides the announced size.
         if (previous is { OpenedAt: not null })
             return ExpectedSize.FromRoom(previous, view.Now);
         if (request.ExpectedParticipants is { } announced)
@@ -204,7 +204,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         previous?.Zones
         ?? ZoneDistribution.In(view.Nodes.LastOrDefault(n => n.Address == request.OriginAddress)?.Zone ?? "");
 
-    /// <summary>Describes an existing placement, with its original reason and the current figures.</summary>
+/// <summary>Describes an existing placement, with its original reason and the nodes' current loads.</summary>
     private static PlacementDecision DescribeExisting(MediaRoom room, PlacementView view)
     {
         var size = ExpectedSize.FromRoom(room, view.Now);

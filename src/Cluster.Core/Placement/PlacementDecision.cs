@@ -5,7 +5,7 @@ using System.Text;
 namespace ActorCluster.Placement;
 
 /// <summary>
-/// The node whose media server a conference uses, and the figures on which that decision is based.
+/// The node whose media server a conference uses, and the loads on which that decision is based.
 /// <see cref="ToString"/> has one line for each node.
 /// </summary>
 public sealed record PlacementDecision

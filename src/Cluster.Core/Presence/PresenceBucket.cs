@@ -16,7 +16,8 @@ namespace ActorCluster.Presence;
 /// </remarks>
 internal sealed class PresenceBucket : UntypedActor, IWithTimers
 {
-    private const int WaitingMax = 4_096;
+/// <summary>The maximum number of queries that are queued while the bucket starts.</summary>
+private const int WaitingMax = 4_096;
 
     /// <summary>How long a starting bucket waits for the nodes' announcements.</summary>
     private static readonly TimeSpan AnnouncementTimeout = TimeSpan.FromMilliseconds(500);
@@ -43,7 +44,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     /// </summary>
     private readonly HashSet<string> _erasedOnline = new(StringComparer.Ordinal);
     private bool _isLoaded;
-    private readonly Queue<(PresenceLookup Question, IActorRef Asker)> _waiting = new();
+private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = new();
 
     /// <param name="bucket">The bucket's name.</param>
     /// <param name="store">Stores the users' statuses and last-seen times.</param>
@@ -123,7 +124,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 NotifyWatchers([written.Command.User]);
                 break;
             case Written:
-                // The database is unavailable. The caller retries until its timeout.
+// The write failed, usually because the database is unavailable. The caller retries until its timeout.
                 break;
             case PresenceWatch watch:
                 OnWatch(watch);
@@ -201,7 +202,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 continue; // A last-seen time would reveal when the invisible user was connected.
             _statuses[user] = status with { SeenUnixMs = now };
 
-            // If the database is unavailable, only this actor knows the time.
+// The write is not retried. If it fails, the last-seen time is kept only in this actor's memory.
             _ = _writer.WriteAsync(new StatementWork(_store.SaveLastSeen(user, now), CancellationToken.None));
         }
         NotifyWatchers(gone);
@@ -217,9 +218,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             _statuses.Remove(user);
     }
 
-    /// <summary>
-    /// Registers or renews the sender's watch, and sends the presence of the users that are new to it.
-    /// </summary>
+/// <summary>Registers or renews the sender's watch, and sends it the presence of the users whom it did not watch before. If the watch does not have this bucket's run id, all watched users are sent.</summary>
     private void OnWatch(PresenceWatch watch)
     {
         if (watch.Users.Count == 0)
@@ -228,7 +227,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             return;
         }
         if (!IsReady)
-            return; // The watcher renews its watch every 2 s.
+return; // Ignoring the watch is safe, because the watcher repeats it every 2 s.
         var known = _watchers.GetValueOrDefault(Sender);
         var users = watch.Users.ToHashSet(StringComparer.Ordinal);
         _watchers[Sender] = new Watcher(users, Now);
@@ -253,7 +252,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private void ReplyToWaiting()
     {
         while (IsReady && _waiting.TryDequeue(out var waiting))
-            Reply(waiting.Question, waiting.Asker);
+Reply(waiting.Lookup, waiting.ReplyTo);
     }
 
     private void Reply(PresenceLookup lookup, IActorRef sender) =>
@@ -277,13 +276,13 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
 
     private sealed record Watcher(HashSet<string> Users, TimeSpan RenewedAt);
 
-    /// <param name="Statuses">The stored statuses; null if the database was unavailable.</param>
-    private sealed record Loaded(IReadOnlyList<(string User, StoredStatus Said)>? Statuses)
+/// <param name="Statuses">The stored statuses; null if reading them failed.</param>
+private sealed record Loaded(IReadOnlyList<(string User, StoredStatus Status)>? Statuses)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 
     /// <param name="Command">The command that caused the write.</param>
-    /// <param name="Status">The status as it is now stored; null if the database was unavailable.</param>
+/// <param name="Status">The status as it is now stored; null if the write failed.</param>
     private sealed record Written(SetStatus Command, StoredStatus? Status)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;

@@ -37,7 +37,8 @@ internal sealed class PresenceHost : IPresenceHost
     /// <summary>Returns the nodes that are notified of the read positions that this node stores.</summary>
     public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
 
-    public EntityRegion Region { get; } = new("WithPresence()");
+/// <summary>The presence shard region. The argument names the call that enables it, for error messages.</summary>
+public EntityRegion Region { get; } = new("WithPresence()");
 
     /// <summary>Starts presence once the node is a cluster member.</summary>
     public void Start(ActorSystem system)
@@ -122,9 +123,9 @@ internal sealed class PresenceHost : IPresenceHost
         }
     }
 
-    private void Change(string user, int connections)
+private void Change(string user, int delta)
     {
-        _connections.Change(user, connections);
+_connections.Change(user, delta);
         _entities.Wake();
     }
 

@@ -45,8 +45,7 @@ internal sealed record PresenceReply(long Number, IReadOnlyList<PersonPresence> 
 /// </summary>
 /// <param name="Bucket">The users' bucket.</param>
 /// <param name="BucketRunId">
-/// The run id in the bucket's last update. If it differs from the bucket's own, as 0 always does, the bucket sends all
-/// users again.
+/// The id of the bucket actor's run, as given in its last update. If it differs from the id of the current run, the bucket sends all watched users again. Pass 0 to request that.
 /// </param>
 /// <param name="Users">The users to watch; empty to unsubscribe.</param>
 internal sealed record PresenceWatch(string Bucket, long BucketRunId, IReadOnlyList<string> Users) : IPresenceMessage;

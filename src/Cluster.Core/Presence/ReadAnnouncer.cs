@@ -5,16 +5,13 @@ using Akka.Event;
 
 namespace ActorCluster.Presence;
 
-/// <summary>The read positions of one commit, for the users' connections on another node.</summary>
+/// <summary>The read positions (<c>Marks</c>) that one commit has stored, for the users' connections on another node.</summary>
 internal sealed record ReadPositionsUpdate(IReadOnlyList<ReadPositionUpdate> Marks) : IWire, IDeadLetterSuppression
 {
     /// <summary>The capability of the nodes that can deserialize this message.</summary>
     public const string Capability = "actorcluster:reads";
 
-    /// <summary>
-    /// The minimum interval at which a user's read positions make a client reload its room list, for clients that need
-    /// that.
-    /// </summary>
+/// <summary>Some clients learn of new read positions only by reloading their room list. They are told to reload it at most once in this interval.</summary>
     public static readonly TimeSpan ListReloadInterval = TimeSpan.FromSeconds(5);
 }
 
@@ -25,9 +22,7 @@ internal readonly record struct ClientNode(string Address, bool AcceptsReadUpdat
 
 /// <summary>Notifies the other nodes of committed read positions. Delivery is not guaranteed. Thread-safe.</summary>
 /// <remarks>
-/// One message to each node costs less than one to each user's bucket. A node of an older release gets a
-/// <see cref="RoomsChangedNotice"/> for each user instead. It gets those rarely, because its clients react to each with
-/// a query.
+/// The positions are sent directly to every node, which takes fewer messages than routing them through each user's presence bucket. A node of an older release cannot read that message, and gets a <see cref="RoomsChangedNotice"/> for each user instead. Those notices are throttled, because each makes the user's clients reload their room list.
 /// </remarks>
 /// <param name="others">Returns the other nodes.</param>
 /// <param name="send">Sends a message to the inbox of the node with the given address.</param>

@@ -11,7 +11,7 @@ namespace ActorCluster.Commands;
 /// <remarks>If the policy throws or times out, each method throws a retryable <see cref="HostException"/>.</remarks>
 /// <param name="calls">Runs each call of the policy in its own service scope and with a time limit.</param>
 /// <param name="policyOf">Resolves the policy from a service scope.</param>
-/// <param name="cursors">Seals the cursors of lists that skip rooms which the caller must not learn of.</param>
+/// <param name="cursors">Makes the cursors of room lists unreadable, because a cursor may name a room that the policy hides from the caller.</param>
 /// <param name="log">Receives the policy's failures.</param>
 internal sealed class Authorizer(
     ApplicationCalls calls,
@@ -20,7 +20,8 @@ internal sealed class Authorizer(
     ILogger log
 )
 {
-    private const int RoomsPerCall = 16;
+/// <summary>When a list of rooms is checked, this many share one service scope and one time limit.</summary>
+private const int RoomsPerCall = 16;
     private const int ConcurrentCallsMax = 8;
 
     private static readonly RoomEffects[] s_effects =

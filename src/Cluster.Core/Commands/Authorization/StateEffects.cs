@@ -17,9 +17,7 @@ internal sealed class StateEffects(IChatHost host)
 {
     private const int ConversationsMax = 10_000;
 
-    /// <summary>
-    /// Caches the direct conversations that exist, which saves each message a second call to the room.
-    /// </summary>
+/// <summary>The set of direct conversations that are known to exist. Without this cache, each message would need an extra call to its room. The values have no meaning.</summary>
     private readonly ConcurrentDictionary<string, bool> _existingConversations = new(StringComparer.Ordinal);
 
     /// <summary>Returns the effects that the policy must allow for a request.</summary>

@@ -23,7 +23,7 @@ internal sealed class FileCalls(IRoomFiles files)
             var file = await upload.StoreAsync(files, content, cancel).ConfigureAwait(false)
                 ?? throw new HostException(
                     HostFailure.Busy,
-                    $"{upload.User} has uploaded too many files that no message names; "
+$"{upload.User} has uploaded too many files that are not attached to a message; "
                         + "they are removed after a day."
                 );
             return MessageFile.Of(file);

@@ -90,7 +90,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
             if (reusesId)
                 _ids.Release(request.Id);
 
-            // These two fields are internal, and must not affect the equality of replies in the application's code.
+// Reset ReadsFrom and Remark. They are internal, and must not make replies unequal in the application's code.
             return reply is { ReadsFrom: 0, Remark: ReplyRemark.None }
                 ? reply
                 : reply with

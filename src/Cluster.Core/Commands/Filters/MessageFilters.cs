@@ -36,7 +36,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         Task<Result<RoomReply>> reply;
         using (var turn = _order.Enter((context.Caller.User, request.Room!)))
         {
-            // Filtering an edit reads the edited message, which may still be queued before the edit.
+// Filtering an edit reads the message that is edited. That message may still be in this queue, so wait for the earlier commands first.
             if (request.Command is EditCommand)
                 await turn.Ready.ConfigureAwait(false);
             var (command, rejection) = await FilterAsync(request.Room!, request.Command, context).ConfigureAwait(false);
@@ -125,9 +125,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             : Rejections.Of(RoomRefusal.NoSuchMessage, room);
     }
 
-    /// <summary>
-    /// Applies a rewrite. The command keeps its original fingerprint, so that the room recognizes a retry.
-    /// </summary>
+/// <summary>Applies a rewrite. The command keeps the fingerprint (content hash) of its original text, so that the room recognizes a retry even if the filters rewrite it differently.</summary>
     private static RoomCommand Rewrite(RoomCommand command, OutgoingMessage message) =>
         command is SayCommand say
             ? say with

@@ -96,11 +96,8 @@ internal sealed class ChatHostFeature(
 
     public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
 
-    /// <summary>Starts the rooms that have unfinished streamed messages.</summary>
-    /// <remarks>
-    /// If a room's node crashed together with the writer's, the room must be started to mark those messages as
-    /// interrupted.
-    /// </remarks>
+/// <summary>Starts the actors of the rooms that have unfinished streamed messages (drafts).</summary>
+/// <remarks>A running room marks a message as interrupted when its writer is gone. If the room's node has crashed together with the writer's, nothing else may start the room again, and the message would stay open.</remarks>
     private async Task<NextStep> WakeRoomsWithDraftsAsync()
     {
         foreach (var room in await Host.Owners.Journal.Drafts.RoomsAsync().ConfigureAwait(false))

@@ -1,6 +1,6 @@
 namespace ActorCluster.Commands;
 
-/// <summary>A transport with client connections, such as the gateway, as the node controls it.</summary>
+/// <summary>The interface through which the node controls a transport that has client connections, such as the gateway.</summary>
 internal interface IClientTransport
 {
     /// <summary>

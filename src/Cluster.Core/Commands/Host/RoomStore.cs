@@ -79,13 +79,12 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         if (command is LeaveCommand)
             return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
 
-        // A join that stored an event may be a retry, so it must not undo a later leave. An earlier leave exists only
-        // if the id belonged to a user who was erased.
+// A join shows the conversation again if the user hid it before the sequence number "before". A join by an existing member undoes any hiding. A join that stored an event may be a retry, so it must not undo a leave that came after that event. A leave before that event exists only if the id belonged to a user who was erased, and there is none if the join is the first event.
         var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
         if (before == 1)
             return true;
 
-        // Web pages join every room that they list, so read first to keep most joins from writing.
+// Browser clients join every room that they list, and few of those are hidden. So read first, which saves most joins a write.
         var hiders = await ReadAsync(() => journal.Conversations.UsersWhoHidAsync(room, before)).ConfigureAwait(false);
         if (hiders is null)
             return false;

@@ -43,7 +43,10 @@ internal sealed class RateLimits(int perUser, int perRoom, TimeProvider time)
         var now = time.GetElapsedTime(0);
         var userWaitMs = _userRates.Take(user, now);
         if (userWaitMs > 0)
-            return Busy(userWaitMs, $"You have sent {perUser} messages and changes within a minute; the rest waits.");
+return Busy(
+userWaitMs,
+$"You have sent {perUser} messages and changes within a minute; try again shortly."
+);
         if (cost == RateCost.IfStored)
             _userRates.Refund(user);
         if (cost != RateCost.Message || room is null)
@@ -54,7 +57,7 @@ internal sealed class RateLimits(int perUser, int perRoom, TimeProvider time)
         _userRates.Refund(user);
         return Busy(
             roomWaitMs,
-            $"{RoomKey.Describe(room, asBeginning: true)} takes {perRoom} messages a minute; the rest waits."
+$"{RoomKey.Describe(room, asBeginning: true)} takes {perRoom} messages a minute; try again shortly."
         );
     }
 

@@ -42,8 +42,7 @@ internal static class Invitations
         if (command is not ManageCommand invite)
             return Result.Of(command);
 
-        // An earlier invitation from a blocked user is hidden from the invitee. Renew it, or the room would treat this
-        // one as a duplicate.
+// The invitee may already have an invitation to this room that is hidden, because it came from a user whom they have blocked. The room would then ignore this invitation as a duplicate, so mark it as a renewal.
         return await host.Store.BlockedInvitationAsync(invitee, room).ConfigureAwait(false) is { } hidden
             ? Result.Of<RoomCommand>(invite with { Renews = hidden.Count > 0 })
             : Rejections.DatabaseUnavailable();

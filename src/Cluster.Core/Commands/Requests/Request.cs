@@ -39,7 +39,7 @@ internal abstract record Request<TResult>(string? Room) : Request(Room)
 /// <param name="Users">The application's user directory; null if it has none.</param>
 internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media, UserLookup? Users)
 {
-    /// <summary>Null if the application has no policy, or is itself the caller.</summary>
+/// <summary>Checks the application's policy; null if the application has none, or is itself the caller.</summary>
     public Authorizer? Authorizer { get; init; }
 
     /// <inheritdoc cref="CommandDispatcher.ListsRooms" />

@@ -26,7 +26,7 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
     public override Rejection? Validate(Caller caller)
     {
         if (Number is < 1 or > PiecesMax)
-            return Rejection.OutOfRange("piece", $"append needs a piece of 1 to {PiecesMax}.");
+return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {PiecesMax}.");
         if (Text.Length > ChatRoom.TextCharactersMax)
             return Rejections.Of(RoomRefusal.TextTooLong, Room!);
         return Rejection.UnlessText(Text, "text");
@@ -55,10 +55,7 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
     private Task<RoomReply> ExecuteAsync(RequestContext context, RoomCommand command) =>
         context.Host.ExecuteAsync(Room!, command, new CommandIds().Next(), IRoomHost.Unordered);
 
-    /// <summary>
-    /// Runs the filters on the stored text plus this piece. If there is no stored draft, or it already has this piece's
-    /// number, the piece is sent without its text, so that no unfiltered text reaches the room.
-    /// </summary>
+/// <summary>Runs the filters on the message's stored text (its draft) plus this piece. If there is no draft, or this piece is a retry that the draft already includes, the filters cannot be run on it. The piece is then sent without its text, so that no unfiltered text reaches the room.</summary>
     private async Task<Result<Piece>> FilterAsync(RequestContext context)
     {
         var piece = new Piece(Number, Piece.KeepAll, Text);

@@ -9,8 +9,7 @@ namespace ActorCluster.Commands;
 /// call at a time.
 /// </summary>
 /// <remarks>
-/// Only one piece a second is stored, so after a failover the room may lack some pieces. It is then sent the whole
-/// text.
+/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one piece a second to the database, so after a failover it may lack the later ones. It then rejects the next piece, and is sent the whole text.
 /// </remarks>
 internal sealed class DraftSender(TrustedCalls calls, string room, string user, long seq, int attempt)
 {
@@ -18,7 +17,9 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     private static readonly TimeSpan s_retryFor = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan s_retryAfter = TimeSpan.FromMilliseconds(250);
 
-    private long _version = Draft.VersionOf(attempt + 1, 0);
+
+/// <summary>The version of the last piece sent. Each attempt's versions are above those of all earlier attempts.</summary>
+private long _version = Draft.VersionOf(attempt + 1, 0);
     private Draft _accepted = Draft.Empty;
     private string _stored = "";
     private long _storedAt = Stopwatch.GetTimestamp();
@@ -26,7 +27,7 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     /// <summary>The text that the room has accepted.</summary>
     public string Text => _accepted.Text;
 
-    /// <summary>Takes the message over from earlier attempts.</summary>
+/// <summary>Sends an empty text with this attempt's first version, which takes the message over from any earlier attempt (see <see cref="StreamOptions.Attempt"/>).</summary>
     public Task<RoomRefusal> BeginAsync(CancellationToken cancel) => SendAsync("", "", isStored: attempt > 0, cancel);
 
     /// <summary>Sends the whole text so far, as a difference. An unchanged text serves as a keep-alive.</summary>

@@ -23,11 +23,8 @@ public interface IUserDirectory
     /// <returns>The id with which that user signs in; null if there is no such user.</returns>
     ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel);
 
-    /// <summary>
-    /// Returns the profiles of up to 1,000 users by their ids. Leave out unknown users; they are shown with the display
-    /// name of their last sign-in. By default it returns none. Implementing it also saves a call of
-    /// <see cref="ResolveAsync"/> for each user of a list.
-    /// </summary>
+/// <summary>Returns the profiles of up to 1,000 users by their ids. Leave out unknown users; they are shown with the display name of their last sign-in. By default it returns none.</summary>
+/// <remarks>When a client sends several user names at once, they are first passed to this method. A name that it returns as an id is not passed to <see cref="ResolveAsync"/>, which saves a call for each such name.</remarks>
     ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
         ClaimsPrincipal caller,
         IReadOnlyList<string> ids,
@@ -47,11 +44,11 @@ public interface IUserDirectory
 
 /// <summary>How a user is shown to others.</summary>
 /// <param name="Id">The id with which the user signs in.</param>
-/// <param name="DisplayName">The name to show, as plain text. It is truncated to 100 characters.</param>
+/// <param name="DisplayName">The name to show, as plain text. It is truncated to 100 Unicode code points.</param>
 public sealed record UserProfile(string Id, string DisplayName)
 {
     /// <summary>
-    /// The URL of a picture, at most 1,000 characters; empty (the default) for none. A longer URL is dropped.
+/// The URL of a picture, at most 1,000 UTF-16 code units; empty (the default) for none. A longer URL is dropped.
     /// </summary>
     public string AvatarUrl { get; init; } = "";
 

@@ -75,7 +75,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
         {
             if (_calls.IsTimeToReport())
                 log.DirectoryFailed(cause);
-            throw new HostException(HostFailure.Unavailable, "The user directory does not answer; ask again.");
+throw new HostException(HostFailure.Unavailable, "The user directory is unavailable; ask again.");
         }
     }
 }

@@ -20,7 +20,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private static readonly TimeSpan RetryDelayMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelayMax = TimeSpan.FromSeconds(60);
 
-    /// <summary>The reason that distinguishes the result of a release from a rejected placement.</summary>
+/// <summary>The reason in the result of a release. Like a rejected placement, that result has no node, so only this text tells them apart.</summary>
     private const string ReleasedReason = "the conference is empty";
 
     private readonly string _name;
@@ -33,7 +33,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private TimeSpan _nextPlacementAt;
     private TimeSpan _retryDelay = RetryDelayMin;
 
-    /// <summary>The address of the node through which the first participant came.</summary>
+/// <summary>The address of the node through which the first participant joined. Placement assumes that all participants are in that node's zone.</summary>
     private string? _originAddress;
     private MediaRoomEvicted? _pendingMove;
     private bool _isPlacementRunning;
@@ -88,7 +88,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
             case PlacementResult result:
                 OnPlacementResult(result);
 
-                // Participants who wait for a server are assigned at once. All else waits for the next message.
+// Go on to ReconcileMedia (break) only if participants still need a server, so that they are assigned at once. Otherwise skip it (return), and leave any further placement call to the next message or sweep.
                 if (
                     _conference.Media is { IncarnationId: not 0, HasRelays: true }
                     && _conference.Participants.NeedingServer > 0
@@ -113,7 +113,8 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     {
         switch (message)
         {
-            case EntitySubscribe subscribe:
+case EntitySubscribe subscribe:
+// Both lists name users who have a connection, which keeps them present. Only the first list also makes a user leave the conference once their connections are gone.
                 foreach (var user in subscribe.Attending.Concat(subscribe.Watching))
                     _attendance.RecordSeen(user, Now);
                 foreach (var user in subscribe.Attending)
@@ -142,10 +143,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
             IsWebinar = _conference.Plan.IsWebinar,
         };
 
-    /// <summary>
-    /// Handles a media room that is lost or must leave its node. A conference on several servers moves only that
-    /// server's participants, unless an operator moves the whole conference.
-    /// </summary>
+/// <summary>Handles a media room that is lost or must leave its node. In a conference on several servers, only the participants on the affected server move, unless an operator moves the whole conference.</summary>
     private void OnMediaRoomEvicted(MediaRoomEvicted eviction)
     {
         if (_conference.IsSpread && eviction.To.Length == 0)
@@ -235,7 +233,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         switch (result.Decision)
         {
             case null:
-                // The database is unavailable. The next placement finds out whether this one was written.
+// The call failed, and may or may not have been written to the database. The placement is unconfirmed, so it is requested again after a delay.
                 _nextPlacementAt = Now + RetryDelayMin;
                 break;
             case { Node: { } node } decision:
@@ -251,13 +249,11 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 ExecuteOwn(new ConferenceCommand.Place(MediaPlace.None));
                 break;
             case var rejected when !_media!.IsMember(_conference.Media.IncarnationId):
-                // No node has a media server, or all are full. That may change at any time but seldom does at once, so
-                // back off. (A conference whose server is still alive has only failed to move, and stays there.)
+// No node has a media server, or all are full. That seldom changes at once, so retry with a growing delay. If the conference's current node is still a member, this case does not apply: only a move was rejected, and the conference stays where it is.
                 _nextPlacementAt = Now + _retryDelay;
                 _retryDelay = _retryDelay * 2 < RetryDelayMax ? _retryDelay * 2 : RetryDelayMax;
 
-                // Store the rejection only once, although its figures change with each attempt. Store none if no node
-                // has a media server at all, because such an application brings its own media.
+// Store only the first rejection, although the load numbers in its reason change with each attempt. If the conference has no placement and no node has a media server, store nothing: such an application handles audio and video itself.
                 if (
                     _conference.Media.IncarnationId != 0
                     || (_conference.Media == MediaPlace.None && !rejected.LacksServer)
@@ -267,8 +263,8 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         }
     }
 
-    /// <summary>The result of a placement, move or release.</summary>
-    /// <param name="Decision">Null if the database was unavailable.</param>
+/// <summary>The result of a placement, move or release, or the failure of an assignment.</summary>
+/// <param name="Decision">Null if the call threw, usually because the database is unavailable.</param>
     private sealed record PlacementResult(PlacementDecision? Decision)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;

@@ -42,7 +42,7 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 
     /// <summary>In a conference with media relays, a participant was assigned to a media server, or to none.</summary>
     /// <param name="User">
-    /// The participant. If empty, the conference has a new home server, which moves no participant.
+/// The participant. If it is empty, the event sets the conference's home server (<see cref="Conference.Media"/>), and no participant moves.
     /// </param>
     /// <param name="Zone">The participant's zone.</param>
     /// <param name="Server">The server's node, or the reason why there is none.</param>
@@ -68,10 +68,7 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     /// <param name="Sends">With <see cref="ConferenceAct.Send"/>: the media that the user sends from now on.</param>
     public sealed record Did(string User, ConferenceAct Act, string Whom, MediaKinds Sends) : ConferenceEvent(User)
     {
-        /// <summary>
-        /// In a webinar: whether participants see <see cref="Whom"/> by name after this event; null if the event cannot
-        /// change that.
-        /// </summary>
+/// <summary>In a webinar, which only counts its audience: whether <see cref="Whom"/> is shown by name after this event (see <see cref="Webinar.IsListed"/>). It is null if the event cannot change that.</summary>
         public bool? IsListed { get; init; }
 
         public override string Kind => "did";

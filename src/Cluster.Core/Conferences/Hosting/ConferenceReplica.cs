@@ -10,7 +10,9 @@ internal sealed class ConferenceReplica
 {
     private readonly Conference _conference = new();
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private long _head;
+
+/// <summary>The sequence number of the last applied event; <see cref="long.MaxValue"/> once the replica is closed.</summary>
+private long _head;
 
     public bool IsClosed => Read(_ => _head == long.MaxValue);
 
@@ -38,7 +40,7 @@ internal sealed class ConferenceReplica
                 .Aggregate(default(MediaUse), (use, participant) => use.Plus(participant.UseIn(conference.Plan)))
         );
 
-    /// <summary>Waits until the event with this sequence number is applied. Returns false on a timeout.</summary>
+/// <summary>Waits until the event with this sequence number is applied, or the replica is closed. Returns false on a timeout.</summary>
     public async Task<bool> WaitForAsync(long seq, TimeSpan within)
     {
         using var timeout = new CancellationTokenSource(within);

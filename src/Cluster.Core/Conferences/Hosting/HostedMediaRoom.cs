@@ -12,15 +12,14 @@ namespace ActorCluster.Conferences;
 /// </summary>
 internal sealed class HostedMediaRoom
 {
-    /// <summary>
-    /// How long the old room stays after a move. Participants join the new room first, and leave the old one when they
-    /// see the others in the new one, or after this time.
-    /// </summary>
+/// <summary>How long this room stays open after the conference has moved to another node. Participants connect to the new room first, and leave this one once they receive the other participants there, or after this time.</summary>
     private static readonly TimeSpan MoveGracePeriod = TimeSpan.FromSeconds(6);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan EndRetryDelay = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
+
+/// <summary>How long a request waits for this node to apply the conference's newest events.</summary>
+private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The highest value that <see cref="MediaRoomOptions.SendersMax"/> allows.</summary>
     private const int SendersMax = 100;
@@ -71,9 +70,7 @@ internal sealed class HostedMediaRoom
     /// <summary>Whether the room was lost with its media server.</summary>
     public bool IsLost => _lost.IsCancellationRequested;
 
-    /// <summary>
-    /// The conference's participants and what they send, with the number of small pictures that this server forwards.
-    /// </summary>
+/// <summary>The conference's participants and what they send, with the number of cameras that this server forwards in their low simulcast resolution.</summary>
     public MediaUse Use => _conference.CurrentUse() with { SmallPictures = _connections.SmallPictures };
 
     /// <inheritdoc cref="Conference.IsPinned" />
@@ -85,10 +82,7 @@ internal sealed class HostedMediaRoom
     /// <inheritdoc cref="RelayDemand.Count" />
     public int Relays => _demand?.Count ?? 0;
 
-    /// <summary>
-    /// Passes a participant's request to the media server, once the room has applied the events on which the request
-    /// was checked.
-    /// </summary>
+/// <summary>Passes a participant's request to the media server. The calling node has checked the request against the conference's state, so this room first waits until its own replica of that state is at least as new.</summary>
     /// <exception cref="MediaException">The request failed.</exception>
     public async Task<MediaReply> CallAsync(MediaCall call)
     {
@@ -97,14 +91,14 @@ internal sealed class HostedMediaRoom
             ? await _connections.CallAsync(call).ConfigureAwait(false)
             : throw new MediaException(
                 MediaFailure.Unavailable,
-                $"The media server's node lags behind conference {_name}. Ask again."
+$"The media node has not received the newest events of conference {_name} yet. Ask again."
             );
     }
 
     /// <inheritdoc cref="RelayLeases.RenewAsync" />
     public Task<RelayReply> CallAsync(RelayCall call) =>
         _leases?.RenewAsync(call)
-        ?? throw new MediaException(MediaFailure.Refused, "That node's media server has no relays.");
+?? throw new MediaException(MediaFailure.Refused, "The sending node's media server has no relays.");
 
     /// <summary>Ends the room because its media server is gone.</summary>
     public void MarkLost() => _lost.Cancel();

@@ -12,8 +12,6 @@ internal interface IRelayPeers
     /// </summary>
     Task<RelayReply> AskAsync(long origin, RelayCall call);
 
-    /// <summary>
-    /// Notifies the conference, and logs, that media relays from the origin to this server do not work.
-    /// </summary>
+/// <summary>Logs that media relays from the origin to this server do not work, and notifies the conference.</summary>
     void ReportFailure(string conference, long origin, string reason);
 }

@@ -7,8 +7,7 @@ namespace ActorCluster.Conferences;
 /// result into commands.
 /// </summary>
 /// <remarks>
-/// It uses no clock or actor, and is not thread-safe. Its state is lost when the conference's actor moves, and the
-/// other nodes then report it again.
+/// It uses no clock or actor, and is not thread-safe. Its state is lost when the conference's actor moves. The other nodes then report again which participants need a server and which servers have failed.
 /// </remarks>
 internal sealed class ParticipantServers(string name, Conference conference)
 {
@@ -26,9 +25,14 @@ internal sealed class ParticipantServers(string name, Conference conference)
     /// <summary>The time between requests while nothing changes but the assignment might still improve.</summary>
     private static readonly TimeSpan s_reviewEvery = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<string, (string Zone, TimeSpan Since)> _newcomers = new(StringComparer.Ordinal);
-    private readonly HashSet<long> _lost = [];
-    private readonly HashSet<long> _leaving = [];
+/// <summary>The participants who have recently asked for a server, with their zone and the time.</summary>
+private readonly Dictionary<string, (string Zone, TimeSpan Since)> _newcomers = new(StringComparer.Ordinal);
+
+/// <summary>The servers (node incarnations) reported as lost since the last request.</summary>
+private readonly HashSet<long> _lost = [];
+
+/// <summary>The servers that the conference was asked to leave since the last request.</summary>
+private readonly HashSet<long> _leaving = [];
 
     /// <summary>
     /// The servers whose relays have failed. They are not tried again until <see cref="Reset"/>, because each attempt
@@ -49,7 +53,7 @@ internal sealed class ParticipantServers(string name, Conference conference)
         _isUrgent = true;
     }
 
-    /// <summary>Excludes one of the two servers between which relays have failed, but never the home server.</summary>
+/// <summary>Stops using one of the two servers between which relays have failed: the receiving one, or the sending one if the receiver is the conference's home server.</summary>
     public void OnRelayFailed(RelayFailed failed)
     {
         if (!conference.Uses(failed.Origin) || !conference.Uses(failed.Receiver))
@@ -125,7 +129,7 @@ internal sealed class ParticipantServers(string name, Conference conference)
             || !participants.Servers.All(isMember);
     }
 
-    /// <summary>Returns the commands that apply an assignment. Most of them change nothing.</summary>
+/// <summary>Returns the commands that apply an assignment: one for each participant, and one for the home server. A command stores no event if its server is unchanged.</summary>
     public IEnumerable<ConferenceCommand> Apply(AssignmentRequest request, Assignment assignment)
     {
         _isSettled = assignment.IsSettled;

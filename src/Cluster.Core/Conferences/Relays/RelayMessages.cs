@@ -12,7 +12,7 @@ namespace ActorCluster.Conferences;
 /// <param name="Conference">The conference's name.</param>
 /// <param name="Receiver">The requesting node's incarnation.</param>
 /// <param name="Wanted">The streams whose sources the reply should describe.</param>
-/// <param name="Targets">Where to send the sources that the receiver already knows.</param>
+/// <param name="Targets">The address to which to send each source that an earlier reply has described.</param>
 /// <param name="KeyFrames">The sources for which the receiver needs a key frame.</param>
 internal sealed record RelayCall(
     string Conference,

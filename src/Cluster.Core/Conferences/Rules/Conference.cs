@@ -14,15 +14,13 @@ namespace ActorCluster.Conferences;
 /// </remarks>
 internal sealed class Conference : IRoomRules
 {
-    /// <summary>The maximum number of participants who are present.</summary>
+/// <summary>The maximum number of participants who are present. <see cref="JoinRules"/> lets some hosts in beyond it.</summary>
     public const int ParticipantsMax = 1_000;
 
     /// <summary>The maximum number of users who wait to be admitted.</summary>
     public const int WaitingMax = 1_000;
 
-    /// <summary>
-    /// The maximum number of users whom a conference remembers. Beyond it, the longest absent are forgotten.
-    /// </summary>
+/// <summary>The maximum number of users whom a conference remembers. Beyond it, <see cref="ParticipantSet"/> forgets a user who is absent.</summary>
     public const int KnownMax = 5_000;
 
     private readonly ParticipantSet _participants = new();
@@ -72,9 +70,7 @@ internal sealed class Conference : IRoomRules
     /// </summary>
     public bool WantsMedia => Members > 0 && _plan.Media != MediaKinds.None;
 
-    /// <summary>
-    /// The users who are dropped once they are no longer seen: those who joined over a connection, and those who wait.
-    /// </summary>
+/// <summary>The users who are dropped when <see cref="Attendance"/> finds no sign of them for a while: the participants who joined over a connection, and the users who wait to be admitted.</summary>
     public IEnumerable<string> UsersToMonitor =>
         _participants
             .All.Where(p =>
@@ -106,7 +102,7 @@ internal sealed class Conference : IRoomRules
 
     /// <summary>Returns the sequence number of the first event that a user may read.</summary>
     /// <remarks>
-    /// Snapshots of 0.2.0 do not record admissions, so in a conference with a lobby the join is used instead.
+/// Normally that is the event that admitted the user. Release 0.2.0 did not record admissions in its snapshots. If none is recorded and the conference has a lobby, the event of the user's current status, such as their join, is used instead.
     /// </remarks>
     public long ReadsFrom(string user) =>
         Math.Max(
@@ -150,9 +146,7 @@ internal sealed class Conference : IRoomRules
         };
     }
 
-    /// <summary>
-    /// Returns the entry in a user's room list, which has the conference while the user is present or a host.
-    /// </summary>
+/// <summary>Returns the conference's entry in a user's room list. The conference is listed while the user is present or a host.</summary>
     private MemberChange ListEntryOf(string user) =>
         GetOrBlank(user) is var participant && (participant.Status == ParticipantStatus.Here || participant.IsHost)
             ? new MemberChange(user, participant.Since, participant.IsHost ? RoomRole.Owner : RoomRole.Member)
@@ -331,10 +325,7 @@ internal sealed class Conference : IRoomRules
             _participants.Forget(guest.Name);
     }
 
-    /// <summary>
-    /// Drops an erased user's record. A removal is a ban, and is kept. If the id's next owner is already in the
-    /// conference, only their read access is limited.
-    /// </summary>
+/// <summary>Drops the record of an erased user. If a host had removed the user, only that status is kept, because it is a ban. If the application has given the id to a new user who is already in the conference (<c>UpTo</c> is above 0), the record stays, but the new user cannot read the events from before the erasure.</summary>
     private void ApplyErasure(ErasedEvent erased)
     {
         var participant = GetOrBlank(erased.User);

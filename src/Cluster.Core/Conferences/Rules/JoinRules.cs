@@ -93,7 +93,7 @@ internal static class JoinRules
 
     /// <summary>Makes the user wait for a host or for the start.</summary>
     /// <remarks>
-    /// No participant takes over while the hosts are absent, because a lobby exists to keep admission with the hosts.
+/// If no host is present, the user keeps waiting. No other participant becomes a host, because a lobby exists so that only the hosts decide who enters.
     /// </remarks>
     private static RoomDecision Wait(Conference conference, Participant participant, bool isGuest)
     {

@@ -14,19 +14,13 @@ internal static class Webinar
     public static bool MaySend(ConferencePlan plan, Participant participant) =>
         !plan.IsWebinar || participant.IsHost || participant.IsOnStage;
 
-    /// <summary>
-    /// Returns whether a user is shown by name. Senders are, and so are users with a request for the hosts: a raised
-    /// hand, or admission. All others are only counted.
-    /// </summary>
+/// <summary>Returns whether a user is shown by name. That applies to users who may send, who have raised their hand, or who wait for a host to admit them. All others are only counted.</summary>
     public static bool IsListed(ConferencePlan plan, Participant participant) =>
         MaySend(plan, participant)
         || participant.HasHandUp
         || (participant.Status == ParticipantStatus.Waiting && (plan.HasLobby || participant.IsGuest));
 
-    /// <summary>
-    /// Adds to a decision's events whether their users are shown by name. Subscriptions need that in the event, because
-    /// they do not have the conference's state.
-    /// </summary>
+/// <summary>Records in each event of a decision whether its user is shown by name. The subscriptions that pass events to clients do not have the conference's state, so they can only read this from the event.</summary>
     /// <param name="decision">A decision whose events are not applied yet.</param>
     /// <param name="plan">The conference's plan.</param>
     /// <param name="participantOf">Returns the conference's record of a user.</param>

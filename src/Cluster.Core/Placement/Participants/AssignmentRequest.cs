@@ -5,7 +5,7 @@ namespace ActorCluster.Placement;
 /// their node incarnations.
 /// </summary>
 /// <param name="Conference">The conference's name.</param>
-/// <param name="Home">The conference's home server.</param>
+/// <param name="Home">The conference's home server: the one on which the conference as a whole is placed.</param>
 /// <param name="Attendees">All participants who use audio or video, the earliest first.</param>
 internal sealed record AssignmentRequest(string Conference, long Home, IReadOnlyList<Attendee> Attendees)
 {
@@ -14,7 +14,7 @@ internal sealed record AssignmentRequest(string Conference, long Home, IReadOnly
     /// </summary>
     public IReadOnlyCollection<long> Unusable { get; init; } = [];
 
-    /// <summary>The servers that are draining. Participants leave them if they fit elsewhere.</summary>
+/// <summary>The servers that the conference was asked to leave, for example because they are draining. Participants leave them if they fit elsewhere.</summary>
     public IReadOnlyCollection<long> Leaving { get; init; } = [];
 
     /// <summary>

@@ -4,8 +4,7 @@ namespace ActorCluster.Media.Janus;
 
 /// <summary>Builds the requests to Janus's VideoRoom plugin for one room.</summary>
 /// <remarks>
-/// One secret protects all of Janus, because only the node ever calls it. A <i>feed</i> is Janus's name for a
-/// publisher's connection.
+/// One secret protects all of Janus, because only the node ever calls it. A <i>feed</i> is Janus's name for a publisher's connection, and a <c>mid</c> is the id of a media section in an SDP offer or answer.
 /// </remarks>
 internal sealed class VideoRoom(string room, string secret)
 {
@@ -24,7 +23,7 @@ internal sealed class VideoRoom(string room, string secret)
                 ["publishers"] = options.SendersMax,
                 ["bitrate"] = options.VideoKbitMax * 1_000,
                 ["audiolevel_event"] = true,
-                ["audio_active_packets"] = 25, // Half a second.
+["audio_active_packets"] = 25, // Speech is detected over 25 packets, which are half a second.
                 ["audio_level_average"] = 60,
             }
         );
@@ -108,8 +107,7 @@ internal sealed class VideoRoom(string room, string secret)
     /// <summary>Changes a subscription.</summary>
     /// <param name="added">The streams to add.</param>
     /// <param name="removedMids">
-    /// The <c>mid</c>s of the subscriber's own sections to remove. They are not named by their feed, because Janus 1.1
-    /// would then iterate over a list while it shortens it.
+/// The <c>mid</c>s of the subscriber's own sections to remove. Janus also accepts the publisher's feed here, but Janus 1.1 then removes entries from a list while it iterates over that list.
     /// </param>
     public static JsonObject Update(IReadOnlyCollection<FeedStream> added, IReadOnlyCollection<string> removedMids)
     {
@@ -121,10 +119,7 @@ internal sealed class VideoRoom(string room, string secret)
         return body;
     }
 
-    /// <summary>
-    /// Selects simulcast sizes. Janus numbers up to three sizes from the smallest, and uses the next smaller one while
-    /// the wanted one does not arrive.
-    /// </summary>
+/// <summary>Selects the simulcast layer of each section. Janus numbers the layers 0 to 2 from the lowest resolution, and forwards the next lower layer while the selected one does not arrive.</summary>
     public static JsonObject Resize(IEnumerable<(string Mid, bool IsSmall)> sections) =>
         Request(
             "configure",

@@ -9,7 +9,9 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
     private const int SimulcastSizes = 3;
 
     private readonly SemaphoreSlim _gate = new(1, 1);
-    private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
+
+/// <summary>The relays that each receiving server has requested, by its node incarnation.</summary>
+private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
 
     /// <summary>The relays that Janus was last confirmed to forward; null if unknown.</summary>
     private HashSet<Forwarding>? _confirmed = [];
@@ -17,9 +19,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
     /// <summary>Distinguishes this room's source ids from those of an earlier room with the same name.</summary>
     private readonly long _generation = Random.Shared.NextInt64(1L << 40);
 
-    /// <summary>
-    /// Returns the streams that can be relayed. A sender with a new connection is left out until media flow over it.
-    /// </summary>
+/// <summary>Returns the streams that can be relayed, each with its id in Janus. After a sender reconnects, their streams are left out until the new connection delivers media.</summary>
     public IEnumerable<(RelaySource Source, FeedStream At)> Sources()
     {
         foreach (var (stream, at) in room.Feeds.Streams)
@@ -69,10 +69,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
         }
     }
 
-    /// <summary>
-    /// Makes Janus's forwarders match the wanted relays. It starts the missing ones before it stops the surplus ones,
-    /// because the larger sizes can be added only together with a second forwarder of the small size.
-    /// </summary>
+/// <summary>Makes Janus's RTP forwarders match the wanted relays. It starts the missing forwarders first, and then stops the surplus ones. The order matters because a request for the higher simulcast layers always starts a forwarder of the lowest layer too, which may duplicate an existing one.</summary>
     private async Task ReconcileAsync(CancellationToken cancel)
     {
         var wanted = Sources()
@@ -139,7 +136,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
     }
 }
 
-/// <summary>A media relay as its origin sends it, in one or more simulcast sizes.</summary>
+/// <summary>A media relay as its origin sends it. <c>Sizes</c> is the number of its simulcast layers.</summary>
 internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Sizes)
 {
     public IEnumerable<Forwarder> Forwarders =>
@@ -148,5 +145,5 @@ internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Siz
             .Select(size => new Forwarder(Source.Feed, Target.Address, Target.Port, Target.Ssrc + size));
 }
 
-/// <summary>One size of a media relay: an RTP forwarder, as Janus lists it.</summary>
+/// <summary>An RTP forwarder, as Janus lists it. It sends one simulcast layer of a media relay.</summary>
 internal readonly record struct Forwarder(string Feed, string Address, long Port, long Ssrc);

@@ -5,18 +5,13 @@ using System.Net.Sockets;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>This node's own UDP socket at the first relay port. Thread-safe.</summary>
+/// <summary>This node's own UDP socket, bound to the first port of <see cref="MediaOptions.RelayPorts"/>. Thread-safe.</summary>
 /// <remarks>
-/// Janus does not report whether a relay's packets arrive, so nodes probe the network path through this socket. It also
-/// receives Janus's requests for key frames, which Janus can send to only one address for each remote publisher,
-/// whatever the origins of its streams.
+/// The socket has two uses. First, Janus does not report whether a relay's packets arrive, so nodes probe the network path between them through it. Second, it receives Janus's requests for key frames. Janus sends those to one address for each <see cref="RemotePublisher"/>, although the publisher's streams may come from several servers, so the node passes each request on to the right server.
 /// </remarks>
 internal sealed class RelayEndpoint : IDisposable
 {
-    /// <summary>
-    /// A path is down once this many rounds of probes are lost, over at least <see cref="s_silenceMax"/>. Counting
-    /// rounds keeps a pause of this process from looking like a loss.
-    /// </summary>
+/// <summary>A path is down once this many rounds of probes are lost, over at least <see cref="s_silenceMax"/>. Time alone is not enough, because a pause of this process would then look like a loss.</summary>
     private const int LostRoundsMax = 3;
     private const int ProbesPerRound = 3;
     private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5);
@@ -63,10 +58,7 @@ internal sealed class RelayEndpoint : IDisposable
         }
     }
 
-    /// <summary>
-    /// Probes the path to another node. Returns false once the node has not echoed the probes for some seconds, during
-    /// which this method was being called.
-    /// </summary>
+/// <summary>Probes the path to another node, and returns whether it is up. It does not wait for the echo, so call it repeatedly. It returns false once the probes of earlier calls have had no echo for some seconds.</summary>
     public bool Probe(IPEndPoint other)
     {
         var now = _time.GetElapsedTime(0);

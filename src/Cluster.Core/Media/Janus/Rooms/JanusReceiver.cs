@@ -5,25 +5,20 @@ using System.Text.Json;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>The peer connection over which a participant receives.</summary>
+/// <remarks>Each stream has a <i>section</i>: an SDP media section, identified by its <c>mid</c>. A camera with simulcast is sent in several resolutions, called layers. <i>Small</i> means the lowest layer, and to <i>resize</i> is to switch layers.</remarks>
 internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter candidates)
     : JanusPeer(room, user, MediaWay.Receiving, candidates)
 {
-    /// <summary>
-    /// The delays before a change of size is repeated. Janus asks the sender for a key frame only once, and Chromium
-    /// ignores a request within 300 ms of the previous one.
-    /// </summary>
+/// <summary>The delays, in milliseconds, before a layer switch is repeated. A switch needs a key frame from the sender. Janus asks for one only once, and Chromium ignores a request within 300 ms of the previous one.</summary>
     private static readonly int[] s_resizeRetryDelaysMs = [500, 1_000, 2_000];
 
-    /// <summary>For each <c>mid</c>, whether Janus has reported that it forwards the small picture.</summary>
+/// <summary>For each <c>mid</c>, whether Janus has reported that it forwards the lowest layer.</summary>
     private readonly ConcurrentDictionary<string, bool> _forwardsSmall = new(StringComparer.Ordinal);
 
     private bool _awaitsAnswer;
     private long _resizeVersion;
 
-    /// <summary>
-    /// The size that was requested for each section. It is always requested for a new section, because Janus reuses
-    /// sections that have ended.
-    /// </summary>
+/// <summary>For each simulcast section, whether the lowest layer was requested. Janus reuses sections that have ended, and a reused section keeps its old layer. So a layer is always requested for a section that is not listed here.</summary>
     private ImmutableDictionary<ReceivedSection, bool> _isSmall = [];
 
     /// <summary>The sections that the participant receives while the connection exists.</summary>
@@ -48,8 +43,8 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
         return offer;
     }
 
-    /// <summary>Requests the small picture for these senders' cameras, and the large picture for all others.</summary>
-    /// <returns>The number of sections that now carry a small picture.</returns>
+/// <summary>Requests the lowest layer for these senders' cameras, and the highest for all others.</summary>
+/// <returns>The number of sections for which the lowest layer is now requested.</returns>
     public async Task<int> ChooseSmallAsync(IReadOnlyCollection<string> senders, CancellationToken cancel)
     {
         await RunExclusiveAsync(
@@ -88,7 +83,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
                 if (Handle is not { } handle || !_awaitsAnswer)
                     throw new MediaException(
                         MediaFailure.NotThere,
-                        $"No offer awaits an answer of {User}. Choose streams again to get one."
+$"{User} has no pending offer to answer. Subscribe again to get a new offer."
                     );
                 await handle.AskAsync(VideoRoom.Start(), "answer", sdp.Text, cancel).ConfigureAwait(false);
                 _awaitsAnswer = false;
@@ -142,10 +137,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
         return CreateOffer(sdp, isNew);
     }
 
-    /// <summary>
-    /// Repeats a choice of sizes that has had no effect. A size that the sender starts later begins with a key frame
-    /// anyway.
-    /// </summary>
+/// <summary>Repeats a layer switch that Janus has not carried out. A few retries are enough. If the sender is not sending that layer yet, no retry is needed, because a new layer starts with a key frame.</summary>
     private async Task RetryResizeAsync(JanusHandle handle, long version)
     {
         try
@@ -180,10 +172,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
         }
     }
 
-    /// <summary>
-    /// Finds a stream in Janus; null if it is not available. A sender with a new connection is left out until media
-    /// flow over it, because they will never flow over the previous one again.
-    /// </summary>
+/// <summary>Finds a stream in Janus; null if it is not available. After a sender reconnects, their streams are unavailable until the new connection delivers media, because the old connection is dead.</summary>
     private FeedStream? SourceOf(MediaStream stream, long origin)
     {
         if (origin != 0)

@@ -7,8 +7,7 @@ namespace ActorCluster.Media.Janus;
 /// </summary>
 internal sealed class JanusRoom
 {
-    // The node joins the room under this name, without sending, to observe who sends. No participant's feed can have
-    // it.
+// The node joins the room under this feed name, without sending, to observe who sends. It cannot clash with a participant's feed name, which has a user name before the "#".
     private const string ObserverFeed = "#0";
 
     private readonly string _name;
@@ -94,7 +93,8 @@ internal sealed class JanusRoom
         }
         catch when (_state == State.New)
         {
-            _state = State.Over; // Its remains in Janus are removed when the room is next opened.
+// Anything that was already created in Janus is removed when the room is next opened.
+_state = State.Over;
             _janus.Forget(_session);
             throw;
         }
@@ -164,13 +164,11 @@ internal sealed class JanusRoom
 
     public async Task MuteAsync(MediaStream stream, bool isMuted, CancellationToken cancel)
     {
-        // The origin mutes a relay. This Janus must know it too, to close the gap in the sequence numbers when the
-        // stream resumes.
+// A relayed stream is muted by the server that sends it. Mute it in this Janus too, so that Janus closes the gap in the RTP sequence numbers when the stream resumes.
         foreach (var (feed, relayed) in Incoming.AllOf(stream))
             await _janus.AdministerAsync(Plugin.Mute(feed, relayed, isMuted), cancel).ConfigureAwait(false);
 
-        // Feeds is of no use here: Janus reports a stream only once it flows, and a muted user would be audible until
-        // then.
+// Look the stream up at its sender, not in Feeds. Janus reports a stream only once media flow, so a muted user would be audible until that report has arrived.
         if (Participants.Find(stream.Person)?.Sender is not { } sender || sender.MidOf(stream.Kind) is not { } mid)
             throw new MediaException(
                 MediaFailure.NotThere,
