@@ -121,8 +121,7 @@ internal sealed class AdminActions(
         });
 
     /// <summary>
-    /// Prepares a change of a node's mode. If the new mode is controller mode, the node that had it before becomes a
-    /// worker.
+    /// Prepares a change of a node's mode. If the new mode is <see cref="NodeMode.Controller"/>, the node that was in that mode before is changed to <see cref="NodeMode.Worker"/>.
     /// </summary>
     private PreparedAction SetMode(string name, NodeMode mode) =>
         ($"mode {name} {mode}", () =>
@@ -142,7 +141,7 @@ internal sealed class AdminActions(
     {
         if (changes.Count == 0)
             throw new ArgumentException("Name a setting.");
-        // Validate first, so that a secret that was typed under a wrong key, or as a key, does not reach the audit log.
+        // Apply the changes to the default settings only to validate them. That must happen before the action is audited, so that a secret that was typed under a wrong key, or as a key, does not reach the audit log.
         _ = LiveSettings.First.WithChanges(changes.Where(c => c.Value is not null));
         return (
             DescribeChanges(
@@ -152,7 +151,7 @@ internal sealed class AdminActions(
                         : new("a key that is not known to be set", null)
                 )
             ),
-            () => SetAsync(_ => changes, "All nodes follow within a second.")
+            () => SetAsync(_ => changes, "All nodes apply the change within a second.")
         );
     }
 
@@ -173,10 +172,13 @@ internal sealed class AdminActions(
         );
     }
 
+    /// <summary>Prepares the move of a shard, by pinning it to the target node in the cluster's shared settings.</summary>
     private PreparedAction MoveShard(string shard, Incarnation to) =>
         ($"move shard {shard} to {to.Name}", () =>
             to.FreeBy is not null
-                ? Task.FromResult(new Outcome(false, $"{to.Name} takes no rooms: it drains, or is a front end."))
+                ? Task.FromResult(
+                    new Outcome(false, $"{to.Name} accepts no rooms: it is draining, or is in front-end mode.")
+                )
                 : SetAsync(
                     _ => [Pair(LiveOptions.PinKey(shard), to.Name)],
                     $"Shard {shard} goes to {to.Name} with all its rooms, "
@@ -223,8 +225,7 @@ internal sealed class AdminActions(
         ($"move conference {conference} to {to}", () => MoveAsync(conference, to));
 
     /// <summary>
-    /// Asks a conference to move its media to another node, and repeats the request, which may be lost. The conference
-    /// performs the move itself, so that its participants and the database agree.
+    /// Asks a conference to move its media to another node, and repeats the request, which may be lost, until the move is visible. The conference performs the move itself, so that the server that it announces to its participants is the one recorded in the database.
     /// </summary>
     private async Task<Outcome> MoveAsync(string conference, string to)
     {
@@ -245,7 +246,7 @@ internal sealed class AdminActions(
                         + "Participants on other servers stay there."
                 );
             if (media.Node == to)
-                return new(true, $"Conference {conference} goes over {to}.");
+                return new(true, $"The media of conference {conference} runs on {to}.");
             var placement = await mediaRooms.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false);
             if (placement.Candidates.FirstOrDefault(candidate => candidate.Node == to)?.Obstacle is { } obstacle)
                 return new(false, $"Conference {conference} cannot move to {to}: the node {obstacle}.");

@@ -40,7 +40,7 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
     private string _sharedSecret = "";
 
     /// <summary>
-    /// The secrets, of which the first signs. If none is configured, it is empty until the database has been read.
+    /// The cluster's secrets. The first one signs new tokens. If <c>Cluster:Secret</c> is not configured, the array is empty until the shared secret has been read from the database.
     /// </summary>
     public ImmutableArray<string> Secrets { get; private set; } = configured;
 

@@ -7,11 +7,11 @@ using ActorCluster.Storage;
 namespace ActorCluster.Admin;
 
 /// <summary>
-/// Shows the stuck events of feed handlers, which are events whose handler keeps failing. It asks a handler's node,
-/// through the database, to retry or skip one.
+/// Lists the stuck events of feed handlers, which are events for which the handler keeps failing. It also asks a handler's node, through the database, to retry or skip such an event.
 /// </summary>
 internal sealed class FeedOperations(NodeState node)
 {
+    /// <summary>The prefix of an event's id in webhook requests. Operators may paste an id with it.</summary>
     private const string WebhookIdPrefix = "evt_";
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);

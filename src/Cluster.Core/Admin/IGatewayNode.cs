@@ -40,8 +40,7 @@ internal interface IGatewayNode
     NodeReadiness Readiness { get; }
 
     /// <summary>
-    /// True if this node can reach neither the database nor some member. It cannot serve its clients, but other nodes
-    /// may.
+    /// True if this node cannot reach the database, and also cannot reach at least one member. The other nodes may have downed it without its knowledge, so it sends its clients to them.
     /// </summary>
     bool IsStranded { get; }
 

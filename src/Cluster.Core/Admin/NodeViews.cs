@@ -78,8 +78,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     }
 
     /// <summary>
-    /// Returns the shards, conferences and jobs that one node still hosts. The shards are those that its regions
-    /// report.
+    /// Returns the numbers of shards, conferences and jobs that one node still hosts. The shard count comes from the node's shard regions, not from the database. <c>drains</c> is true if the node is to hand over its work.
     /// </summary>
     public async Task<JsonObject> ReadLoadAsync(string name)
     {

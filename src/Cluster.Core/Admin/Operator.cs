@@ -34,7 +34,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
         try
         {
             var unavailableReason = node.Membership is null
-                ? node.WaitsFor ?? "this node starts"
+                ? node.WaitsFor ?? "this node is still starting"
                 : node.Membership.StoreError;
             if (unavailableReason is not null)
                 throw new StoreUnavailableException(unavailableReason, null);
@@ -88,7 +88,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
 
     public async Task<Outcome> ActAsync(string caller, string action, AdminArguments arguments)
     {
-        // The action may name a node that has just joined.
+        // Refresh the membership snapshot, because the action may name a node that has just joined.
         if (node.Membership is { } membership)
             await membership.RefreshAsync().ConfigureAwait(false);
         var (description, run) = actions.Prepare(action, arguments);

@@ -15,6 +15,7 @@ internal static class RetiredNode
     /// <param name="name">The node's name, case-insensitive.</param>
     public static async Task<Outcome> ForgetAsync(StoreSession db, StoreAddress store, string name)
     {
+        // The membership table has a row for each incarnation. The state 'Out' means that it was downed or has left.
         var incarnations = store.Table("ac_life");
         if (
             await db.CountAsync(

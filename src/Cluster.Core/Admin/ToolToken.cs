@@ -26,7 +26,7 @@ internal sealed class ToolToken(ImmutableArray<string> secrets)
     /// Returns the operator's name that a valid token states. Otherwise the name is null, and the reason for the
     /// rejection is returned.
     /// </summary>
-    public (string? Who, string Refusal) Check(string token, string cluster, DateTimeOffset now)
+    public (string? Who, string RejectionReason) Check(string token, string cluster, DateTimeOffset now)
     {
         if (
             _seal.Open(token) is not { } payload
@@ -38,9 +38,9 @@ internal sealed class ToolToken(ImmutableArray<string> secrets)
             return (null, "The token is for another cluster, or for this one before all its nodes had stopped.");
         var age = now.ToUnixTimeSeconds() - issuedAt;
         if (age > s_lifetime.TotalSeconds)
-            return (null, "The token is older than ten minutes. Make a new one; if it is new, set the clocks.");
+            return (null, "The token is older than ten minutes. Make a new one; if it is new, synchronize the clocks.");
         if (age < -s_clockSkewMax.TotalSeconds)
-            return (null, "The token is from the future. Set the clocks of both machines.");
+            return (null, "The token is from the future. Synchronize the clocks of both machines.");
         return (who, "");
     }
 }

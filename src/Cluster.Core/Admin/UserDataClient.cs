@@ -90,7 +90,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         if (isStored || await HasPresenceAsync(user).ConfigureAwait(false))
             return;
 
-        // After a restore, a file store can hold files of a user that the database does not know.
+        // After a database restore, a file store can hold files that the database does not list, and some may be this user's. The exception describes such files.
         throw new UnknownUserException(
             user,
             await rooms.Journal.Files.Contents.Strays.DescribeRemainsAsync(cancel).ConfigureAwait(false)

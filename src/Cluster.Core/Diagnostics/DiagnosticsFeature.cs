@@ -9,7 +9,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>Checks the node, its regions and the database for as long as the node runs.</summary>
+/// <summary>Periodically checks the node, its shard regions and the database for as long as the node runs.</summary>
 internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFeature> regions) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
@@ -60,7 +60,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
-        node.Meters.ObserveCount("node.findings", "finding", "Faults and warnings of the diagnostics.", () =>
+        node.Meters.ObserveCount("node.findings", "finding", "Errors and warnings that diagnostics report.", () =>
             Findings.Length
         );
 }

@@ -18,8 +18,7 @@ namespace ActorCluster.Diagnostics;
 /// <param name="membership">The membership agent of the node, which has already joined.</param>
 /// <param name="store">The cluster's database.</param>
 /// <param name="ownTypes">
-/// The names of ActorCluster's own regions. Only these cause a restart, because an application's region may lack a
-/// coordinator for reasons that a restart does not fix.
+/// The names of ActorCluster's own shard regions. A missing coordinator causes a restart only for these, because an application's region may lack a coordinator for reasons that a restart does not fix.
 /// </param>
 /// <param name="warnings">Returns the current warnings of the node's features.</param>
 /// <param name="tasks">Runs the node's background tasks, and reports their failures.</param>
@@ -37,7 +36,7 @@ internal sealed class NodeDiagnostics(
 )
 {
     // These thresholds count consecutive rounds in which a region has no coordinator. The oldest node, which should
-    // host the coordinator, restarts first, because that may fix all others.
+    // host the coordinator, restarts first, because its restart may fix the regions of all other nodes.
     private const int ReportAfterRounds = 2;
     private const int RestartOldestAfterRounds = 3;
     private const int RestartAfterRounds = 6;
@@ -58,8 +57,7 @@ internal sealed class NodeDiagnostics(
     public IReadOnlyList<string> LoggedWarnings { get; init; } = [];
 
     /// <summary>
-    /// True if the application runs the cluster. Then only ActorCluster's own regions are checked, and no node is
-    /// restarted or downed.
+    /// True if the application configures Akka.Cluster itself, instead of calling <c>WithClusterNode</c>. Then only ActorCluster's own regions are checked, and no node is restarted or downed.
     /// </summary>
     public bool OnlyReports { get; init; }
 
@@ -163,7 +161,7 @@ internal sealed class NodeDiagnostics(
     {
         var missingKeys = await checks.CheckKeysAsync().ConfigureAwait(false);
 
-        // Publish these first, because the next query may take very long on a table without an index.
+        // Record the missing keys at once, which stops rooms from writing (IsUnfenced). The next query may take very long on a table without an index.
         if (missingKeys.Count > 0)
             _databaseFindings = missingKeys;
         var duplicateEvents =
@@ -173,7 +171,12 @@ internal sealed class NodeDiagnostics(
             .. missingKeys,
             .. duplicateEvents
                 .Take(1)
-                .Select(f => f with { Text = "Two owners have written the journal. actorcluster check says where." }),
+                .Select(f =>
+                    f with
+                    {
+                        Text = "Two owners have written the journal. Run actorcluster check to list the entities.",
+                    }
+                ),
             .. await checks.CheckServerAsync().ConfigureAwait(false),
         ];
     }
@@ -195,7 +198,7 @@ internal sealed class NodeDiagnostics(
         if (!isStable)
             _lastUnstableAt = clock.GetTimestamp();
 
-        // After a downing, the application's split brain resolver makes coordinators wait for its removal margin.
+        // After a downing, the application's split brain resolver makes a new coordinator wait for Akka's down-removal-margin. A missing coordinator is normal during that time.
         var isInMargin =
             OnlyReports
             && _lastUnstableAt != 0
@@ -274,18 +277,18 @@ internal sealed class NodeDiagnostics(
                 "The oldest member of its role must host it. "
                 + "If that one runs an older build, use a role that only updated nodes have.";
         else if (isOwn)
-            advice = "The node restarts if that lasts.";
+            advice = "The node restarts if the problem persists.";
         else
             advice = "Start the region on every node of its role; if it is there, restart the oldest of them.";
         return new(
             Finding.NoCoordinator,
             isOwn,
-            $"The region {type} on {membership.Self.Name} finds no coordinator, so no shard of it opens. {advice}"
+            $"The region {type} on {membership.Self.Name} finds no coordinator, so its shards cannot start. {advice}"
         );
     }
 
     /// <summary>
-    /// Describes a duplicate entity without its id, because the status is public and room names are not.
+    /// Describes a duplicate entity without its id, because findings appear in the node's public status, and an entity's id may be a confidential room name.
     /// </summary>
     private static Finding DescribeDuplicate(RegionChecks.DuplicateEntity duplicate, List<Incarnation> members) =>
         new(

@@ -26,8 +26,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
                             "The database's encoding is not UTF8, so names, titles and topics with other characters "
                                 + "are rejected. Restore a backup into a UTF8 database.",
                         "connections" =>
-                            "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. "
-                                + "Raise max_connections.",
+                            "PostgreSQL has less than a tenth of its connections left, "
+                                + "and loading inactive rooms needs more. Raise max_connections.",
                         var setting => $"PostgreSQL has {setting} = off, "
                             + "so a power failure loses messages that were acknowledged. Set it to on.",
                     }
@@ -50,7 +50,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
         return
         [
             Finding.ForSettings(
-                $"The journal's sequence is behind its rows, and nodes before 0.3.0 do not raise it. {sequence.Fix}"
+                "The journal's sequence is behind its rows, and nodes of releases before 0.3.0 do not raise it. "
+                    + sequence.Fix
             ),
         ];
     }

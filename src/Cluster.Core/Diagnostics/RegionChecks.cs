@@ -65,8 +65,7 @@ internal sealed class RegionChecks(ActorSystem system)
     }
 
     /// <summary>
-    /// Returns a warning if an application's region remembers its entities in the replicator that our regions share,
-    /// which is not durable.
+    /// Returns a warning if an application's region uses Akka's remember-entities with the Distributed Data replicator that ActorCluster's regions also use. That replicator is not durable, so the entities are forgotten when all nodes restart.
     /// </summary>
     /// <remarks>Akka has one replicator for each role, and the first region decides whether it is durable.</remarks>
     public async Task<List<Finding>> CheckRememberEntitiesAsync()
@@ -77,6 +76,8 @@ internal sealed class RegionChecks(ActorSystem system)
         if (identity?.Subject is not { } replicator)
             return [];
         var keys = await AskAsync<GetKeysIdsResult>(replicator, Dsl.GetKeyIds).ConfigureAwait(false);
+
+        // Remember-entities stores a shard's entity ids under keys that start with "shard-".
         if (keys?.Keys.Any(key => key.StartsWith("shard-", StringComparison.Ordinal)) != true)
             return [];
         var durableStore = await AskAsync<ActorIdentity>(

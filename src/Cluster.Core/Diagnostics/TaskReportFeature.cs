@@ -8,7 +8,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Diagnostics;
 
 /// <summary>
-/// Publishes the state of this node's background tasks, as a metric, as events and in the <see cref="TaskTable"/>.
+/// Publishes the state of this node's background tasks, as a metric, as cluster events and in the <see cref="TaskTable"/>.
 /// </summary>
 internal sealed class TaskReportFeature(NodeState node) : NodeFeature
 {
@@ -25,6 +25,7 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
     /// </summary>
     private readonly HashSet<string> _announced = [];
 
+    /// <summary>The task states of the last write. A change of any of these values causes a write at the next poll.</summary>
     private List<(
         string Name,
         bool IsFailing,
@@ -40,7 +41,7 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
     {
         node.Meters.ObserveSeconds(
             "task.failing",
-            "For how long all steps of a background task have failed.",
+            "How long a background task has been failing without a success, or has been hanging.",
             "actorcluster.task.name",
             () => context.Tasks.LocalTasks.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
         );

@@ -16,13 +16,14 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
     public const string Failing = "failing";
 
     /// <summary>
-    /// The state of the backup task when no running node has a backup folder. Without it, the task would silently
-    /// vanish from the list.
+    /// The state that is shown for the backup task when no running node has a backup folder. Without this state, the task would silently vanish from the list.
     /// </summary>
     public const string Unhosted = "unhosted";
 
     private readonly string _tasks = store.Table(Name);
     private readonly string _controllerHosts = store.Table("ac_controller_host");
+
+    /// <summary>A subquery for the incarnation ids of the current members, from the membership table.</summary>
     private readonly string _members = $"SELECT id FROM {store.Table("ac_life")} WHERE state = 'In'";
 
     /// <summary>

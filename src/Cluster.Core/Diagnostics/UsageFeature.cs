@@ -57,7 +57,7 @@ internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeat
         node.Meters.ObserveGauge(
             "database.standby.lag",
             "By",
-            "The write-ahead log that the slowest standby lacks.",
+            "The amount of write-ahead log that the slowest standby has not flushed yet.",
             () => _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
         );
         _previous = ReadCounters();

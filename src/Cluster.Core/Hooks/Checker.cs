@@ -33,8 +33,7 @@ internal sealed class Checker(string name, CheckerOptions options, ScriptRunner 
             : given;
 
     /// <summary>
-    /// Records the result of a check, and returns true if it changes <see cref="Failure"/>. That takes
-    /// <see cref="CheckerOptions.Times"/> consecutive results, except for the first check.
+    /// Records the result of a check (null if it passed), and returns true if the checker has changed between passing and failing. A change takes <see cref="CheckerOptions.Times"/> consecutive results, or a single one if <paramref name="isFirst"/> is true.
     /// </summary>
     public bool Record(string? failure, bool isFirst = false)
     {

@@ -9,7 +9,7 @@ public enum CheckerDeed
     Tell,
 
     /// <summary>
-    /// The node is drained, unless it is the last one. The drain is cancelled when the checker passes.
+    /// The node is drained, unless no other node can host rooms. The drain is cancelled when the checker passes.
     /// </summary>
     Drain,
 
@@ -51,7 +51,7 @@ public sealed class CheckerOptions
     {
         var key = $"Cluster:Checkers:{name}";
         if (!PlainName.IsValid(name))
-            yield return $"{key} has no plain name; {PlainName.FixHint}.";
+            yield return $"{key} has an invalid name; {PlainName.FixHint}.";
         var targetCount = new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet);
         if (targetCount != 1)
             yield return $"{key} has {targetCount} of Process, Disk, Store and Run; give one.";

@@ -1,8 +1,7 @@
 namespace ActorCluster.Hooks;
 
 /// <summary>
-/// The programs (hooks) that this node runs when it or the controller starts or stops. Each is a list of the full path
-/// and the arguments; no shell is involved.
+/// The programs (hooks) that this node runs when it starts or stops, and when the controller starts or stops on it. The controller is the cluster singleton that runs the job schedules. Each hook is a list of the program's full path and its arguments; no shell is involved.
 /// </summary>
 public sealed class HookOptions
 {
@@ -13,14 +12,12 @@ public sealed class HookOptions
     public IReadOnlyList<string> NodeStop { get; set; } = [];
 
     /// <summary>
-    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs; after three
-    /// attempts the controller moves to other nodes.
+    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs. After three consecutive failures the controller moves to another node.
     /// </summary>
     public IReadOnlyList<string> ControllerStart { get; set; } = [];
 
     /// <summary>
-    /// Runs when the controller stops on this node. In a planned move, no other node starts it before this hook has
-    /// ended.
+    /// Runs when the controller stops on this node. In a planned move, no other node starts the controller before this hook has ended.
     /// </summary>
     public IReadOnlyList<string> ControllerStop { get; set; } = [];
 

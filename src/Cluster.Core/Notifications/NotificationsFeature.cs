@@ -28,7 +28,7 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
                 context.Log
             );
 
-        // No controller runs without the database, so the oldest reachable host reports that outage.
+        // The notifier is a controller (a cluster singleton), and none runs while the database is unavailable. So the outage is reported by the oldest reachable node among those that can host the notifier.
         bool IsOldestReachableHost() =>
             membership
                 .Snapshot.Members.FirstOrDefault(row =>

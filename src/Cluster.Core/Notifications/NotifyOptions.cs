@@ -100,7 +100,7 @@ public sealed class MailOptions
             yield return $"Mail:From is '{OneLine.Sanitize(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
             yield return "Mail:Server names no server; "
-                + "give smtp://host:port or smtps://host:port, and User and Password beside it.";
+                + "give smtp://host:port or smtps://host:port, with any credentials in Mail:User and Mail:Password.";
         if (RootCertificate.Length > 0 && ReadRoots().Count == 0)
             yield return $"Mail:RootCertificate is '{RootCertificate}'; give a readable file with a certificate.";
     }

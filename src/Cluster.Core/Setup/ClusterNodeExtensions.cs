@@ -57,6 +57,8 @@ public static class ClusterNodeExtensions
             options.Node.Name = imported.Settings["Cluster:Node:Name"]; // Use the imported host list's spelling.
         complete?.Invoke(options);
         options.Node.Name = ReplicaName.Expand(options.Node.Name);
+
+        // IsListed records that the node's client URL came from an imported host list, not from the Cluster section.
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
         string[] errors =
         [

@@ -64,7 +64,7 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>The settings for scheduled backups.</summary>
     public BackupOptions Backup { get; set; } = new();
 
-    /// <summary>How controllers fail over to another node.</summary>
+    /// <summary>How controllers (cluster singletons) fail over to another node.</summary>
     public FailoverOptions Failover { get; set; } = new();
 
     /// <summary>Where jobs run.</summary>
@@ -74,7 +74,7 @@ public sealed class ClusterOptions : ISettingsRoot
     public Dictionary<string, ScheduleOptions> Schedules { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
-    /// Programs that this node runs when it starts or stops, and when the controller starts or stops on it.
+    /// Programs that this node runs when it starts or stops, and when the node controller (the cluster singleton that runs the job schedules) starts or stops on it.
     /// </summary>
     public HookOptions Hooks { get; set; } = new();
 
@@ -168,7 +168,7 @@ public sealed class LimitOptions
     public TimeSpan DirectoryTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// How long the application's room policy may take for one request, or for 16 rooms of a list, 10 ms to 1 min.
+    /// How long the application's room policy may take for one request, 10 ms to 1 min. When a list of rooms is checked, the limit applies to each batch of 16 rooms.
     /// </summary>
     public TimeSpan PolicyTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
@@ -184,7 +184,7 @@ public sealed class LimitOptions
     /// </summary>
     public int UserMessages { get; set; }
 
-    /// <summary>The same limit for all messages that are sent to one room through this node.</summary>
+    /// <summary>The rate limit for all messages that are sent to one room through this node, with the same meaning and range as <see cref="UserMessages"/>.</summary>
     public int RoomMessages { get; set; }
 }
 

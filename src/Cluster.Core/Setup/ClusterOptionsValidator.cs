@@ -46,8 +46,7 @@ internal static class ClusterOptionsValidator
     private static IEnumerable<string> ValidateMediaAddress(ClusterOptions options)
     {
         var node = options.Node;
-        // If clients are sent to the node's LAN address, they are in that network, so its media can reach them there
-        // too.
+        // DisableLan normally requires a public media address. The exception is a node whose client URL came from an imported host list (IsListed) and is a LAN address or a host name. Its clients are taken to be in the LAN, where they can reach a LAN media address too.
         var servesLan =
             node.IsListed
             && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url)
@@ -118,7 +117,7 @@ internal static class ClusterOptionsValidator
             .. options
                 .Secrets.Intersect(CommaList.Split(options.Notify.Webhook.Secret))
                 .Select(_ =>
-                    "Cluster:Notify:Webhook:Secret is the cluster's secret, and the receiver would have that; "
+                    "Cluster:Notify:Webhook:Secret is the cluster's secret, which the receiver must not know; "
                     + "give another one."
                 ),
         ];

@@ -60,7 +60,7 @@ public static class EntityExtensions
         else if (kinds.Kinds.Any(other => other.Name == name))
             error = "was added twice; rename one";
         else if (kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same)
-            error = $"has the same three types as '{same.Name}'; give it a type of its own";
+            error = $"has the same three types as '{same.Name}'; give it a state, command or event type of its own";
         if (error is not null)
             throw new ClusterStartException($"WithEntities: the kind '{kind}' {error}.");
 

@@ -88,6 +88,8 @@ internal sealed class GatewayNode(
     public ClusterStatus Status()
     {
         var counts = diagnostics.Shards?.Latest();
+
+        // The fields that are always 0 or empty below are kept for compatibility.
         return new ClusterStatus(
             Name,
             OrdinalOf(node.Membership?.Self.Id),
@@ -147,6 +149,7 @@ internal sealed class GatewayNode(
             .OrderBy(line => line.Type, StringComparer.Ordinal)
             .ThenBy(line => line.Owner, StringComparer.Ordinal);
 
+    /// <summary>Returns the status field <c>mode</c>. "frozen" means that the database is unavailable, and "fenced" that this incarnation has ended.</summary>
     private string DescribeMode() =>
         node.State switch
         {
@@ -163,7 +166,7 @@ internal sealed class GatewayNode(
             _ => "joining",
         };
 
-    /// <summary>Returns the ordinal of an incarnation; 0 if it is not in the membership snapshot.</summary>
+    /// <summary>Returns the ordinal of an incarnation, which is its position among all membership changes; 0 if it is not in the membership snapshot.</summary>
     private long OrdinalOf(long? incarnationId) =>
         Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
 

@@ -10,7 +10,7 @@ internal static class ListenUrl
     /// </summary>
     /// <param name="urls">The web server's <c>urls</c> setting. Only the first URL is used.</param>
     /// <param name="linkHost">
-    /// The address at which other nodes reach this one; null if the application runs the cluster.
+    /// The address at which other nodes reach this one; null if the application configures Akka.Cluster itself.
     /// </param>
     public static string Derive(string? urls, string? linkHost)
     {

@@ -8,8 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Gateway.Centre;
 
 /// <summary>
-/// Authorizes requests to the control centre, and limits how many run concurrently. It admits users who satisfy the
-/// admin policy, and the command-line tool with a valid <see cref="ToolToken"/>.
+/// Authorizes requests to the control centre (the admin web page and its API), and limits how many run concurrently. It admits users who satisfy the admin policy, and the command-line tool with a valid <see cref="ToolToken"/>.
 /// </summary>
 internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens, Func<IOperator> cluster)
 {
@@ -36,7 +35,9 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
                 if (caller is not null)
                 {
                     status = StatusCodes.Status503ServiceUnavailable;
-                    reason = $"{ConcurrentMax} pages and calls are open at this node; try later, or try another node.";
+                    reason =
+                        $"This node is already serving {ConcurrentMax} control centre requests; "
+                        + "try later, or try another node.";
                 }
 
                 await CentreCalls.SendOutcomeAsync(context, status, new Outcome(false, reason)).ConfigureAwait(false);

@@ -13,10 +13,9 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Serves the control centre's views and actions over HTTP.</summary>
+/// <summary>Serves the views and actions of the control centre (the admin web page) over HTTP.</summary>
 /// <remarks>
-/// The status is 200 for success, 400 for an invalid request, 409 if an action was not carried out, and 503 if the
-/// result cannot be determined now.
+/// The status is 200 for success, 400 for an invalid request, 409 if an action was not carried out, 415 if the body is not JSON, and 503 if the database or another node did not respond, so that the result is unknown.
 /// </remarks>
 internal static class CentreCalls
 {
@@ -72,8 +71,7 @@ internal static class CentreCalls
             });
 
     /// <summary>
-    /// Streams a user's data as a ZIP file. If the export fails after the response has started, the connection is
-    /// aborted.
+    /// Streams the data of the user in the query parameter <c>of</c> as a ZIP file. If the export fails after the response has started, the connection is aborted.
     /// </summary>
     public static Task ExportAsync(HttpContext context, string caller) => HandleErrorsAsync(context, async _ =>
         {
@@ -82,7 +80,7 @@ internal static class CentreCalls
             var users = context.RequestServices.GetRequiredService<UserDataClient>();
             if (arguments["check"] == "true")
             {
-                // A page cannot read the error response of a download, so it checks first.
+                // A page cannot read the error response of a download, so it first sends the same request with check=true, which only tests that the user is known.
                 await users.RequireKnownAsync(user, context.RequestAborted).ConfigureAwait(false);
                 await SendOutcomeAsync(context, StatusCodes.Status200OK, new Outcome(true, $"{user} can be exported."))
                     .ConfigureAwait(false);

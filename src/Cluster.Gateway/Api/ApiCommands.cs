@@ -35,8 +35,7 @@ internal sealed class ApiCommands
                     ? header.ToString()
                     : null;
                 var roomCommand = change.CreateCommand(call.Caller.User, command);
-                // A conference drops an attended participant when their connection closes, and an HTTP request has no
-                // lasting connection.
+                // A conference removes a participant who joined with IsAttended once they have no connection. An HTTP request has no lasting connection, so clear the flag.
                 if (roomCommand is JoinCommand join)
                     roomCommand = join with { IsAttended = false };
                 var reply = await _changes
@@ -45,8 +44,9 @@ internal sealed class ApiCommands
                 await call.ReplyAsync(json => json.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
                 return;
             }
-            await call.DispatchAsync((Request<Nothing>)((QueryBinding)binding).CreateRequest(room, command))
-                .ConfigureAwait(false);
+            // The remaining commands (append, read and status) are unordered, and their replies have no fields.
+            var request = ((QueryBinding)binding).CreateRequest(room, command);
+            await call.DispatchAsync((Request<Nothing>)request).ConfigureAwait(false);
             call.Context.Response.StatusCode = StatusCodes.Status204NoContent;
         };
 

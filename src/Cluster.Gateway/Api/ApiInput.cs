@@ -23,7 +23,7 @@ internal sealed class ApiInput(HttpRequest request)
     );
 
     /// <summary>
-    /// The room's address, as <see cref="ClientFrame.AddressOf"/> would return it; null on a route without a room.
+    /// The room's address, as <see cref="ClientFrame.AddressOf"/> would return it; null on a route without a room. It is empty, and is later rejected, if a public room's name starts with the prefix of another kind of room.
     /// </summary>
     public string? Address =>
         request.RouteValues["kind"] is not string kind
@@ -124,6 +124,8 @@ internal sealed class ApiInput(HttpRequest request)
             .RawTarget.Split('?')[0]
             .Split('/');
         var routedSegments = request.Path.Value!.Split('/');
+
+        // Locate the segment by its distance from the end, because the raw target may also contain a path base.
         var fromEnd = routedSegments.Length - Array.IndexOf(routedSegments, value);
         return fromEnd <= rawSegments.Length ? Uri.UnescapeDataString(rawSegments[^fromEnd]) : value;
     }

@@ -5,15 +5,15 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class ApiLimits
 {
-    private readonly ConcurrencyLimiter _requests = new(GatewayLimits.PendingCommands, 4_096);
+    private readonly ConcurrencyLimiter _requests = new(perUser: GatewayLimits.PendingCommands, total: 4_096);
 
     /// <summary>
     /// The lower limit for searches, which read many rows over the database connections that rooms also need.
     /// </summary>
-    private readonly ConcurrencyLimiter _searches = new(2, 16);
+    private readonly ConcurrencyLimiter _searches = new(perUser: 2, total: 16);
 
     /// <summary>
-    /// Wraps a route's handler in the limit. Event streams are exempt, because they count as connections.
+    /// Wraps a route's handler in the limit. Event streams are exempt, because they count against the node's connection limit instead.
     /// </summary>
     public Func<ApiCall, Task> Wrap(string pattern, Func<ApiCall, Task> handle)
     {

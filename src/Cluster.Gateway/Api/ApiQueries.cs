@@ -31,7 +31,7 @@ internal static class ApiQueries
             skip = batch.Next > 0 ? batch.Next : long.MaxValue;
         }
 
-        // Page by room key, because the order by activity can change between two pages.
+        // The whole list is loaded above and paged here by room key, because its order by activity can change between two pages.
         var rest = ownRooms
             .DistinctBy(room => room.Room)
             .Where(room => string.CompareOrdinal(room.Room, cursor) > 0)
@@ -232,8 +232,10 @@ internal static class ApiQueries
             .ConfigureAwait(false);
     }
 
+    /// <summary>Returns the page size that the request asks for, or the default.</summary>
     private static long LimitOf(ApiCall call) => call.Input.Number("limit") ?? DefaultLimit;
 
+    /// <summary>Returns the position before which a page of messages starts; 0 for the first page.</summary>
     private static long BeforeOf(ApiCall call) =>
         call.Input.Cursor is { Length: > 0 } cursor
             ? ApiInput.ParseNumber("cursor", cursor)
@@ -243,8 +245,7 @@ internal static class ApiQueries
         json.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 
     /// <summary>
-    /// Writes a room's address. For a direct conversation it lists both users, because the caller need not be one of
-    /// them.
+    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be an administrator who is not one of them.
     /// </summary>
     private static void WriteAnyAddress(Utf8JsonWriter json, string room)
     {

@@ -15,8 +15,11 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
     private volatile Rejection? _endReason;
+
+    /// <summary>The time of the last item that was yielded, in milliseconds since 1970; 0 if unknown.</summary>
     private long _lastItemAt = start.At;
 
+    /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
     /// <summary>
@@ -53,7 +56,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     }
 
     /// <summary>Yields the events after the cursor. The subscription must be open.</summary>
-    /// <exception cref="InvalidDataException">A newer release wrote an item.</exception>
+    /// <exception cref="InvalidDataException">An item was written by a newer release, and this node cannot read it.</exception>
     public async IAsyncEnumerable<StreamEvent> EventsAsync([EnumeratorCancellation] CancellationToken stop)
     {
         List<RoomItem> items = [];
@@ -104,7 +107,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
         if (_endReason is { } reason)
         {
-            // A pending digest was never sent, so the client's position is before it.
+            // The cursor has passed the events of a pending digest, but the client has not received that digest. So report the position before its first event.
             var lastSentSeq = PendingDigest?.From - 1 ?? After;
             yield return StreamEvent.Control(StreamEvent.Left, lastSentSeq, _lastItemAt, reason);
         }

@@ -15,6 +15,7 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class RoomChanges
 {
+    /// <summary>The maximum length of an idempotency key, in UTF-16 code units.</summary>
     private const int KeyCharactersMax = 255;
 
     private readonly CommandIds _ids = new();
@@ -59,8 +60,7 @@ internal sealed class RoomChanges
     }
 
     /// <summary>
-    /// Derives the command id from the user and the idempotency key, so each user has their own keys. Quotes are
-    /// removed: the header's standard requires them, but most clients omit them.
+    /// Derives the command id from the user and the idempotency key, so each user has their own keys. Surrounding quotes are removed, because the specification of the <c>Idempotency-Key</c> header requires them, but most clients omit them.
     /// </summary>
     private static CommandId IdOf(string user, string sent) =>
         sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key

@@ -35,7 +35,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
                 && call.Context.Response.HasStarted
             )
         {
-            // The client continues after its last event, here or on another node.
+            // The response just ends. The client reconnects to this or another node, and continues after its last event.
         }
         finally
         {
@@ -75,8 +75,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     }
 
     /// <summary>
-    /// Returns the requested start position. The header takes precedence over the query, because a browser reconnects
-    /// with the same URL.
+    /// Returns the requested start position. <c>Last-Event-ID</c> takes precedence over the query, because a browser reconnects with the same URL, whose <c>after</c> parameter is outdated by then.
     /// </summary>
     private static StreamPosition PositionOf(ApiCall call) =>
         call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
@@ -109,7 +108,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         catch (OperationCanceledException cause)
         {
             call.Context.Abort();
-            throw new IOException("The client takes no more events.", cause);
+            throw new IOException("The event stream was aborted: the client is not reading, or has gone.", cause);
         }
     }
 }

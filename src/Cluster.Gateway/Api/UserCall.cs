@@ -25,6 +25,8 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
     {
         var request = context.Request;
         var origin = request.Headers.Origin.ToString();
+
+        // Without an Origin header, Sec-Fetch-Site shows whether a page of another origin has caused the request.
         var isForeign =
             origin.Length > 0
                 ? !gateway.MayConnectFrom(origin, request.Host.Value ?? "")

@@ -40,8 +40,7 @@ public static class ClusterEndpoints
     ) => services.AddClusterGateway().Configure(configure);
 
     /// <summary>
-    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files and guests. The user
-    /// is <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
+    /// Maps the WebSocket endpoint of docs/client-protocol.md. Below that path it maps <c>files/{token}</c> for uploads and downloads, and <c>guest</c> for conference guests. The user is <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
     /// </summary>
     /// <remarks>
     /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>.
@@ -52,8 +51,7 @@ public static class ClusterEndpoints
     public static IEndpointConventionBuilder MapClusterGateway(this IEndpointRouteBuilder endpoints, string pattern)
     {
         var getGateway = ResolveLater<ClusterGateway>(endpoints);
-        // File URLs carry their own authorization. Requiring the application's sign-in would lock out pages that
-        // another node served.
+        // The token in a file URL is its authorization. Requiring the application's sign-in as well would reject pages that another node served, whose requests to this node are cross-origin.
         string[] methods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Post, HttpMethods.Options];
         endpoints
             .MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", methods, context =>
@@ -86,8 +84,7 @@ public static class ClusterEndpoints
     /// </summary>
     /// <remarks>
     /// It also maps <c>/CAMServer/healthcheck</c> for load balancers, which returns <c>{"status":200}</c> while the
-    /// node is ready, is not draining and is not a back end. An application's own route with that path takes
-    /// precedence.
+    /// node is ready, is not draining and is not in back-end mode (in which it accepts no clients). An application's own route with that path takes precedence.
     /// </remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
@@ -110,8 +107,7 @@ public static class ClusterEndpoints
     }
 
     /// <summary>
-    /// Maps <c>GET /cluster/status</c>, which returns members, modes, shards, the latest decisions, why a join is
-    /// blocked, and why the last incarnation ended.
+    /// Maps <c>GET /cluster/status</c>, which returns the members, modes and shards, the latest downing decisions, why this node cannot join, and why its last incarnation (run) ended.
     /// </summary>
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
@@ -193,7 +189,7 @@ public static class ClusterEndpoints
                 )
                 .ConfigureAwait(false);
 
-            // Otherwise all commands of a connection, which may last for days, would form one trace.
+            // Detach from the request's trace. Otherwise all commands of a connection, which may last for days, would form one trace.
             Activity.Current = null;
             var credentials = isForGuests
                 ? Guests.Authenticate(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)

@@ -43,21 +43,19 @@ public static class ClusterHubEndpoint
     }
 
     /// <summary>
-    /// Makes each connection of a signed-in user count in <c>IPresence</c>:
-    /// <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or in <c>AddHubOptions</c> for one hub. It needs
-    /// <c>AddClusterGateway</c> and <c>WithPresence</c>.
+    /// Adds a hub filter that keeps a signed-in user online in <c>IPresence</c> while they are connected to a hub. Call it as <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or in <c>AddHubOptions</c> for one hub. It needs <c>AddClusterGateway</c> and <c>WithPresence</c>.
     /// </summary>
     public static void AddClusterPresence(this HubOptions options) => options.AddFilter(new PresenceFilter());
 
     /// <summary>
-    /// Rejects a new connection at the HTTP level. A client backs off after a failed request, but treats a connection
-    /// that is closed immediately as a success.
+    /// Checks a new connection, and rejects it with an HTTP error if it must not be served. The hub checks again, but can only close the connection. A client backs off after an HTTP error, but treats a connection that is closed immediately as a success.
     /// </summary>
     private static async Task AdmitAsync(HttpContext context, ClusterGateway gateway, RequestDelegate serve)
     {
         try
         {
             await UserCall.AdmitAsync(context, gateway).ConfigureAwait(false);
+            // Only test that a connection slot is free. The hub takes the slot when the connection opens.
             if (!gateway.TryEnter())
                 throw ApiProblem.Retryable("Full", gateway.FullMessage);
             gateway.Leave();

@@ -28,7 +28,7 @@ public static class TemporaryCluster
         var folder = Path.Combine(Path.GetTempPath(), $"actorcluster-{Guid.NewGuid():n}");
         var settings = SettingsIn(folder).ToDictionary(setting => $"{section}:{setting.Key}", setting => setting.Value);
 
-        // Host settings are visible before Build(), but the application may add sources after them.
+        // UseSetting makes the values visible before Build(), but configuration sources that the application adds later would override them. So they are added a second time, as the last source.
         foreach (var (key, value) in settings)
             builder.UseSetting(key, value);
         builder.ConfigureAppConfiguration(
@@ -64,8 +64,7 @@ public static class TemporaryCluster
         };
 
     /// <summary>
-    /// Deletes the folder once. A host may be stopped twice at the same time, and one that fails to start is only
-    /// disposed.
+    /// Deletes the folder once, when the host is stopped or disposed. A host may be stopped twice at the same time, and a host that fails to start is disposed without being stopped.
     /// </summary>
     private sealed class Cleanup(string folder, AkkaConfigurationBuilder? akka) : HostLifecycle, IAsyncDisposable
     {

@@ -25,7 +25,7 @@ internal sealed record FilePass(string User, string Room, string File, long Byte
     public static TokenSeal CreateSeal(Func<ImmutableArray<string>> secrets) =>
         new(secrets, "actorcluster file pass v1");
 
-    /// <summary>Returns the token. Its fields are separated by line breaks, which no name can contain.</summary>
+    /// <summary>Returns the token. Its fields are separated by line breaks, which user, room and file names cannot contain.</summary>
     public string Issue(TokenSeal seal, DateTimeOffset now) =>
         seal.Seal(
             Encoding.UTF8.GetBytes(

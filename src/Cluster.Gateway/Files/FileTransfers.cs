@@ -123,6 +123,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
 
             try
             {
+                // A HEAD request also reads one byte, so that it reports a missing or unreadable file.
                 var length = isHead ? 1 : range.Length;
                 await using var content = await files
                     .OpenAsync(file.Id, range.Offset, length, cancellation.Token)
@@ -140,6 +141,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             }
             catch (DownloadException cause) when (!response.HasStarted)
             {
+                // An inner exception means that the file store has failed. Without one, the stored content is damaged.
                 return cause.InnerException is null ? s_damaged : s_unreadable;
             }
             catch (Exception cause) when (cause is OperationCanceledException or IOException)

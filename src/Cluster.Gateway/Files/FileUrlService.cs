@@ -48,7 +48,7 @@ internal sealed class FileUrlService(
         var headers = context.Response.Headers;
         FileTransfers.SetSecurityHeaders(headers);
 
-        // A page may be connected to a different node than the one that served it.
+        // Allow any origin, because a page may be connected to a different node than the one that served it.
         headers.AccessControlAllowOrigin = "*";
         headers.AccessControlExposeHeaders = "Accept-Ranges, Content-Range, ETag";
         headers.CacheControl = "private";

@@ -3,11 +3,10 @@ using ActorCluster.Entities;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Keeps a hub client in the conferences that it has joined, whether or not it listens to them. Thread-safe.
+/// Keeps a hub client's user in the conferences that the client has joined, even if it has not called <c>Listen</c> for them. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Each conference has a subscription whose events are discarded, so attendance, policy rechecks and sign-outs work as
-/// for any other subscription.
+/// A conference removes a participant who has no subscription to it. So this class opens a subscription for each joined conference, and discards its events. Policy rechecks and sign-outs then work as for any other subscription.
 /// </remarks>
 /// <param name="subscriber">The owner of the connection's subscriptions.</param>
 /// <param name="ended">Cancelled when the connection ends.</param>
@@ -60,7 +59,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         }
         catch (OperationCanceledException)
         {
-            // The conference drops the user unless they connect again.
+            // The connection has ended. The conference removes the user unless they connect again.
         }
         finally
         {

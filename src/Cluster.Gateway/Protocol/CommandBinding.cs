@@ -59,11 +59,11 @@ internal sealed class RoomBinding(
     public RoomCommand CreateCommand(string user, ClientFrame.Command frame) => command(user, frame);
 }
 
-/// <summary>Binds an unordered request that a client can safely retry.</summary>
+/// <summary>Binds a command that is not ordered with the connection's other commands, and that a client can safely retry. Most such commands only read, but some change state, such as <c>read</c>, <c>status</c> and <c>append</c>.</summary>
 internal abstract class QueryBinding(AddressRequirement address, Func<ClientFrame.Command, string?>? describeMissing)
     : CommandBinding(address, describeMissing)
 {
-    /// <summary>True if the reply may be large. A connection runs such queries one at a time.</summary>
+    /// <summary>True if the reply may be large. A connection runs such commands one at a time.</summary>
     public bool IsPage { get; init; }
 
     public abstract Request CreateRequest(string? room, ClientFrame.Command frame);
@@ -113,6 +113,6 @@ internal sealed class QueryBinding<T>(
 }
 
 /// <summary>
-/// The context of a query: the dispatcher that runs it, the caller, and the command that the caller sent.
+/// The context of an unordered command: the dispatcher that runs it, the caller, and the command as the caller sent it.
 /// </summary>
 internal sealed record QueryContext(CommandDispatcher Dispatcher, Caller Caller, ClientFrame.Command Frame);

@@ -14,6 +14,7 @@ namespace ActorCluster.Gateway;
 /// The table that maps each command name of the client protocol to its <see cref="CommandBinding"/>. See "Commands" in
 /// docs/client-protocol.md.
 /// </summary>
+/// <remarks>The short texts in this class describe a missing or invalid field. Each completes the error message "NAME needs ...", where NAME is the command.</remarks>
 internal static class CommandBindings
 {
     private static readonly Dictionary<string, CommandBinding> s_bindings = new(StringComparer.Ordinal)
@@ -26,7 +27,7 @@ internal static class CommandBindings
         ),
         ["leave"] = new RoomBinding(AddressRequirement.Room, (user, _) => new LeaveCommand(user)),
         ["say"] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
-            frame.Text is null && !frame.Fields.IsStreamed ? "a text; the empty text is legal" : null
+            frame.Text is null && !frame.Fields.IsStreamed ? "a text, which may be empty" : null
         ),
         ["append"] = new QueryBinding<Nothing>(
             AddressRequirement.ChatRoom,

@@ -39,7 +39,7 @@ internal sealed record EntityFields(string Kind, string Id)
         {
             return ClientFrame.NumberOf(root, "stream", 0) is > 0 and var stream
                 ? (new EntityFields("", "") { Stream = stream }, null)
-                : (null, "a stream: the id of a follow");
+                : (null, "a stream: the id of the follow command that opened it");
         }
 
         if (ClientFrame.TextOf(root, "kind") is not { } kind)

@@ -32,7 +32,7 @@ internal static class Failures
             {
                 RetryAfterMs = RetryDelayOf(failure, isDatabaseUnavailable),
             },
-            // Another node may run the newer release that wrote the unreadable event.
+            // A newer release wrote an event that this node cannot read. The error is retryable, because another node may already run that release.
             InvalidDataException => Unavailable(cause.Message),
             _ => null,
         };

@@ -8,15 +8,20 @@ namespace ActorCluster.Gateway;
 
 /// <summary>
 /// Finds mistakes in a command's fields that would make the command do something other than the client intended. Other
-/// unknown fields are ignored, because released clients may send them.
+/// unknown fields are ignored, because clients that are already deployed may send them.
 /// </summary>
 internal sealed class FieldCheck
 {
     /// <summary>The fields that name a room.</summary>
     public static readonly ImmutableArray<string> Addresses = ["room", "conference", "private", "direct"];
 
+    /// <summary>The fields that any command may have.</summary>
     private static readonly string[] s_envelope = ["op", "id", "cmd", "prev", "key", .. Addresses];
+
+    /// <summary>The settings of a scheduled conference.</summary>
     private static readonly string[] s_plan = ["starts", "expected", "peopleMax", "lobby", "webinar", "media"];
+
+    /// <summary>The fields that filter a search.</summary>
     private static readonly string[] s_filters = ["since", "until", "author"];
 
     /// <summary>
@@ -168,7 +173,7 @@ internal sealed class FieldCheck
             return $"{essential} is missing, and {InputMistakes.Quoted(name)} would be ignored. "
                 + $"If that is meant, give {essential} as null.";
 
-        // A paged command lists its position field first.
+        // In s_fields, the first field of a paged command is its position.
         if (
             _commandFields is [("after" or "before" or "behind") and var position, ..]
             && InputMistakes.IsPosition(name, ValueOf(name))
@@ -180,7 +185,7 @@ internal sealed class FieldCheck
                 $"{name} would be ignored; only search takes it.",
             ("pinMessage", "off") => "off would be ignored; use unpinMessage.",
 
-            // HTTP clients turn "rooms/./messages" into "rooms/messages", which is the route that creates a room.
+            // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to "rooms/messages", which is the route that creates a room called "messages".
             ("create", "text") when _command.Room == "messages" =>
                 "text would be ignored; a new room takes a title and a topic.",
             ("create", _) when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>

@@ -8,7 +8,10 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal static class GatewayLimits
 {
+    /// <summary>The maximum size of a client's frame, of an HTTP API request's body, and of a hub message.</summary>
     public const int FrameBytes = 64 * 1024;
+
+    /// <summary>The maximum size of the hello frame. It is larger because it lists all rooms to resume.</summary>
     public const int HelloBytes = 1024 * 1024;
 
     /// <summary>The maximum number of commands of one connection that await a reply.</summary>
@@ -16,9 +19,17 @@ internal static class GatewayLimits
 
     /// <summary>The number of malformed frames at which a connection is closed.</summary>
     public const int BadFrames = 10;
+
+    /// <inheritdoc cref="ChatNames.CharactersMax" />
     public const int RoomNameCharacters = ChatNames.CharactersMax;
+
+    /// <summary>The maximum number of rooms to which one connection subscribes.</summary>
     public const int RoomsPerSession = 1000;
+
+    /// <summary>The maximum number of entity subscriptions of one connection.</summary>
     public const int EntitiesPerSession = 100;
+
+    /// <summary>The maximum number of entries in one page of a list or of a room's history.</summary>
     public const int ListMax = 500;
 
     /// <summary>
@@ -42,16 +53,23 @@ internal static class GatewayLimits
     public const int UploadsPerUser = 3;
 
     /// <summary>
-    /// The maximum number of concurrent downloads on a node. It is higher because a page may show many images.
+    /// The maximum number of concurrent downloads on a node. It is higher than <see cref="Uploads"/> because a page may show many images.
     /// </summary>
     public const int Downloads = 128;
     public const int DownloadsPerUser = 16;
 
+    /// <summary>How long a new WebSocket may take to send its hello frame.</summary>
     public static readonly TimeSpan HelloTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a send may block, or the send queue may stay full, before the client is disconnected.</summary>
     public static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan PongTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long joins and leaves in a large room are collected before they are sent as one digest.</summary>
     public static readonly TimeSpan DigestEvery = TimeSpan.FromSeconds(1);
+
+    /// <summary>The interval at which a connected client is sent a new session token.</summary>
     public static readonly TimeSpan TokenRefreshInterval = TimeSpan.FromMinutes(20);
 
     /// <summary>Returns true if the string is a valid user name.</summary>
@@ -63,7 +81,7 @@ internal static class GatewayLimits
     public static readonly TimeSpan UploadIdleTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Returns the timeout of an upload: the time that it takes at 200 KB per second, but at least 15 minutes.
+    /// Returns the timeout of an upload: the time that it takes at 200 KB per second, but at least 15 minutes and at most <see cref="FileContents.MaxWriteDuration"/>.
     /// </summary>
     public static TimeSpan UploadTimeout(long bytes) =>
         TimeSpan.FromSeconds(Math.Clamp(bytes / 200_000, 15 * 60, (long)FileContents.MaxWriteDuration.TotalSeconds));

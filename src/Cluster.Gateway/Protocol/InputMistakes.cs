@@ -3,6 +3,7 @@ namespace ActorCluster.Gateway;
 /// <summary>Recognizes common mistakes in the fields of commands and the parameters of HTTP requests.</summary>
 internal static class InputMistakes
 {
+    /// <summary>The number of code points of a client's input that an error message quotes.</summary>
     private const int QuotedMax = 40;
 
     /// <summary>The names that this API and other APIs use for the position of a page.</summary>

@@ -9,6 +9,7 @@ namespace ActorCluster.Gateway;
 /// <summary>Parses a client's requests to the media server of its conference, and writes the replies.</summary>
 internal static class MediaFields
 {
+    /// <summary>The maximum number of elements in an array field of a media request.</summary>
     private const int ListMax = 1_024;
 
     /// <summary>Parses the media request of a command. Returns null and an error message if it is invalid.</summary>

@@ -24,8 +24,7 @@ internal static class RoomFrames
     }
 
     /// <summary>
-    /// Writes as many messages as fit the soft frame limit, but at least one. Returns the <c>before</c> value for the
-    /// next page, or 0 if there is none.
+    /// Writes as many messages as fit the soft frame limit, but at least one. Returns the <c>before</c> value for the next page, or 0 if there is none. <c>room</c> is the address of the room that was searched; null if the messages may come from any room.
     /// </summary>
     public static long WriteFound(Utf8JsonWriter json, MessagePage page, string? room, string user)
     {
@@ -54,14 +53,16 @@ internal static class RoomFrames
         json.WriteEndArray();
     }
 
+    /// <summary>Writes the list of the rooms in which a user is a member or is invited.</summary>
     public static void WriteOwnRooms(Utf8JsonWriter json, IReadOnlyList<OwnRoom> rooms, string user)
     {
         json.WriteStartArray("rooms");
         foreach (var room in rooms)
-            WriteOwnRooms(json, room, user);
+            WriteOwnRoom(json, room, user);
         json.WriteEndArray();
     }
 
+    /// <summary>Writes the user's read position in a room, and the numbers of unread messages and mentions.</summary>
     public static void WriteCounts(Utf8JsonWriter json, OwnRoom room)
     {
         json.WriteNumber("read", room.Read);
@@ -110,13 +111,15 @@ internal static class RoomFrames
     }
 
     /// <summary>Writes one entry of a user's room list.</summary>
-    private static void WriteOwnRooms(Utf8JsonWriter json, OwnRoom room, string user)
+    private static void WriteOwnRoom(Utf8JsonWriter json, OwnRoom room, string user)
     {
         json.WriteStartObject();
         ServerFrames.WriteAddress(json, AddressFor(user, room.Room));
         if (room.Title.Length > 0)
             json.WriteString("title", room.Title);
         CustomData.Write(json, room.Type, "");
+
+        // Since is the sequence number of the user's join, so 0 means that they are only invited.
         if (room.Since == 0)
             json.WriteBoolean("invited", true);
         else

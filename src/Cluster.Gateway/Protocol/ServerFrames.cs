@@ -98,7 +98,7 @@ internal static class ServerFrames
     public static byte[] Skip(string room, long after, long at = 0) => CursorMoved("skip", room, after, at);
 
     /// <summary>
-    /// Encodes a notice that the client's items after <paramref name="after"/> are not part of the room's history.
+    /// Encodes a notice that the client must discard its items after <paramref name="after"/>. They are not part of the room's history, because the database has reverted to an earlier state.
     /// </summary>
     public static byte[] Rewind(string room, long after, long at) => CursorMoved("rewind", room, after, at);
 

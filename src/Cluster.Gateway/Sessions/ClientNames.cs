@@ -18,6 +18,7 @@ namespace ActorCluster.Gateway;
 /// </param>
 internal sealed class ClientNames(string user, IChatHost host, UserLookup? directory)
 {
+    /// <summary>The maximum number of entries in the cache of direct conversation partners.</summary>
     private const int PartnersMax = 2 * GatewayLimits.RoomsPerSession;
 
     /// <summary>
@@ -27,8 +28,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     private ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>
-    /// The partners whose data was erased. Their accounts are probably about to be deleted, and the next owner of such
-    /// an id would receive messages sent to it.
+    /// The ids of cached partners whose data was erased. Their accounts are probably about to be deleted. If the application gave such an id to a new user, messages sent by the cached id would reach that new user.
     /// </summary>
     private ImmutableHashSet<string> _erased = [];
 
@@ -62,7 +62,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// Resolves and caches the other user of a direct conversation. Returns false if there is no such user.
     /// </summary>
     /// <remarks>
-    /// The user id in an existing conversation keeps its meaning, even if the directory resolves it to another user.
+    /// If the user already has a conversation with a partner whose id equals the name, the name keeps referring to that partner, even if the directory resolves it to another user. This method then returns false, as for a deleted user.
     /// </remarks>
     public async ValueTask<bool> ResolvePartnerAsync(Caller caller, string room)
     {
@@ -78,7 +78,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         else if (name != id)
             throw new HostException(
                 HostFailure.Faulted,
-                $"This connection has named {PartnersMax} users; use their ids, or reconnect."
+                $"This connection has reached its limit of {PartnersMax} user names; use their ids, or reconnect."
             );
         return true;
     }
@@ -191,8 +191,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
                         Fields = command.Fields with { Whom = id },
                     }
             );
-        // Other actions are passed on, because the room rejects them unless it knows that exact name. It does know a
-        // member whose account was deleted.
+        // The directory does not know the name. An invitation or a ban is rejected here. Other actions are passed on unchanged, because the room rejects them unless it knows that exact id. That lets a moderator act on a member whose account was deleted.
         return command is { Conference: null, Fields.Act: RoomAct.Ban } or { Fields.Act: RoomAct.Invite }
             ? UserLookup.Unknown(name)
             : Result.Of(command);

@@ -106,7 +106,7 @@ internal sealed partial class ExposedKind(
     )]
     private static partial void PolicyFailed(ILogger log, Exception cause, string kind);
 
-    [LoggerMessage(3021, LogLevel.Debug, "Entity {Kind}/{Id} has failed for a client: {Reason}")]
+    [LoggerMessage(3021, LogLevel.Debug, "A client's request to entity {Kind}/{Id} failed: {Reason}")]
     private static partial void EntityFailed(ILogger log, string kind, string id, string reason);
 
     private async Task<Rejection?> AskPolicyAsync(Func<IServiceProvider, CancellationToken, Task<bool>> allows)

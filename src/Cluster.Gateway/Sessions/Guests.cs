@@ -16,8 +16,11 @@ internal static class Guests
     /// </summary>
     public const string Role = "conference-guest";
 
+    /// <summary>The maximum length of a guest's name, in UTF-16 code units.</summary>
     private const int NameCharactersMax = 40;
     private const int SecretCharactersMin = 16;
+
+    /// <summary>The length of the hash in a guest's user id, which distinguishes guests with the same name.</summary>
     private const int TagBytes = 8;
 
     private static readonly Rejection s_notAllowed = new(
@@ -26,8 +29,7 @@ internal static class Guests
     );
 
     /// <summary>
-    /// Authenticates a header of the form <c>Bearer LINK.SECRET.NAME</c>. The guest's id is derived from their own
-    /// secret, so another holder of the link cannot impersonate them.
+    /// Authenticates a header of the form <c>Bearer LINK.SECRET.NAME</c>: the guest link's token, a secret that the guest's client has chosen, and the guest's name in Base64url. The guest's id is derived from that secret, so another holder of the link cannot impersonate them.
     /// </summary>
     /// <param name="authorization">The request's <c>Authorization</c> header.</param>
     /// <param name="links">Validates guest links; null if the server admits no guests.</param>

@@ -15,22 +15,19 @@ namespace ActorCluster.Gateway;
 public interface IRoomPolicy
 {
     /// <summary>
-    /// Decides whether a user may create, join or speak. The default <see cref="AuthorizeAsync"/> calls it for these
-    /// three actions only.
+    /// Decides whether a user may create a room, join it or post in it (<see cref="RoomWish.Speak"/>). The default <see cref="AuthorizeAsync"/> calls it for these three actions only.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
-    /// <param name="wish">The effect that the request would have.</param>
+    /// <param name="wish">The requested action.</param>
     /// <param name="room">The room or conference, as <c>IChatRooms</c> takes it.</param>
     /// <returns>Null if this rule allows the action; otherwise the reason, which is shown to the user.</returns>
     ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room);
 
     /// <summary>
-    /// Decides about one effect of a request; a request may have several. Later versions may add values to
-    /// <see cref="RoomWish"/>. By default it asks <see cref="WhyNotAsync"/> about creating, joining and speaking, and
-    /// allows everything else.
+    /// Decides whether a user may perform one action. A request may involve several, such as creating and joining a room. Later releases may add values to <see cref="RoomWish"/>. By default it asks <see cref="WhyNotAsync"/> about creating, joining and speaking, and allows everything else.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
-    /// <param name="wish">The effect that the request would have.</param>
+    /// <param name="wish">The requested action.</param>
     /// <param name="room">The room or conference, as <c>IChatRooms</c> takes it.</param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
     /// <returns>Null if this rule allows it; otherwise the reason, which is shown to the user.</returns>

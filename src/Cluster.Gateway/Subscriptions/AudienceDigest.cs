@@ -14,8 +14,10 @@ internal sealed record AudienceDigest(long From, TimeSpan Since)
     private static readonly TimeSpan s_delayMax = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_delayPerMember = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>The sequence number of the last event.</summary>
     public long Seq { get; private init; }
 
+    /// <summary>The time of the last event.</summary>
     public long AtUnixMs { get; private init; }
 
     private int Joined { get; init; }

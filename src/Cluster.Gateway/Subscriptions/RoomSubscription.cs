@@ -29,8 +29,7 @@ internal enum ReadOutcome
 }
 
 /// <summary>
-/// One user's subscription to the events of one room. It decides which items the user may see, and when the stream
-/// ends. Each transport has a subclass that only encodes and sends the items.
+/// One user's subscription to the events of one room. It decides which items (events as clients receive them) the user may see, and when the stream ends. Each transport has a subclass that only encodes and sends the items.
 /// </summary>
 /// <remarks>
 /// Only one reader at a time may read and move the cursor. Any thread may close the subscription or start a recheck,
@@ -51,6 +50,8 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     private volatile RoomFanout? _fanout;
     private volatile int _pendingRechecks;
     private volatile bool _isClosed;
+
+    /// <summary>How much text of each streamed message was sent, during the membership that began at the sequence number <c>Since</c>; null if none is tracked. A streamed message is called a draft until it is complete.</summary>
     private (long Since, DraftCursor Cursor)? _growth;
 
     public string Key => key;
@@ -59,6 +60,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
 
     public string User => subscriber.User;
 
+    /// <inheritdoc />
     public bool OnlyWatches => subscriber.OnlyWatches;
 
     /// <summary>The range of events that the user may read during the membership that is being streamed.</summary>
@@ -75,14 +77,12 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public long After { get; set; } = start.Access.Clamp(start.After);
 
     /// <summary>
-    /// The node's shared fanout of the room's events. Null while nothing may be sent: before the subscription opens,
-    /// during a recheck, and after it closes.
+    /// The node's fanout: its single subscription to the room, with a cache of recent events, which all local subscribers share. Null while nothing may be sent: before the subscription opens, during a recheck, and after it closes.
     /// </summary>
     public RoomFanout? Fanout => _pendingRechecks == 0 && !_isClosed ? _fanout : null;
 
     /// <summary>
-    /// Like <see cref="Fanout"/>, but also null unless this node knows that the user is still a member. The cursor may
-    /// not have reached the end of the membership yet.
+    /// Like <see cref="Fanout"/>, but also null unless the cached events after the cursor show that the user is still a member. An event that ends the membership may exist although the cursor has not reached it yet.
     /// </summary>
     public RoomFanout? FanoutIfMember =>
         Fanout is { } fanout && fanout.HasNoneFrom(After, EndsMembership) ? fanout : null;
@@ -152,7 +152,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// Adds the consecutive items after the cursor to an empty list. The caller must pass each through
     /// <see cref="Take"/>.
     /// </summary>
-    /// <exception cref="InvalidDataException">A newer release wrote one of the items.</exception>
+    /// <exception cref="InvalidDataException">An item was written by a newer release, and this node cannot read it.</exception>
     public async ValueTask<ReadOutcome> ReadAsync(List<RoomItem> into, int max)
     {
         if (Fanout is not { } fanout)
@@ -162,7 +162,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
                 ? ReadOutcome.Current
                 : await ReadJournalAsync(fanout, last.Value, into, max).ConfigureAwait(false);
         if (Fanout is null)
-            into.Clear(); // The items may be newer than a recheck that started during the read.
+            into.Clear(); // A recheck began during the read, and the user may have lost access to these items.
         return outcome;
     }
 
@@ -173,8 +173,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         if (_growth is not null && Fanout is { Drafts.IsEmpty: true })
             _growth = null;
 
-        // Report the user's move to another media server as a placed item, after which clients of every release
-        // reconnect their media.
+        // Report the user's move to another media server as a "placed" item. Clients of older releases also understand that item, and reconnect their media after it.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
             ? item with
             {
@@ -290,7 +289,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     {
         try
         {
-            // The item that ended the membership may be among the expired ones.
+            // The item that ended the membership may be among the expired ones, so ask the room whether the user is still a member.
             if (upTo > Access.Head && await CheckMembershipAsync().ConfigureAwait(false) is { } reason)
             {
                 End(reason);

@@ -152,8 +152,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     }
 
     /// <summary>
-    /// Registers a subscription. Returns false if a recheck has started since the policy was asked, and so has missed
-    /// the subscription.
+    /// Registers a subscription. Returns false if a recheck has started since <paramref name="rechecks"/> was read. That recheck did not include this subscription, so the subscription must recheck itself.
     /// </summary>
     internal bool Add(RoomSubscription subscription, int rechecks)
     {
@@ -195,7 +194,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         }
         catch (HostException)
         {
-            // The conference drops the user when they have been without a connection for long enough.
+            // No retry is needed. The conference removes the user once they have been without a connection for long enough.
         }
     }
 

@@ -48,8 +48,10 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         Meters? meters = null
     )
     {
-        meters?.ObserveCount("client.connections", "connection", "Clients of this node.", () => _connections);
-        meters?.ObserveCount("client.limit", "connection", "How many clients this node takes.", () =>
+        meters?.ObserveCount("client.connections", "connection", "Client connections of this node.", () =>
+            _connections
+        );
+        meters?.ObserveCount("client.limit", "connection", "The connection limit of this node.", () =>
             node.ConnectionsMax
         );
         meters?.Connections = () => _connections;
@@ -63,7 +65,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Files = new FileUrlService(host, files, () => node.Secrets, _time);
         _fanouts = new RoomFanouts(host, log.RoomsUnreadable);
 
-        // Subscribe after the fanouts do, so that reconnecting clients do not find an outdated fanout.
+        // The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events. Subscribe after them, so that reconnecting clients do not find an outdated cache.
         host.CommitsLost += ReconnectAllClients;
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
@@ -138,8 +140,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     public int ConnectionsMax => _node.ConnectionsMax;
 
     /// <summary>
-    /// The period over which this node's clients should spread their reconnects if it fails. The other nodes can handle
-    /// two reconnects per millisecond.
+    /// The period, in milliseconds, over which this node's clients should spread their reconnects if it fails. It assumes that the other nodes can handle two reconnects per millisecond.
     /// </summary>
     public int SpreadMs => SessionCount / 2;
 
@@ -218,8 +219,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     /// Registers a session under its client id after the hello, and closes any older connection with that id.
     /// </summary>
     /// <remarks>
-    /// Either the older socket is dead, or two clients share a token. In that case the older one reconnects with a new
-    /// id.
+    /// Either the older connection is dead, or two clients share a session token. In the second case, the client of the older connection reconnects without the token, and gets a new id.
     /// </remarks>
     public void RegisterClient(ClientId client, GatewaySession session)
     {
@@ -320,10 +320,10 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
     /// <summary>
-    /// Returns true if this node has no configured client URL and the client connected directly to its listen URL.
+    /// Returns true if this node has no configured client URL and the client connected directly to its listen URL, the address on which its web server listens.
     /// </summary>
     /// <remarks>
-    /// A listen URL may be hidden behind a proxy, so only such clients are told the listen URLs of the other nodes.
+    /// Clients behind a proxy may be unable to reach listen URLs, so only clients that connected directly are told the listen URLs of the other nodes.
     /// </remarks>
     private bool CameByListenUrl(Handshake handshake)
     {
@@ -353,7 +353,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         var now = Now;
         var unavailableReason =
             _node.IsStranded ? "This node cannot reach the database or other nodes."
-            : _node.IsBackEnd ? "This node is a back end now."
+            : _node.IsBackEnd ? "This node was switched to back-end mode, and accepts no clients."
             : null;
         var utcNow = UtcNow;
 
@@ -385,7 +385,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         Streams.End(_ => true);
         foreach (var (session, _) in _sessions)
             _ = session.GoAwayAsync(
-                ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)),
+                ServerFrames.GoAway("The database reverted to an earlier state.", Hosts(session, withSelf: true)),
                 s_closeTimeout,
                 dropQueued: true
             );

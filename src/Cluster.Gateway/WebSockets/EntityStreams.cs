@@ -8,8 +8,7 @@ namespace ActorCluster.Gateway;
 /// Thread-safe.
 /// </summary>
 /// <remarks>
-/// A stream holds only a cursor. It reads more only while the send queue has capacity, so a slow client fills no
-/// buffer.
+/// A stream holds only a cursor. It reads further events only while the connection's send queue has capacity, so events do not pile up in memory for a slow client.
 /// </remarks>
 internal sealed class EntityStreams(GatewaySession session)
 {

@@ -11,7 +11,7 @@ internal static partial class GatewayLog
     [LoggerMessage(3002, LogLevel.Error, "Session of {User} failed")]
     public static partial void SessionFailed(this ILogger log, Exception cause, string user);
 
-    [LoggerMessage(3003, LogLevel.Warning, "Connection of {User} takes data too slowly and is closed")]
+    [LoggerMessage(3003, LogLevel.Warning, "The connection of {User} was closed because the client reads too slowly")]
     public static partial void TooSlow(this ILogger log, string user);
 
     [LoggerMessage(3004, LogLevel.Error, "{Reason}")]

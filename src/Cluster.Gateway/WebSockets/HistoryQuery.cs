@@ -18,8 +18,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
 
     public async Task ReplyAsync()
     {
-        // If this node cannot reach the database, try memory first. For anything else the room is still asked, because
-        // its node may reach the database.
+        // If this node cannot reach the database, try its cache of recent events first. If the page is not cached, the room is still asked, because the room's own node may be able to reach the database.
         if (
             session.Gateway.Host.State is HostState.StoreUnavailable
             && await TryReplyWithoutRoomAsync().ConfigureAwait(false)
@@ -77,7 +76,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
 
     /// <summary>
-    /// Reads the page in parts, because messages may be long. At most one part more than fits the frame is read.
+    /// Reads the page in parts of up to 100 items, because messages may be long. Reading stops after the first part that exceeds the frame's size limit.
     /// </summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
@@ -143,6 +142,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         var fittingCount = (range.IsBackwards ? page.Items.Reverse() : page.Items)
             .TakeWhile((item, i) => (bytes += BytesOf(item)) <= GatewayLimits.FrameBytesSoft || i == 0)
             .Count();
+
+        // "begins" says that no earlier items are available. That is untrue if the earliest items were omitted for size.
         var isCutShort = range.IsBackwards && bytes > GatewayLimits.FrameBytesSoft;
         var included = page with
         {

@@ -11,8 +11,12 @@ namespace ActorCluster.Gateway;
 internal sealed class StreamFramer(GatewaySession session)
 {
     private const int ItemsPerFrame = 256;
+
+    /// <summary>The capacity that the list of items may keep between two frames.</summary>
     private const int IdleCapacityMax = 4;
-    private const int SharedFrameBytes = 16 * 1024; // Limited, because each fanout keeps its last shared frame.
+
+    /// <summary>The maximum size of a frame that is offered to other sessions. It is limited because the node keeps the last shared frame of each room in memory.</summary>
+    private const int SharedFrameBytes = 16 * 1024;
 
     private readonly List<RoomItem> _items = [];
 
@@ -36,8 +40,7 @@ internal sealed class StreamFramer(GatewaySession session)
         }
         catch (Exception)
         {
-            // The failure is already logged. The stream continues once the client connects to a node of a newer
-            // release.
+            // An item cannot be read, typically because a newer release wrote it. The fanout has already logged that. The stream continues once the client connects to a node that runs the newer release.
             outcome = ReadOutcome.Unavailable;
         }
 
@@ -71,8 +74,7 @@ internal sealed class StreamFramer(GatewaySession session)
     }
 
     /// <summary>
-    /// Returns true if an item may be part of a digest. Events from the classic engine have no member count, so they
-    /// are never summarized. Neither are those of a conference, which shows each participant.
+    /// Returns true if an item may be part of a digest. Events that were migrated from the classic engine have no member count, so they are never summarized. A conference's joins and leaves are not summarized either, because its clients show each participant.
     /// </summary>
     private static bool MayDigest(RoomCursor cursor, RoomItem item) =>
         item is { MembersAfter: > GatewayLimits.DigestMemberThreshold, Event: JoinedEvent or LeftEvent }
@@ -80,8 +82,7 @@ internal sealed class StreamFramer(GatewaySession session)
         && !cursor.EndsMembership(item);
 
     /// <summary>
-    /// Offers the frame to the room's other sessions if it has only messages, which are the same for all. Joins and
-    /// leaves are not: some sessions summarize them, and a leave ends one user's stream.
+    /// Offers the encoded frame to the room's other sessions if it has only messages, which are the same for all sessions. Joins and leaves differ between sessions: some sessions summarize them, and a leave ends one user's stream.
     /// </summary>
     private void Share(RoomCursor cursor, long after)
     {
@@ -149,8 +150,7 @@ internal sealed class StreamFramer(GatewaySession session)
     }
 
     /// <summary>
-    /// Returns true while a trailing run should be held back. It waits a second, so that a burst becomes one digest. A
-    /// message after the run ends the wait immediately.
+    /// Returns true while the joins and leaves at the end of the stream should be held back. They are held for a second, so that a burst becomes one digest. A message after them ends the wait immediately.
     /// </summary>
     private bool ShouldHoldBack(RoomCursor cursor)
     {

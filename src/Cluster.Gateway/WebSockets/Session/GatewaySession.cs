@@ -8,8 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// One WebSocket connection. It owns the connection's components and controls their lifetime. It holds no state that is
-/// lost when the client reconnects to another node.
+/// One WebSocket connection. It owns the connection's components and controls their lifetime. All its state can be rebuilt from the client's hello frame, so the client can reconnect to any node.
 /// </summary>
 /// <remarks>
 /// Only the reader and the writer use the socket. The other components queue work for them under one briefly held lock.
@@ -58,7 +57,7 @@ internal sealed class GatewaySession
     public IPAddress? RemoteAddress { get; }
 
     /// <summary>
-    /// True if the client connected directly to the node's listen URL, and so may be told those of the other nodes.
+    /// True if the client connected directly to the address on which this node's web server listens, without a proxy. Only such a client is told the listen addresses of the other nodes.
     /// </summary>
     public bool CameByListenUrl { get; init; }
 
@@ -200,7 +199,7 @@ internal sealed class GatewaySession
         if (!Writer.IsTooSlow(now))
             return;
         Log.TooSlow(User);
-        Disconnect("TooSlow", "The connection takes data too slowly; connect again.");
+        Disconnect("TooSlow", "The client is reading from this connection too slowly; connect again.");
     }
 
     public ValueTask<Result<T>> DispatchAsync<T>(Request<T> request) =>
@@ -226,6 +225,8 @@ internal sealed class GatewaySession
 
         await _closed.CancelAsync().ConfigureAwait(false);
         Subscriptions.CloseAll();
+
+        // Watching an empty list ends the presence subscriptions.
         Gateway.Host.Presence.Watch(Notifications, []);
         Gateway.Unregister(this, SignIn.Client);
     }

@@ -13,8 +13,7 @@ namespace ActorCluster.Gateway;
 internal sealed class SessionCommands(GatewaySession session)
 {
     /// <summary>
-    /// Maps the id of each command that was rejected before it reached its room to its <c>prev</c>, the id of its
-    /// predecessor. Guarded by the session's lock.
+    /// For each command that was rejected before it reached its room, maps the command's id to its <c>prev</c>, the id of its predecessor. A room executes commands in <c>prev</c> order, so the next command must name that predecessor instead. Guarded by the session's lock.
     /// </summary>
     private volatile Dictionary<long, long>? _prevOfRejected;
     private int _pendingCount;
@@ -197,8 +196,7 @@ internal sealed class SessionCommands(GatewaySession session)
         {
             var rejected = _prevOfRejected ??= [];
 
-            // Bound the memory. After the map is cleared, the room replies OutOfOrder once, and the client sends
-            // another prev.
+            // Bound the memory. A later command may then name a predecessor that the room never received. The room replies OutOfOrder, and the client resends the command with another prev.
             if (rejected.Count >= 2 * GatewayLimits.PendingCommands)
                 rejected.Clear();
             rejected[id] = prev;

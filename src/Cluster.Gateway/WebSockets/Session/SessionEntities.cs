@@ -70,7 +70,7 @@ internal sealed class SessionEntities(GatewaySession session)
             if (denied is not null)
                 return denied;
 
-            // The user may have been signed out. A closing writer never sends this rejection.
+            // The user may have been signed out while the policy ran, so the command must not be dispatched. The rejection only ends this method: a closing connection does not send it.
             if (session.Writer.IsClosing)
                 return ExposedKinds.NotAllowed;
             running = session.DispatchAsync(request);

@@ -48,8 +48,7 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     }
 
     /// <summary>
-    /// Handles <c>typing</c>. A notification that comes too soon is dropped, but gets the same reply as one that is
-    /// forwarded.
+    /// Handles <c>typing</c>. A notification within two seconds of the previous one for that room is dropped. It is still authorized, and gets the same reply as one that is forwarded.
     /// </summary>
     public async Task<byte[]> TypeAsync(ClientFrame.Command command, string key)
     {

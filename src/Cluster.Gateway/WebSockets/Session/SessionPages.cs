@@ -30,8 +30,7 @@ internal sealed class SessionPages(GatewaySession session)
     }
 
     /// <summary>
-    /// Waits for earlier pages, then reads a page and sends it. Returns false, without a reply, if
-    /// <paramref name="read"/> returns null.
+    /// Waits for earlier pages, then reads a page and sends it. Returns false, without a reply, if <paramref name="read"/> returns null. Returns true if the reply was sent or the connection is closing.
     /// </summary>
     /// <remarks>
     /// The command counts as pending until its reply is queued. Otherwise a client could request an unlimited number of

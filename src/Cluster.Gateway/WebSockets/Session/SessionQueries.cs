@@ -5,7 +5,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Executes the commands of a connection that are unordered, and that a client can safely retry.</summary>
+/// <summary>Executes the commands of a connection that are unordered, and that a client can safely retry. Most are queries, but some change state, such as <c>read</c> and <c>typing</c>.</summary>
 internal static class SessionQueries
 {
     /// <summary>Executes a command and sends its reply. If this method throws, no reply was sent.</summary>

@@ -8,8 +8,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>Notifies a connection of changes to its user's room list. Thread-safe.</summary>
 /// <remarks>
-/// The <c>rooms</c> frame makes the client reload the whole list. Read positions change often, so they cause a reload
-/// rarely or never.
+/// The <c>rooms</c> frame makes the client reload the whole list. Read positions change too often for that. So a client that has asked for <c>read</c> frames gets one with the changed entry, and other clients get a rate-limited <c>rooms</c> frame.
 /// </remarks>
 internal sealed class SessionRoomList(GatewaySession session)
 {
@@ -19,12 +18,12 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// </summary>
     private const int OutdatedMax = 32;
 
+    /// <summary>The maximum number of cached items that are examined to count unread messages. With more, the entry is read from the database.</summary>
     private const int CountedItemsMax = 200;
     private const long Never = long.MaxValue;
 
     /// <summary>
-    /// The minimum interval between reloads during a rolling update. A node of an older release sends the same
-    /// notification for a read position as for any other change.
+    /// The minimum interval between reloads during a rolling update. A node of an older release reports each changed read position as a change of the list, which would otherwise cause a reload each time.
     /// </summary>
     private static readonly TimeSpan s_reloadIntervalDuringUpdate = TimeSpan.FromSeconds(1);
 

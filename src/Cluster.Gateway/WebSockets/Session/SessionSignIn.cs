@@ -11,6 +11,7 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionSignIn(GatewaySession session, Credentials credentials)
 {
+    /// <summary>The client is sent a new reconnect period (<see cref="ClusterGateway.SpreadMs"/>) only if the period has changed by more than this, and by more than half.</summary>
     private const int SpreadStepMs = 50;
 
     private volatile Credentials _credentials = credentials;
@@ -118,8 +119,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     }
 
     /// <summary>
-    /// Closes the connection if its credentials have expired. Otherwise refreshes the session token and the reconnect
-    /// spread that the welcome frame gave the client.
+    /// Closes the connection if its credentials have expired. Also refreshes two values that the welcome frame gave the client: the session token, and the period over which clients spread their reconnects.
     /// </summary>
     public void Tick(TimeSpan now, int spreadMs)
     {
@@ -160,7 +160,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     {
         var previous = _credentials;
 
-        // Set them first, so that a sign-out of the new sign-in session finds this connection during the check.
+        // Switch before the policy check. The new token may belong to another sign-in session (sid claim), and a sign-out of that session during the check must find this connection.
         _credentials = renewed;
         try
         {

@@ -13,8 +13,7 @@ namespace ActorCluster.Gateway;
 internal sealed class SessionWriter(GatewaySession session, WebSocket socket, CancellationTokenSource closed)
     : IThreadPoolWorkItem
 {
-    // The states of the pump. In the last one, work has arrived while it was running, so it must check again before it
-    // stops.
+    // The states of the pump. RunningWithNewWork means that work arrived while the pump was running, so it must check the queues again before it stops.
     private const int Idle = 0;
     private const int Running = 1;
     private const int RunningWithNewWork = 2;
@@ -28,7 +27,11 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     private volatile bool _isClosing;
     private int _queuedBytes;
     private int _pumpState;
-    private long _sendingSince = long.MaxValue; // In ticks, since a TimeSpan cannot be written atomically.
+
+    /// <summary>When the send that is blocked began; <see cref="long.MaxValue"/> if none is blocked. It is in ticks, because a <see cref="TimeSpan"/> cannot be written atomically.</summary>
+    private long _sendingSince = long.MaxValue;
+
+    /// <summary>When the send queue became full; <see cref="TimeSpan.MaxValue"/> if it is not full.</summary>
     private TimeSpan _fullSince = TimeSpan.MaxValue;
 
     private enum SendResult
@@ -206,7 +209,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
     private void Wake()
     {
-        // The thread's local queue delivers about a sixth more messages than the global queue.
+        // In measurements, the thread's local work queue gave about a sixth more messages per second than the global queue.
         if (MustStartPump())
             ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
