@@ -65,7 +65,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         }
         catch (AmazonS3Exception cause) when (cause.ErrorCode == "InternalError")
         {
-            throw new IOException("Its server reports an internal error, as some do when the bucket is full.", cause);
+            throw new IOException("The server reports an internal error, as some do when the bucket is full.", cause);
         }
     }
 
@@ -82,8 +82,9 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             var response = await _client.GetObjectAsync(request, cancel).ConfigureAwait(false);
             var isPartial = response.HttpStatusCode == HttpStatusCode.PartialContent;
 
-            // A web server's static page also has an ETag and supports ranges. A user's file may be HTML, but a marker
-            // never is.
+            // Detect a web server or proxy that responds in place of S3. A missing ETag reveals most of them, but a
+            // static page has an ETag and supports ranges too. So also reject HTML, unless the key is that of a user's
+            // file, which may really be HTML.
             var isWebPage =
                 (!isPartial && string.IsNullOrEmpty(response.ETag))
                 || (!GuardedFileStore.IsFileKey(key) && response.Headers.ContentType?.Split(';')[0] == "text/html");
@@ -108,6 +109,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
                 cancel
             )
             .ConfigureAwait(false);
+        // A genuine S3 response has at least one of these two fields.
         if (unfinished.IsTruncated is null)
             RequireS3Field(unfinished.BucketName);
         foreach (var upload in unfinished.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
@@ -127,6 +129,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         var response = await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
         if (response.HttpStatusCode == HttpStatusCode.NoContent)
             return;
+        // S3 confirms a deletion with 204. After any other status, check that the object is really gone.
         await using var left = await OpenAsync(key, 0, 1, cancel).ConfigureAwait(false);
         if (left is not null)
             throw new IOException(NotS3Message);

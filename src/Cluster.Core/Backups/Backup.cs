@@ -6,7 +6,8 @@ namespace ActorCluster.Backups;
 internal sealed record Backup(string Folder, Manifest Manifest)
 {
     /// <summary>
-    /// The note of <see cref="PostgresScope.OtherSchemasAsync"/>. It is set only on a backup that was just made.
+    /// A note that names the PostgreSQL schemas which the backup does not include, or null if there are none. It is not
+    /// stored, so it is set only on a backup that was just made.
     /// </summary>
     public string? OtherSchemas { get; init; }
 
@@ -25,7 +26,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     public static Backup Open(string folder) => new(folder, Manifest.Read(folder));
 
     /// <summary>Returns the warning for a backup whose database has lost events.</summary>
-    /// <param name="older">The result of <see cref="BackupDirectory.WithMoreEventsThan"/>.</param>
+    /// <param name="older">An earlier backup that has lost fewer events, or null if there is none.</param>
     public string LostEventsNote(Backup? older) =>
         $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
         + (
@@ -66,8 +67,9 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     public IDisposable Hold() => File.OpenHandle(ManifestFile, share: FileShare.Read);
 
     /// <summary>
-    /// Returns whether a process has called <see cref="Hold"/>. It also tries a writable handle, because NFS grants an
-    /// exclusive lock only to those, and the runtime ignores that rejection.
+    /// Returns whether a process has called <see cref="Hold"/>, by trying to lock the manifest exclusively. It tries
+    /// with a read-only and with a writable handle: NFS grants an exclusive lock only to a writable handle, and .NET
+    /// silently opens a read-only one without the lock.
     /// </summary>
     public bool IsHeld() => IsLocked(FileAccess.Read) || IsLocked(FileAccess.ReadWrite);
 

@@ -73,8 +73,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
 
-        // A database copy cannot be stopped immediately, and work that outlasts its term ends the process. The step
-        // therefore runs as a separate task, which the next term on this node awaits.
+        // A controller that does not stop promptly when its term ends makes the node exit, but a database copy cannot
+        // be stopped immediately. The step therefore runs as a separate task. If it is still running when the next term
+        // on this node begins, that term awaits it instead of starting another.
         Task<NextStep> StepAsync(CancellationToken cancel) =>
             _runningStep.IsCompleted
                 ? _runningStep = Task.Run(() => BackUpIfDueAsync(log, cancel), CancellationToken.None)
@@ -91,8 +92,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         if (_directory.IsEmpty)
             _vanishedWarning ??= await folder.VanishedWarningAsync(source.Db).ConfigureAwait(false);
 
-        // These backups must not postpone the next one: one dated in the future by a wrong clock, one of a stale
-        // standby, and one without the files that are wanted.
+        // Find the backup from which the next due time is computed. Ignore backups that must not postpone the next one:
+        // those dated in the future by a wrong clock, those made from a stale standby, and those that left out the
+        // files although files are to be backed up.
         var last = existing.FirstOrDefault(backup =>
             backup.Manifest is { IsStale: false } manifest
             && manifest.MadeAt <= now + PollInterval

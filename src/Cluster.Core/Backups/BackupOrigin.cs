@@ -9,7 +9,7 @@ namespace ActorCluster.Backups;
 /// </summary>
 /// <remarks>
 /// The database's location is not enough, because a restore on another machine often has the same path. Each restore
-/// therefore also stores a new random id.
+/// therefore also stores a new random id in the restored database, and that id is part of the origin.
 /// </remarks>
 internal static class BackupOrigin
 {

@@ -13,13 +13,13 @@ namespace ActorCluster.Backups;
 /// <param name="Store">The database's id, which never changes.</param>
 /// <param name="Schema">The PostgreSQL schema, or empty if the copy is an SQLite file.</param>
 /// <param name="MadeAt">
-/// When the database snapshot was taken. In backups of 0.3.0 and older, it is when the run began.
+/// When the database snapshot was taken. In backups of release 0.3.0 and older, it is when the run began.
 /// </param>
 /// <param name="Sha256">The hash of the database copy.</param>
 /// <param name="Rows">The number of rows in each table.</param>
-/// <param name="Origin">The database's <see cref="BackupOrigin"/>; empty in backups of 0.2.0.</param>
+/// <param name="Origin">The database's <see cref="BackupOrigin"/>; empty in backups of release 0.2.0.</param>
 /// <param name="PostgresVersion">
-/// The major version of the server and of <c>pg_dump</c>; 0 for SQLite and in backups of 0.2.0.
+/// The major version of the server and of <c>pg_dump</c>; 0 for SQLite and in backups of release 0.2.0.
 /// </param>
 /// <param name="Files">The summary of the backed-up files from outside the database, or null if there are none.</param>
 internal sealed record Manifest(
@@ -53,18 +53,21 @@ internal sealed record Manifest(
     public long BrokenFiles { get; init; }
 
     /// <summary>
-    /// The number of events that are missing from the rooms' histories. Backups of 0.3.0 and older did not count them.
+    /// The number of events that are missing from the rooms' histories. Backups of release 0.3.0 and older did not
+    /// count them.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long LostEvents { get; init; }
 
-    /// <summary>The SHA-256 of the <see cref="DatabaseFileList"/>; null in backups of 0.3.0 and older.</summary>
+    /// <summary>
+    /// The SHA-256 of the <see cref="DatabaseFileList"/>; null in backups of release 0.3.0 and older.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }
 
     /// <summary>
-    /// Whether no file's current content was outside the database, although the database refers to objects (previous
-    /// copies). A missing <see cref="Files"/> then leaves nothing out.
+    /// Whether all files had their current content in the database, and its rows of objects referred only to other
+    /// copies, such as those left by a move. The backup is then complete even if <see cref="Files"/> is null.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoneOutside { get; init; }

@@ -23,7 +23,7 @@ internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
     {
         var sinceNow = Stopwatch.StartNew();
         if (store.File is { } file && !File.Exists(file))
-            throw new BackupException($"{file} does not exist, or this user may not see it.");
+            throw new BackupException($"{file} does not exist, or this user has no permission to access it.");
         using var source = await BulkConnection.OpenAsync(store).ConfigureAwait(false);
         var hasFileTables = (await EnsureClusterDatabaseAsync(source).ConfigureAwait(false)).Contains(
             FileTables.ObjectsName

@@ -21,6 +21,7 @@ internal sealed class FeedBacklog(int concurrency)
     /// <summary>Once all lanes together hold <see cref="SlotsMax"/>, a lane grows only to this length.</summary>
     public const int LaneSlotsMin = 10;
 
+    /// <summary>The total number of slots at which lanes are limited to <see cref="LaneSlotsMin"/>.</summary>
     public const int SlotsMax = 100_000;
 
     /// <summary>
@@ -43,7 +44,8 @@ internal sealed class FeedBacklog(int concurrency)
     private readonly HashSet<FeedTurn> _running = [];
 
     /// <summary>
-    /// Retries may use half of the workers, so that events that always time out leave workers for the others.
+    /// Retries may use at most half of the workers (but at least one), so that events that always time out do not
+    /// occupy them all.
     /// </summary>
     private readonly int _maxConcurrentRetries = Math.Max(1, concurrency / 2);
 
@@ -77,7 +79,8 @@ internal sealed class FeedBacklog(int concurrency)
     }
 
     /// <summary>
-    /// Whether reading more of the journal is useful. It is not while the workers lag behind the events already read.
+    /// Whether to read more of the journal. It is false while the backlog is full, and while turns are waiting for a
+    /// worker and a whole read's worth of events is already queued.
     /// </summary>
     public bool WantsMore
     {
@@ -116,7 +119,8 @@ internal sealed class FeedBacklog(int concurrency)
     }
 
     /// <summary>
-    /// Adds a room whose events wait from <paramref name="head"/> up to the position <paramref name="readTo"/>.
+    /// Adds a room that had waiting events when the progress was saved, from <paramref name="head"/> up to the journal
+    /// position <paramref name="readTo"/>. Only the first event is queued; the others are read later.
     /// </summary>
     public FeedTurn Resume(FeedRow head, TimeSpan dueAt, long readTo, StuckEvent? stuck)
     {

@@ -20,6 +20,8 @@ internal sealed class FeedController(
 ) : IController
 {
     private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
+
+    /// <summary>How often the cursor is marked as still in use; see <see cref="FeedCursor.TouchAsync"/>.</summary>
     private static readonly TimeSpan s_touchInterval = TimeSpan.FromHours(1);
 
     private readonly FeedDelivery _delivery = new(setup, journal, services, log);
@@ -64,7 +66,7 @@ internal sealed class FeedController(
         var runner = new TermRunner(this, new StoreConnection(journal.Store), term);
         var task = new BackgroundTask(
             $"feed-{setup.Name}",
-            "All events of a feed handler wait",
+            "No events are delivered to a feed handler",
             s_restartPause,
             runner.StepAsync
         )
@@ -99,7 +101,7 @@ internal sealed class FeedController(
         if (isPausedLong)
             return $"{warning} All other rooms wait too, for the receiver's Retry-After.";
         if (backlog.IsFull)
-            return $"{warning} All other rooms wait too, because {FeedBacklog.RoomsMax} rooms are behind.";
+            return $"{warning} All other rooms wait too, because {FeedBacklog.RoomsMax} rooms have undelivered events.";
         return warning;
     }
 

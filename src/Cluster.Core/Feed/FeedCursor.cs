@@ -5,8 +5,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Feed;
 
 /// <summary>
-/// One feed handler's position in the journal. It is stored in the same database, so a restore or a failover rolls both
-/// back together.
+/// One feed handler's position in the journal: all events up to it have been handled. It is stored in the same database
+/// as the journal, so a restore or a failover rolls both back together.
 /// </summary>
 internal sealed class FeedCursor(StoreConnection connection, string name)
 {

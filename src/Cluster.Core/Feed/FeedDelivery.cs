@@ -11,13 +11,16 @@ namespace ActorCluster.Feed;
 /// <summary>Makes single attempts to deliver events to one feed handler. Thread-safe.</summary>
 internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServiceProvider services, ILogger log)
 {
+    /// <summary>
+    /// How many calls may still be running after their timeout, in addition to the configured concurrency.
+    /// </summary>
     private const int MaxAbandonedCalls = 100;
 
     private readonly ApplicationCalls _calls = CreateCalls(setup, services);
 
     /// <summary>
-    /// A separate call limit for events that keep failing. An event that hangs on every attempt would otherwise use up
-    /// the calls of all rooms.
+    /// Runs the calls for events that keep failing, with a separate limit on running calls. An event that hangs on
+    /// every attempt would otherwise use up the limit of <see cref="_calls"/>, and block the events of all other rooms.
     /// </summary>
     private readonly ApplicationCalls _stuckCalls = CreateCalls(setup, services);
 

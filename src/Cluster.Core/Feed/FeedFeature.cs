@@ -32,6 +32,9 @@ internal sealed class FeedFeature(
         new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckEventTable(store).Statement]),
     ];
 
+    /// <summary>
+    /// The longest name of a handler. With <see cref="ControllerPrefix"/>, its controller's name has 64 characters.
+    /// </summary>
     private const int MaxNameLength = 59;
 
     private readonly List<FeedSetup> _setups = [];
@@ -51,7 +54,7 @@ internal sealed class FeedFeature(
                     + "the first a letter or digit."
             );
         if (_setups.Exists(known => known.Name == setup.Name))
-            errors.Add("there are two with that name; give one of them another.");
+            errors.Add("there are two with that name; rename one of them.");
         if (errors.Count > 0)
             throw new ClusterStartException(
                 string.Join('\n', errors.Select(error => $"Feed handler '{setup.Name}': {error}"))

@@ -28,8 +28,8 @@ internal sealed class FeedProgressTable(StoreAddress store)
         $"CREATE TABLE IF NOT EXISTS {_table}(name TEXT PRIMARY KEY, read_to BIGINT NOT NULL, waiting TEXT NOT NULL)";
 
     /// <summary>
-    /// Loads the progress. A row is valid only if it matches the cursor, because 0.2.1 moves the cursor without
-    /// updating the row.
+    /// Loads the progress. A row is valid only if it matches the cursor. The cursor moves without the row while no room
+    /// is waiting, and on nodes of release 0.2.1, which do not know this table.
     /// </summary>
     public async Task<FeedProgress> LoadAsync(StoreSession db, string name, long cursor)
     {

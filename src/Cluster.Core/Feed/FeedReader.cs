@@ -46,6 +46,7 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 /// </remarks>
 internal sealed class FeedReader(StoreAddress store)
 {
+    /// <summary>The most rows that one read returns.</summary>
     public const int RowsMax = 5_000;
 
     private const int MaxBytesPerRead = 8 * 1024 * 1024;
@@ -61,7 +62,8 @@ internal sealed class FeedReader(StoreAddress store)
     private (long Position, List<string> Writers)? _awaited;
 
     /// <summary>
-    /// When the first row that the last read held back was written, in ticks, or 0 if it held none back.
+    /// When the first row behind an open gap was written, in ticks. The last read withheld that row and all later ones.
+    /// It is 0 if nothing was withheld.
     /// </summary>
     public long HeldBackSince { get; private set; }
 

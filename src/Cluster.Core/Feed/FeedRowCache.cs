@@ -11,6 +11,8 @@ internal sealed class FeedRowCache(FeedReader reader, FeedBacklog backlog)
     public static readonly TimeSpan MaxAge = TimeSpan.FromMilliseconds(100);
 
     private const int MaxBytes = 32 * 1024 * 1024;
+
+    /// <summary>The estimated memory that a cached row takes in addition to its stored bytes.</summary>
     private const int OverheadBytes = 256;
     private const int MaxPrefetch = 1_000;
 
@@ -68,8 +70,8 @@ internal sealed class FeedRowCache(FeedReader reader, FeedBacklog backlog)
     }
 
     /// <summary>
-    /// Reads an event again, and prefetches the next ones: many for a fast handler, and few for a slow one, which would
-    /// find them stale.
+    /// Reads an event again, and prefetches the next ones: twice as many as the handler has taken since the last such
+    /// read. A slow handler thus gets few, because they would expire before it takes them.
     /// </summary>
     private async Task<FeedRow> ReadAgainAsync(long position)
     {

@@ -29,7 +29,13 @@ internal sealed class FeedRun : IAsyncDisposable
     private List<StuckEvent> _savedStuck = [];
     private long _savedAt = Stopwatch.GetTimestamp();
     private long _busyAt = Stopwatch.GetTimestamp();
+
+    /// <summary>The journal position up to which rows have been read into the backlog.</summary>
     private long _readTo;
+
+    /// <summary>
+    /// The approximate time, in ticks, of the oldest row that exists but is not read yet, or 0 if there is none.
+    /// </summary>
     private long _unreadSince;
     private FeedRow _newest;
     private FeedRow _newestRoomRow;
@@ -61,9 +67,9 @@ internal sealed class FeedRun : IAsyncDisposable
         Backlog.Heads() is [var oldest, ..] ? oldest.Slot.Created : Volatile.Read(ref _unreadSince);
 
     /// <summary>
-    /// A recently read row. As long as the database has it, the database has lost none of the earlier rows. While
-    /// deliveries are pending it is a room's row, because the application's actors may delete their rows at any time,
-    /// and that must not end a run with calls in progress.
+    /// A recently read row by which a rollback of the database is detected: as long as the database has this row, it
+    /// has lost none of the earlier ones. While deliveries are pending, a room's row is used. The application's own
+    /// actors may delete their rows at any time, which would look like a rollback and cancel the calls in progress.
     /// </summary>
     private FeedRow RollbackCheckRow => Backlog.IsEmpty ? _newest : _newestRoomRow;
 
@@ -111,8 +117,9 @@ internal sealed class FeedRun : IAsyncDisposable
         var rows = await _reader.ReadAsync(_readTo).ConfigureAwait(false);
         if (rows.Count > 0)
         {
-            // A database that was rolled back reuses positions that were already read. If the cursor is up to date, no
-            // check is needed here: it was rolled back too, so the next attempt to move it fails.
+            // A database that was rolled back reuses positions that were already read, so new events could be skipped.
+            // No check is needed if the saved cursor equals the read position: a rollback would have reset the stored
+            // cursor too, and the next compare-and-set of it fails.
             var isSaved = _saved.Cursor == _readTo;
             if (!isSaved && !await _reader.ExistsAsync(RollbackCheckRow).ConfigureAwait(false))
                 throw new FeedOutdatedException();
@@ -158,8 +165,8 @@ internal sealed class FeedRun : IAsyncDisposable
     }
 
     /// <summary>
-    /// Saves everything in one transaction, so that an operator learns of a skip only once the next node would also
-    /// honour it.
+    /// Saves the cursor, the progress, the stuck events and the replies to operators in one transaction. An operator
+    /// thus sees a skip confirmed only once it is stored, so that a node which takes over does not deliver the event.
     /// </summary>
     private async Task SaveAsync(StoreSession db)
     {

@@ -22,7 +22,8 @@ internal sealed record FeedSetup(
     public Func<FeedEvent, bool>? Wants { get; init; }
 
     /// <summary>
-    /// Whether a streamed message is delivered only once, in place of the event that ends its stream.
+    /// Whether a streamed message, whose text arrives in parts, is delivered only once it is complete. It is then
+    /// delivered with its full text, in place of the event that ends its stream.
     /// </summary>
     public bool WaitsForStreams { get; init; }
 

@@ -106,6 +106,8 @@ internal sealed class FeedWorkers : IAsyncDisposable
         {
             await RefillAsync(turn).ConfigureAwait(false);
             var row = await _rows.TakeAsync(turn.Slot).ConfigureAwait(false);
+
+            // Another node may already run the handler, so deliver nothing more, and wait to be cancelled.
             if (_term.IsOver)
                 await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
             var attempt = turn.Skipped is { } skipped
@@ -143,8 +145,8 @@ internal sealed class FeedWorkers : IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns when a row is due for delivery, or null if the handler does not want it. An unreadable row might be
-    /// wanted, so it is queued and gets stuck.
+    /// Returns when a row is due for delivery, or null if the handler does not want it. A row that cannot be decoded
+    /// might be wanted, so it is queued. Its delivery then fails, and operators see it as a stuck event.
     /// </summary>
     private TimeSpan? DueAt(FeedRow row)
     {

@@ -8,7 +8,8 @@ namespace ActorCluster.Feed;
 internal static class MissedMessages
 {
     /// <summary>
-    /// How long to wait after a message. It is longer than a user stays online after their last connection closes.
+    /// How long after a message its recipients are checked. A user stays online for a few seconds after their last
+    /// connection closes. This delay is longer, so that a user who had just disconnected counts as offline.
     /// </summary>
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
 
@@ -27,7 +28,8 @@ internal static class MissedMessages
     {
         var (room, message) = feedEvent;
 
-        // Blocks are ignored in a direct conversation. Its message was written before any block, and stays unread.
+        // In a direct conversation, it is not checked whether the recipient has blocked the author. A blocked user
+        // cannot write there, so the message predates any block, and still counts as unread.
         var unread =
             RoomKey.KindOf(room) == RoomKind.Direct
                 ? mentions.UnreadByAsync(

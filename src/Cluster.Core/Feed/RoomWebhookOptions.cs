@@ -45,12 +45,12 @@ public sealed class RoomWebhookOptions
             yield return $"{key} has an invalid name; give 1 to 40 letters, digits, '-', '_' or '.'.";
         if (!StandardWebhook.IsUrl(Url))
             yield return $"{key}:Url cannot be used; give an http or https URL that is not link-local, "
-                + "without name and password.";
+                + "without a user name and password.";
         if (Secrets.Length is 0 or > 2 || Secrets.Any(secret => secret.Length < 16))
             yield return $"{key}:Secret needs one or two values of 16 characters or more, "
                 + "for example: echo whsec_$(openssl rand -base64 32)";
         if (Secrets.Intersect(clusterSecrets).Any())
-            yield return $"{key}:Secret is the cluster's secret, and the receiver would have that; give another one.";
+            yield return $"{key}:Secret is the cluster's secret, which the receiver must not know; give another one.";
         if (Types.IsEmpty || Types.Except(WebhookBody.Types).Any())
             yield return $"{key}:Events is '{Events}'; give some of {string.Join(", ", WebhookBody.Types)}.";
         foreach (var error in Feed.Validate())

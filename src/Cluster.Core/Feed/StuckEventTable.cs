@@ -49,8 +49,9 @@ internal sealed class StuckEventTable(StoreAddress store)
     public StoreStatement ForgetCauses => new($"UPDATE {_table} SET cause = ''");
 
     /// <summary>
-    /// The SQL condition that a row is still stuck. It excludes handlers that are no longer in use, and events that the
-    /// cursor has passed, because 0.2.1 deletes no rows here.
+    /// The SQL condition that a row is still stuck. It excludes handlers that are no longer in use. It also excludes
+    /// events that the cursor has passed: a node of release 0.2.1 does not know this table, and leaves the row when it
+    /// delivers the event.
     /// </summary>
     private string IsStuck =>
         $"""

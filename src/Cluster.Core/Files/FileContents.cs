@@ -20,6 +20,7 @@ internal sealed class FileContents : IDisposable
     /// <summary>The longest time that a write may take. A pending object that is older counts as abandoned.</summary>
     public static readonly TimeSpan MaxWriteDuration = TimeSpan.FromHours(20);
 
+    /// <summary>The error for an upload whose pending object was given up before its write completed.</summary>
     public const string AbandonedUploadMessage =
         "The upload was abandoned while the file was being stored. Send the file again.";
 
@@ -62,8 +63,9 @@ internal sealed class FileContents : IDisposable
         var checksums = new PieceChecksums();
         await using var hashed = new HashingStream(content, checksums);
 
-        // A store that has never worked throws in this check, before it gets an object row that erasures would wait
-        // for.
+        // FindReadOnlyReasonAsync probes the store, so a store that has never worked throws here, before an object row
+        // is inserted for it. Such a row would block the user's erasure, which waits until each of their objects has
+        // been deleted from its store.
         if (
             Stores.Preferred is GuardedFileStore external
             && CanUseExternalStores()
@@ -109,7 +111,7 @@ internal sealed class FileContents : IDisposable
             }
             catch (HostException cause)
             {
-                // Deleting a file aborts its write. That is not a failure of the store.
+                // The write fails if the file is deleted in the meantime. The store itself has not failed then.
                 if (!await IsLiveAsync(file).ConfigureAwait(false))
                     return;
                 if (cause.FileStore != external.Name)
@@ -168,7 +170,7 @@ internal sealed class FileContents : IDisposable
             .ConfigureAwait(false);
 
     /// <summary>
-    /// Opens a byte range of a file's content, and records the file in <see cref="Lost"/> if that is missing.
+    /// Opens a byte range of a file's content. If the content is missing, it records the file in <see cref="Lost"/>.
     /// </summary>
     /// <returns>
     /// Null if the content is missing. The stream throws <see cref="DownloadException"/> if the content is truncated,
@@ -304,8 +306,8 @@ internal sealed class FileContents : IDisposable
         }
         catch (Exception cause) when (cause is not UploadException)
         {
-            // A partial object must not keep a full share full. If this deletion fails too, the sweeper finds the
-            // object by its pending row.
+            // Delete the partial object at once, because the write may have failed on a full disk, which that object
+            // would keep full. If this deletion fails too, the sweeper finds the object by its pending row.
             await target.DeleteAsync(id, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }

@@ -28,8 +28,8 @@ internal sealed class FileDownloads(FileContents contents)
     }
 
     /// <summary>
-    /// Opens the current content, or a previous copy if that is missing. The CLI may have written the current copy to a
-    /// location that the nodes do not use.
+    /// Opens the current content or, if that is missing, a copy from before the file was moved. The current content is
+    /// missing for the nodes if the CLI moved the file to a folder or bucket other than the one that they use.
     /// </summary>
     private async Task<DownloadStream?> OpenAsync(
         string key,

@@ -45,7 +45,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// </summary>
     public string Objects { get; } = store.Table(ObjectsName);
 
-    /// <summary>The table of <see cref="FileOwners"/>.</summary>
+    /// <summary>The table of the clusters that have written objects; see <see cref="FileOwners"/>.</summary>
     public string Owners { get; } = store.Table(OwnersName);
 
     /// <summary>
@@ -55,8 +55,8 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public string Markers { get; } = store.Table(MarkersName);
 
     /// <summary>
-    /// The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. Nodes before 0.4.0
-    /// store no hashes.
+    /// The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. A file has no row
+    /// here if it was uploaded through a release before release 0.4.0, which stored no hashes.
     /// </summary>
     public string Hashes { get; } = store.Table(HashesName);
 
@@ -149,7 +149,10 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// </summary>
     public string HasNoContent => $"(o.id IS NULL AND NOT EXISTS (SELECT 1 FROM {Pieces} p WHERE p.file = f.id))";
 
-    /// <summary>Returns the SQL condition that a time column is at least that old by the database's clock.</summary>
+    /// <summary>
+    /// Returns the SQL condition that the time in a column lies at least <paramref name="age"/> in the past, by the
+    /// database's clock.
+    /// </summary>
     public string IsOlder(string column, TimeSpan age) =>
         $"{column} <= {store.Sql.NowMs} - {(long)age.TotalMilliseconds}";
 
@@ -165,8 +168,8 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         });
 
     /// <summary>
-    /// Streams all rows of a query, page by page. The query's first column must be a unique text, and the query must
-    /// select only rows in which that column is greater than <c>@after</c>.
+    /// Streams all rows of a query, page by page. The query's first column must be a unique text. The query must select
+    /// only rows in which that column is greater than <c>@after</c>, a parameter that this method sets for each page.
     /// </summary>
     public async IAsyncEnumerable<T> ReadPagedAsync<T>(
         string sql,

@@ -52,7 +52,8 @@ internal sealed class FilesFeature(
         membership.StoreLostCommits += contents.Strays.ClearCache;
 
     /// <summary>
-    /// Claims an owner before the node becomes ready, because the CLI uses the seal of the node that claimed last; see
+    /// Records this cluster as an owner of objects before the node becomes ready. A CLI that is given no cluster secret
+    /// relies on that record: it takes the secret's fingerprint from the node that wrote it last; see
     /// <see cref="FileOwners"/>.
     /// </summary>
     /// <remarks>
@@ -68,7 +69,7 @@ internal sealed class FilesFeature(
     {
         var interval = node.Times.FileStoreInterval;
         context.Run(
-            new("file-stores", "The file stores are not watched", interval, WatchAsync)
+            new("file-stores", "The health of the file stores is not checked", interval, WatchAsync)
             {
                 StepMax = TimeSpan.FromHours(1),
                 FirstAfter = TimeSpan.Zero,
@@ -78,7 +79,7 @@ internal sealed class FilesFeature(
         if (contents.Stores.External.Count == 0)
             return;
         context.Run(
-            new("file-census", "Objects that the database does not know are not found", interval, FindStraysAsync)
+            new("file-census", "The file stores are not searched for unknown objects", interval, FindStraysAsync)
             {
                 ShouldRunHere = SearchesForStrays,
                 StepMax = TimeSpan.FromHours(1),

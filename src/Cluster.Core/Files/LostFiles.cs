@@ -14,12 +14,17 @@ internal sealed class LostFiles
     /// <summary>The maximum average rate at which damaged files are read to verify them again.</summary>
     private const double VerifiedBytesPerSecond = 10 << 20;
 
-    /// <summary>How far the verification may run ahead of <see cref="VerifiedBytesPerSecond"/>.</summary>
+    /// <summary>
+    /// Limits a burst of verifications: none is started once more bytes have been read in advance than
+    /// <see cref="VerifiedBytesPerSecond"/> allows in this time.
+    /// </summary>
     private static readonly TimeSpan s_maxBurst = TimeSpan.FromSeconds(30);
 
     private readonly ConcurrentDictionary<string, Entry> _files = new();
     private long _addedCount;
     private long _verificationCount;
+
+    /// <summary>The time until which the bytes that were already verified use up the allowed rate.</summary>
     private DateTimeOffset _budgetUsedUntil;
 
     /// <summary>A warning with advice for the oldest entry, or null if there are no entries.</summary>
@@ -76,8 +81,13 @@ internal sealed class LostFiles
         }
     }
 
+    /// <summary>A lost or damaged file.</summary>
+    /// <param name="Store">The name of the file's store.</param>
+    /// <param name="Key">The key of the file's content in that store.</param>
+    /// <param name="Number">A counter that orders the entries by when they were added.</param>
     private sealed record Entry(string Store, string Key, long Number)
     {
+        /// <summary>A counter that orders the entries by when they were last verified; 0 for never.</summary>
         public long LastVerification { get; set; }
     }
 }

@@ -60,7 +60,7 @@ internal sealed class CamServerImporter(ImportResult result)
             case "cam.serverdatepath" or "cam.serverdatapath":
                 result.Add(
                     key,
-                    "a backup goes there each night, including all uploaded files, which are kept in the database",
+                    "nightly backups go to this folder; they include the uploaded files, which are in the database",
                     ("Backup:Folder", key.Value)
                 );
                 break;
@@ -68,7 +68,7 @@ internal sealed class CamServerImporter(ImportResult result)
                 var first = FindProcessingHost(key);
                 result.Add(
                     key,
-                    "controllers and jobs run on that host; on the next of the list while it is down",
+                    "controllers and jobs run on that host or, while it is down, on the next host of the list",
                     ("Failover:Prefer", string.Join(',', _hosts.Select(h => h.Name).Prepend(first).Distinct())),
                     ("Failover:Mode", SingletonMode.PreferFirst),
                     ("Jobs:EnableLoadbalance", false)
@@ -77,7 +77,7 @@ internal sealed class CamServerImporter(ImportResult result)
             case "cam.disablelannetwork":
                 result.Add(
                     key,
-                    "such a node announces no LAN address, and comes last for controllers",
+                    "if true, the node announces no LAN address, and is the last choice for controllers",
                     ("Node:DisableLan", key.Flag)
                 );
                 break;
@@ -99,7 +99,7 @@ internal sealed class CamServerImporter(ImportResult result)
         {
             result.Add(
                 key,
-                $"it is one text for {_hosts.Count} hosts, so it labels none; separate their labels by semicolons"
+                $"it is one text for {_hosts.Count} hosts, so it is not used; separate their labels by semicolons"
             );
             return;
         }
@@ -107,10 +107,10 @@ internal sealed class CamServerImporter(ImportResult result)
         var mismatch =
             labels.Length == _hosts.Count
                 ? ""
-                : $"; it has {labels.Length} for {_hosts.Count} hosts, taken in their order";
+                : $"; it has {labels.Length} labels for {_hosts.Count} hosts, which are assigned in order";
         result.Add(
             key,
-            "for clients and the control centre" + mismatch,
+            "the hosts' display names for clients and the control centre" + mismatch,
             [.. _hosts.Zip(labels, (host, label) => ($"Descriptions:{host.Name}", (object?)label))]
         );
     }

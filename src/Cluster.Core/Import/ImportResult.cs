@@ -51,7 +51,8 @@ internal sealed class ImportResult
     }
 
     /// <summary>
-    /// Adds the settings that apply only to this node, which is the first of the names that matches a host.
+    /// Selects the imported host that this node is, and adds that host's own settings. The names are tried in order,
+    /// and the first that matches a host decides.
     /// </summary>
     /// <exception cref="ClusterStartException">None of the names matches a host.</exception>
     public void SelectNode(params IReadOnlyList<string> names)

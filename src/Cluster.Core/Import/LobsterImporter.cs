@@ -40,19 +40,19 @@ internal sealed class LobsterImporter(ImportResult result)
         switch (key.NormalizedName)
         {
             case "enableloadbalance":
-                result.Add(key, "whether jobs are spread", ("Jobs:EnableLoadbalance", key.Flag));
+                result.Add(key, "whether jobs are distributed over the nodes", ("Jobs:EnableLoadbalance", key.Flag));
                 break;
             case "controllerrequestsize" or "requestsize":
                 result.Add(
                     key,
-                    "the number of concurrent jobs that stay on the controller",
+                    "the number of concurrent jobs that the controller's node takes before other nodes get any",
                     ("Jobs:ControllerRequestSize", key.ParseNumber(key.Value, 1_000))
                 );
                 break;
             case "controllerthreshold" or "statisticthreshold":
                 result.Add(
                     key,
-                    "only kinds of jobs that take fewer milliseconds stay on the controller",
+                    "the controller's node takes jobs first only if their kind averages fewer milliseconds",
                     ("Jobs:ControllerThreshold", key.ParseNumber(key.Value, int.MaxValue))
                 );
                 break;
@@ -71,14 +71,14 @@ internal sealed class LobsterImporter(ImportResult result)
                 );
                 break;
             case "reconnectinterval":
-                result.Add(key, "a broken link is reconnected within a second, and triggers nothing");
+                result.Add(key, "not needed: a broken link is reconnected within a second");
                 break;
             case ExternalUrl:
                 if (WitnessAddress.FindError(key.Values[0]) is { } error)
                     throw key.Error($"is '{WitnessAddress.Redact(key.Values[0])}'; {error}");
                 result.Add(
                     key,
-                    "a side of a network partition that does not reach it stops; it gets 5 s to respond",
+                    "a side of a network partition stops if it gets no response from this URL within 5 s",
                     ("Downing:Strategy", "keep-referee"),
                     ("Downing:Witnesses", key.Values[0].Replace(",", "%2C", StringComparison.Ordinal)),
                     ("Downing:Strict", true)
@@ -87,7 +87,7 @@ internal sealed class LobsterImporter(ImportResult result)
             case "proxysettings":
                 result.Add(
                     key,
-                    "the database is the witness, so the proxy can go; an external URL takes precedence",
+                    "the database is the witness, so the proxy is not needed; an external URL takes precedence",
                     ("Downing:Strategy", "lease-majority")
                 );
                 break;
@@ -111,7 +111,7 @@ internal sealed class LobsterImporter(ImportResult result)
             case "addemail":
                 _receivers.AddRange(key.Values);
                 if (_receivers.Count > 100)
-                    throw key.Error("names more than 100 receivers; give a list's address");
+                    throw key.Error("names more than 100 receivers; give the address of a mailing list");
                 result.Add(
                     key,
                     "sent through this machine's mail server, or Cluster:Notify:Mail:Server",
@@ -122,22 +122,22 @@ internal sealed class LobsterImporter(ImportResult result)
                 result.Node = key.Value;
                 result.Add(
                     key,
-                    "which of the nodes this one is",
+                    "identifies this node among the listed nodes",
                     [("Node:Name", Node.ToNodeName(key.Value)), .. Node.DescriptionSetting(key.Value)]
                 );
                 break;
             case "port" or "heartbeat" or "maxpingretry" or "timeout":
                 result.Add(
                     key,
-                    "not read: where it is for fail-over, as before Lobster 4.6, "
-                        + "set Cluster:Node:Link and the times of Cluster:Downing"
+                    "not imported; if it configures fail-over, as it did before Lobster 4.6, "
+                        + "set Cluster:Node:Link and the times of Cluster:Downing instead"
                 );
                 break;
             default:
                 result.Ignore(
                     key,
                     key.NormalizedName == "addservice"
-                        ? "balancing needs no service here"
+                        ? "load balancing needs no separate service"
                         : "there is no equivalent setting"
                 );
                 break;
@@ -161,7 +161,7 @@ internal sealed class LobsterImporter(ImportResult result)
         var heartbeat = nodes.Max(n => n.Interval);
         var silenceTimeout = nodes.Max(n => n.Retries * n.Timeout);
         var pause = new[] { defaults.HeartbeatPause, silenceTimeout, 2 * heartbeat }.Max();
-        var explanation = "a node, whose failover port carries all its links, so the message port can be closed";
+        var explanation = "a node; its failover port carries all its links, so its message port can be closed";
         if (heartbeat < defaults.Heartbeat || silenceTimeout < defaults.HeartbeatPause)
         {
             explanation +=
@@ -242,7 +242,8 @@ internal sealed class LobsterImporter(ImportResult result)
             if (Uri.CheckHostName(host) == UriHostNameType.Unknown)
                 throw key.Error($"has the host '{host}'; give a name or an address");
 
-            // The numbers are the retries, the timeout and heartbeat interval in milliseconds, and the failover port.
+            // The numbers are the retries, the timeout and heartbeat interval in milliseconds, and the failover port. A
+            // fifth number, the message port, is not used.
             var given =
                 numbers.Count == 0
                     ? [3, 300, 100, 2320]
@@ -261,8 +262,8 @@ internal sealed class LobsterImporter(ImportResult result)
         }
 
         /// <summary>
-        /// Converts a Lobster name, which may have spaces and any letters, into a valid node name. Stored rows and
-        /// settings use the result, so it must never change for a name that already has a valid result.
+        /// Converts a Lobster name, which may have spaces and any letters, into a node name. The result is stored in
+        /// the database and in settings, so a later release must keep every result that is a valid node name today.
         /// </summary>
         public static string ToNodeName(string name)
         {

@@ -13,6 +13,6 @@ public interface IJob
     /// </summary>
     /// <param name="run">The job's id and input, and the details of this attempt.</param>
     /// <param name="stop">Cancelled when the job is cancelled or times out, or when this node stops.</param>
-    /// <returns>The result, 65,536 characters at most.</returns>
+    /// <returns>The result, 65,536 UTF-16 code units at most.</returns>
     Task<string> RunAsync(JobRun run, CancellationToken stop);
 }

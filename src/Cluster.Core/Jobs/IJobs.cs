@@ -10,14 +10,14 @@ public interface IJobs
     /// <param name="kind">
     /// The name under which <c>WithJob</c> registered the kind of job, on this node or another.
     /// </param>
-    /// <param name="input">The job's input, 65,536 characters at most.</param>
+    /// <param name="input">The job's input, 65,536 UTF-16 code units at most.</param>
     /// <param name="id">
     /// An idempotency key: a retry with the same id queues nothing for as long as the job is kept. Null generates a new
     /// id.
     /// </param>
     /// <param name="cancel">Stops the wait; the job may still be queued.</param>
     /// <exception cref="ArgumentException">
-    /// No node has ever had that kind, or the input is too long or not valid text.
+    /// No node has ever registered that kind, or the input is too long or contains a NUL or an unpaired surrogate.
     /// </exception>
     Task<Guid> SubmitAsync(string kind, string input = "", Guid? id = null, CancellationToken cancel = default);
 

@@ -47,7 +47,8 @@ internal sealed class JobIntake(
         using var completeOnStop = stop.Register(() => _submissions.Writer.TryComplete());
         while (await _submissions.Reader.WaitToReadAsync(CancellationToken.None).ConfigureAwait(false))
         {
-            // A loop that always has work must not keep its thread from the node's heartbeats.
+            // Yield the thread. A loop that always has work would otherwise hold it, and could delay the node's
+            // heartbeats.
             await Task.Yield();
             var batch = TakeBatch(MaxBatchSize);
             try
@@ -58,7 +59,8 @@ internal sealed class JobIntake(
             }
             catch (Exception cause)
             {
-                // Fail the waiting submissions too, or each batch would wait for its own timeout.
+                // Fail the submissions that are still queued too. Otherwise each further batch would wait for its own
+                // database timeout, one after another.
                 foreach (var submission in batch.Concat(TakeBatch(MaxWaiting)))
                     submission.TrySetException(new JobException($"The database is unavailable: {cause.Message}", true));
             }

@@ -47,11 +47,11 @@ internal sealed class JobScheduler(
         [
             Queued < options().QueueMax
                 ? null
-                : "The queue of jobs is full, and schedules wait. "
-                    + "Start a node for its kinds, or: actorcluster jobs cancel --kind KIND",
+                : "The queue of jobs is full, so scheduled jobs are not queued. "
+                    + "Start a node that runs the queued kinds, or run: actorcluster jobs cancel --kind KIND",
             .. _schedules
                 .Where(s => s.Calendar.After(clock.GetUtcNow()) is null)
-                .Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
+                .Select(s => $"Cluster:Schedules:{s.Name}:Cron matches no future time. Correct it, or remove it."),
         ];
 
     public BackgroundTask AsTask() =>
@@ -185,7 +185,9 @@ internal sealed class JobScheduler(
             .ConfigureAwait(false);
         if (calendar.After(upTo) is { } missed && missed <= from)
         {
-            var text = $"Times of {name} from {missed:u} to {from:u} are passed over: they are older than its CatchUp.";
+            var text =
+                $"The runs of the schedule {name} from {missed:u} to {from:u} are passed over: "
+                + "they are older than its CatchUp.";
             await new EventTable(connection.Store, db)
                 .AddAsync(new ClusterEvent($"missed-{name}-{now:yyyyMMdd}", ClusterEvent.Schedule, "", text))
                 .ConfigureAwait(false);
@@ -202,6 +204,10 @@ internal sealed class JobScheduler(
 
     private sealed record Schedule(string Name, ScheduleOptions Settings, Calendar Calendar)
     {
+        /// <summary>
+        /// The columns <c>name</c> and <c>calendar</c> of the schedule's row. They change when the schedule is edited,
+        /// paused or resumed, which starts it again at the current time.
+        /// </summary>
         public (string Name, string Calendar) Key => (Name, Settings.Enabled ? $"{Settings.Cron} {Settings.Zone}" : "");
     }
 }

@@ -10,6 +10,7 @@ internal static class JobSchema
 {
     /// <summary>
     /// The job table, with one row for each job. The column <c>said</c> is the job's result or its last error.
+    /// <c>failures</c> counts the failed attempts, and <c>losses</c> the attempts whose node was downed.
     /// </summary>
     public const string Jobs = "ac_job";
 

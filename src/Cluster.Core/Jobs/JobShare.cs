@@ -16,8 +16,8 @@ internal sealed record JobKind(string Name, double MeanMs, IReadOnlyCollection<l
 internal sealed record JobShare(JobOptions Options, long Controller, int OnController)
 {
     /// <summary>
-    /// Returns an incarnation's limit for a kind. It takes jobs of this kind while it runs fewer jobs of all kinds than
-    /// the limit.
+    /// Returns a node incarnation's limit for a kind. The node takes a job of this kind only while the number of all
+    /// its running jobs, of any kind, is below the limit.
     /// </summary>
     public int LimitFor(long incarnationId, JobKind kind)
     {

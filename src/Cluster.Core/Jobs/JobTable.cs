@@ -4,13 +4,22 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>A job that is to be queued. Without a due time, it is due immediately.</summary>
+/// <summary>
+/// A job that is to be queued. <c>Trace</c> is the id of the span that submitted it, or empty. <c>DueAt</c> is the
+/// scheduled time that it stands for, or null for the current time.
+/// </summary>
 internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null);
 
-/// <summary>A job that a node has taken from the queue in order to run it.</summary>
+/// <summary>
+/// A job that a node has taken from the queue in order to run it. <c>Failures</c> counts its earlier failed attempts,
+/// and <c>Trace</c> is the id of the span that submitted it, or empty.
+/// </summary>
 internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
 
-/// <summary>An attempt that is running according to the job table.</summary>
+/// <summary>
+/// An attempt that is running according to the job table. <c>IsMember</c> is false if the incarnation that runs it is
+/// no longer a cluster member.
+/// </summary>
 internal sealed record RunningJob(Guid Id, int Attempt, long IncarnationId, bool IsMember, double Progress);
 
 /// <summary>
@@ -19,15 +28,18 @@ internal sealed record RunningJob(Guid Id, int Attempt, long IncarnationId, bool
 /// </summary>
 internal sealed class JobTable(StoreAddress store, StoreSession db)
 {
-    /// <summary>A job whose node was lost this many times is assumed to be the cause, and fails.</summary>
+    /// <summary>
+    /// A job fails once its node has been downed this many times while running it, because the job is then assumed to
+    /// crash its nodes.
+    /// </summary>
     public const int LossesMax = 10;
 
     private const int MaxRandomDelayMs = 60_000;
     private const string Columns = "id, kind, state, node, attempt, progress, due, since";
 
     /// <summary>
-    /// The SQL condition for one running attempt. The concatenation keeps the database from using the index on
-    /// <c>state</c>.
+    /// The SQL condition for one running attempt. The <c>|| ''</c> keeps the database from choosing the index on
+    /// <c>state</c> instead of the primary key.
     /// </summary>
     private const string IsAttempt = "id = @id AND attempt = @attempt AND life = @life AND state || '' = 'Running'";
 
@@ -145,8 +157,9 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
         );
 
     /// <summary>
-    /// Returns the jobs of downed incarnations to their old place in the queue. From the third loss on, each waits for
-    /// a random time, which separates a job that crashes its node from the others.
+    /// Returns the jobs of downed incarnations to their old place in the queue. From a job's third such loss on, it
+    /// first waits for a random time. Jobs that were lost together then run apart, so that a job that crashes its node
+    /// does not keep taking the others with it.
     /// </summary>
     public Task<int> RequeueLostAsync() =>
         db.RunAsync(

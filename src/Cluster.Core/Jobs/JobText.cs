@@ -8,6 +8,7 @@ namespace ActorCluster.Jobs;
 /// </summary>
 internal static class JobText
 {
+    /// <summary>The maximum length in UTF-16 code units.</summary>
     private const int MaxLength = 65_536;
 
     /// <summary>

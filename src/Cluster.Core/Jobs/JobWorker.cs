@@ -67,8 +67,8 @@ internal sealed partial class JobWorker(
     {
         for (var pause = PollInterval; !stop.IsCancellationRequested; )
         {
-            // Go to the end of the thread pool's queue. A loop that always has work would otherwise keep its thread
-            // from the node's heartbeats.
+            // Go to the end of the thread pool's queue. A loop that always has work would otherwise hold its thread,
+            // and could delay the node's heartbeats.
             await Task.Yield();
             if (
                 membership.Snapshot.Find(membership.Self.Id) is { State: IncarnationState.Up } self
@@ -76,10 +76,15 @@ internal sealed partial class JobWorker(
             )
             {
                 _membershipOrdinal = self.Ordinal;
-                _areKindsPublished = false; // The node's kinds may have been deleted while it was considered gone.
+                // The node has joined or rejoined. While it was not a member, other nodes may have deleted the rows
+                // that list its kinds, so publish them again.
+                _areKindsPublished = false;
             }
+
+            // This node has lost the database and cannot reach all members. The others may down it and run its jobs
+            // again, so stop them here.
             if (membership.IsStranded)
-                _attempts.ForEach(attempt => attempt.Stop()); // Other nodes run these jobs again.
+                _attempts.ForEach(attempt => attempt.Stop());
             try
             {
                 // While there are no jobs, this is the only query that a node makes.
@@ -193,6 +198,7 @@ internal sealed partial class JobWorker(
         _reconciledAt = clock.GetTimestamp();
         _hung.RemoveAll(work => work.IsCompleted);
 
+        // After the loop, this holds the jobs that the table assigns to this node but that are not running here.
         var unknown = allRunning.Where(job => job.IncarnationId == self).ToDictionary(job => (job.Id, job.Attempt));
         var progressed = new List<JobRun>();
         foreach (var attempt in _attempts)

@@ -10,8 +10,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Jobs;
 
 /// <summary>
-/// Accepts submitted jobs, runs the jobs of the application's kinds, and runs the schedules while this node is the node
-/// controller.
+/// Accepts submitted jobs, and runs the jobs of the application's kinds. While this node runs the cluster's built-in
+/// controller, the <i>node controller</i>, it also queues the scheduled jobs.
 /// </summary>
 internal sealed class JobsFeature(
     NodeState node,
@@ -59,7 +59,7 @@ internal sealed class JobsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveCount("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () =>
+        node.Meters.ObserveCount("jobs.queued", "job", "The number of queued jobs, on the controller's node.", () =>
             _scheduler?.Queued ?? 0
         );
         if (Kinds.Count == 0)

@@ -38,7 +38,8 @@ public sealed class ScheduleOptions
         if (!PlainName.IsValid(name))
             yield return $"{key} has an invalid name; {PlainName.FixHint}.";
 
-        // Validated as of 1970, because a schedule whose last time has passed must not prevent a restart.
+        // Look for a scheduled time after 1970 instead of after now, because a schedule whose last time has passed must
+        // not keep the node from starting.
         if (Calendar.Validate(Cron, DateTimeOffset.UnixEpoch) is { } cronError)
             yield return $"{key}:Cron is {cronError}";
         if (ZoneNames.Find(Zone) is null)

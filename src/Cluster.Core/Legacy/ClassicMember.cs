@@ -7,7 +7,9 @@ namespace ActorCluster.Legacy;
 /// <param name="LeaseAge">The time since the last renewal, by the database's clock.</param>
 /// <param name="LockPath">The file that the node keeps locked, or null if it has none.</param>
 /// <param name="LockBootId">The Linux boot id of the machine on which the node locked the file.</param>
-/// <param name="LockNonce">The nonce that the node wrote into the file.</param>
+/// <param name="LockNonce">
+/// The random text that the node wrote into the file. It shows that the file at that path is still this node's.
+/// </param>
 internal sealed record ClassicMember(
     long IncarnationId,
     string Name,

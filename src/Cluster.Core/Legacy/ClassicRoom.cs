@@ -9,8 +9,8 @@ using Classic = ActorCluster.Legacy.Wire;
 namespace ActorCluster.Legacy;
 
 /// <summary>
-/// Converts one room of the classic engine. Its events and state have the same format as ours, but the replies to its
-/// clients are stored beside the events.
+/// Converts one room of the classic engine. Its events and state have the same format as this engine's. In addition,
+/// each of its journal rows holds the reply that the client got, which includes the room's member count.
 /// </summary>
 /// <param name="rows">Builds the statements for the room's member rows.</param>
 internal sealed class ClassicRoom(RoomRows rows) : IClassicEntity
@@ -22,11 +22,15 @@ internal sealed class ClassicRoom(RoomRows rows) : IClassicEntity
     private readonly RoomMemory _memory = new(new ChatRoom());
 
     /// <summary>
-    /// The member count that was replied for each event that the initial snapshot covers, by sequence number.
+    /// The member count that the classic engine replied to the client, by the event's sequence number. It is collected
+    /// only for events that the initial snapshot covers, which are not replayed.
     /// </summary>
     private readonly Dictionary<long, int> _repliedMemberCounts = [];
 
-    /// <summary>The initial snapshot, until the events that it covers have been read and it is restored.</summary>
+    /// <summary>
+    /// The snapshot from which the conversion starts if the oldest events were deleted. It is restored, and set to
+    /// null, once the remaining events that it covers have been read.
+    /// </summary>
     private (long Seq, RoomSnapshot Content)? _initialSnapshot;
     private long _lastUnixMs;
     private int? _lastRepliedMemberCount;
@@ -136,7 +140,10 @@ internal sealed class ClassicRoom(RoomRows rows) : IClassicEntity
         _initialSnapshot = null;
     }
 
-    /// <summary>Gives a client's remembered commands the member counts that were replied to them.</summary>
+    /// <summary>
+    /// Returns a client's commands, which the room remembers in order to recognize retries, with the member counts that
+    /// the classic engine replied to them.
+    /// </summary>
     private ClientCommands WithRepliedCounts(ClientCommands client)
     {
         var commands = client.Commands.Select(command =>

@@ -101,9 +101,10 @@ internal abstract class ClassicStore(StoreAddress store, StoreSession db)
     /// Fences off the classic engine's nodes, so that a node that was only paused can never write again.
     /// </summary>
     /// <remarks>
-    /// Such a node's appends require its shard's epoch and owner, and its lease renewals require its membership, so
-    /// both are revoked. The database also gets a new cluster id, which makes the process exit instead of rejoining.
-    /// Nodes that are started deliberately find their data unchanged.
+    /// A classic node can append events only while it owns the shard in the current epoch, and can renew its lease only
+    /// while it is a member, so both are revoked. The database also gets a new cluster id, which makes a resumed
+    /// process exit instead of rejoining. An operator can still start the classic engine again, and it finds its data
+    /// unchanged.
     /// </remarks>
     public async Task FenceNodesAsync()
     {

@@ -4,8 +4,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Legacy;
 
 /// <summary>
-/// Converts one entity of the classic engine, event by event, into the events and the snapshot from which its successor
-/// here recovers. It does not access the database.
+/// Converts one entity of the classic engine, event by event, into the events and the snapshot from which its
+/// successor, the same entity in this engine, recovers. It does not access the database.
 /// </summary>
 internal interface IClassicEntity
 {

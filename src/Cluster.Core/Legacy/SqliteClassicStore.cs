@@ -5,7 +5,8 @@ namespace ActorCluster.Legacy;
 /// <summary>Accesses the classic engine's tables in SQLite.</summary>
 internal sealed class SqliteClassicStore(StoreAddress store, StoreSession db) : ClassicStore(store, db)
 {
-    private const long ApplicationId = 0x41434C53; // "ACLS"
+    /// <summary>The <c>application_id</c> with which the classic engine marks its files: "ACLS" in ASCII.</summary>
+    private const long ApplicationId = 0x41434C53;
 
     public override string CleanUp => " PRAGMA application_id = 0; VACUUM;";
 

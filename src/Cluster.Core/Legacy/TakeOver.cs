@@ -18,7 +18,8 @@ namespace ActorCluster.Legacy;
 /// <param name="type">The type of the entities to migrate. Others are left where they are.</param>
 /// <param name="createConverter">Creates the converter for one entity.</param>
 /// <param name="nameOf">
-/// Returns an entity's name in this engine. It is called with increasing numbers while that name is taken.
+/// Returns an entity's name in this engine, given its classic name and an attempt number. The number starts at 1, and
+/// is increased for as long as the returned name is taken.
 /// </param>
 /// <param name="progress">Called with a progress text every few seconds.</param>
 /// <param name="log">The logger for the results.</param>
@@ -308,7 +309,8 @@ internal sealed class TakeOver(
         if (found is not [var counts] || counts != (entities, entities, events, entities, 0))
             throw new ClusterStartException(
                 $"The classic engine's database in {StoreLocation.Describe(store)} was not migrated completely: "
-                    + $"of {entities} entities with {events} events, the database finds {found[0]}. "
+                    + $"{entities} entities with {events} events were copied, but the counts of classic entities, "
+                    + $"migrated entities, events, snapshots and mismatches are {found[0]}. "
                     + "Nothing was changed. Check memory and disk, and report this as a bug."
             );
     }

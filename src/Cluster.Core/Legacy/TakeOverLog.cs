@@ -17,7 +17,7 @@ internal static partial class TakeOverLog
         1102,
         LogLevel.Information,
         "{Rooms:N0} rooms with {Events:N0} events migrated from the classic engine's database in {Seconds:0.0} s; "
-            + "that data is unchanged and will not receive new messages",
+            + "the classic engine's tables keep their messages, but new messages are not written to them",
         EventName = "TakenOver"
     )]
     public static partial void MigrationCompleted(this ILogger log, long rooms, long events, double seconds);
@@ -30,6 +30,6 @@ internal static partial class TakeOverLog
     )]
     public static partial void DataNotMigrated(this ILogger log, string what);
 
-    [LoggerMessage(1104, LogLevel.Information, "{Former} of the classic engine is called {Id} here")]
+    [LoggerMessage(1104, LogLevel.Information, "The classic engine's entity {Former} was migrated under the name {Id}")]
     public static partial void Renamed(this ILogger log, string former, string id);
 }

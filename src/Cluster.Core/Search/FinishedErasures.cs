@@ -4,9 +4,10 @@ namespace ActorCluster.Search;
 
 /// <summary>Finds the index segments that still list messages of a user whose erasure has finished.</summary>
 /// <remarks>
-/// This is needed for clusters with nodes of 0.2.1. Such a node flags only its own index when it erases a user, and
-/// rewrites some messages without an event. If it takes over an erasure from a newer node, it also does not release the
-/// segments that the newer node has put on hold.
+/// This is needed for clusters with nodes of release 0.2.1, which has its own, older index. When such a node erases a
+/// user, it flags only segments of that older index for rebuilding, and it rewrites some messages without writing an
+/// event that the indexer would notice. If it takes over an erasure from a newer node, it also does not release the
+/// segments that the newer node has put on hold (see <see cref="IndexTables.OnHold"/>).
 /// </remarks>
 internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
 {
@@ -26,8 +27,8 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
         ];
 
     /// <summary>
-    /// Returns the statements that flag those segments for rebuilding, or none if no erasure has finished since the
-    /// last such statements ran.
+    /// Returns the statements that flag the segments with messages of newly erased users for rebuilding, and that
+    /// record those erasures as checked. Returns none if no erasure has finished since the last check.
     /// </summary>
     public async Task<List<StoreStatement>> RebuildStatementsAsync(List<Segment> segments)
     {

@@ -30,7 +30,7 @@ internal sealed class FoldTable
         }
     }
 
-    /// <summary>The only instance. It is loaded when the first text that is not plain ASCII is folded.</summary>
+    /// <summary>The only instance. It is loaded on first use, which most ASCII texts do not cause.</summary>
     public static FoldTable Shared { get; } = new();
 
     /// <summary>Returns the text that a code point folds to, or null if it is unchanged.</summary>

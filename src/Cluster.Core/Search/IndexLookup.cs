@@ -10,8 +10,8 @@ namespace ActorCluster.Search;
 internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<uint> keys, HashSet<uint> rooms)
 {
     /// <summary>
-    /// Up to this number of candidates in a segment, filtering by room in the journal is faster than reading the
-    /// segment's large part with the rooms.
+    /// Up to this number of candidates in a segment, they are not filtered by room here. Letting the journal query drop
+    /// those of other rooms is faster than reading the segment's <see cref="Segment.RoomsPart"/>, which is large.
     /// </summary>
     private const int MaxCandidatesWithoutRoomFilter = 32;
 
@@ -22,7 +22,8 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
     private const int MaxCandidatesWithoutNextKey = 2;
 
     /// <summary>
-    /// For this many journal positions, the lists of all keys are read, to learn which keys are rare.
+    /// The size of the sample at the start of a search: until this many journal positions have been covered, the
+    /// posting lists of all keys are read, to learn which keys are rare.
     /// </summary>
     private const int SampledPositions = 16_384;
 
@@ -42,8 +43,9 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
     /// <exception cref="IndexChangedException">One of the segments was replaced.</exception>
     public async Task<List<long>> FindCandidatesAsync(List<Segment> segments)
     {
-        // The edits are read before the parts. If a rebuild clears the edits later, the old parts are either still
-        // there or are found to be missing. The query returns -1 if a segment is no longer live.
+        // A concurrent rebuild deletes a segment's edit records, and later its parts. Reading the edits first ensures
+        // that no edit is missed: they belong to the parts that are read below, or else those parts are gone and the
+        // read throws. The query also returns -1 if a segment has already been replaced.
         var segmentIds = string.Join(',', segments.Select(segment => segment.Id));
         var edited = await reader
             .ReadAsync(

@@ -6,7 +6,8 @@ namespace ActorCluster.Search;
 internal sealed record IndexSizes
 {
     /// <summary>
-    /// The number of new events from which a small segment is built. A search reads newer events from the journal.
+    /// The number of unindexed events at which a small segment is built. A search reads unindexed events directly from
+    /// the journal.
     /// </summary>
     public int Small { get; init; } = 2_048;
 
@@ -14,12 +15,14 @@ internal sealed record IndexSizes
     public int Full { get; init; } = 65_536;
 
     /// <summary>
-    /// The size in bytes at which a segment of long messages is full early. It bounds the memory for building one.
+    /// The size in bytes at which a segment counts as full even if it covers fewer than <see cref="Full"/> positions,
+    /// as happens with long messages. It bounds the memory for building a segment.
     /// </summary>
     public int BytesMax { get; init; } = 8 << 20;
 
     /// <summary>
-    /// If more events than this are not indexed yet, a search does not use the index.
+    /// The most unindexed events that a search reads from the journal for one page. With more, a search of one room
+    /// scans that room instead, and a search of all rooms takes several pages to reach the index.
     /// </summary>
     public int BacklogMax { get; init; } = 131_072;
 
@@ -41,8 +44,8 @@ internal sealed record IndexSizes
     public TimeSpan CompareEvery { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Returns the position after which to index next, and the small segments that the new segment replaces. Returns
-    /// null while there are too few new events.
+    /// Returns the position after which to index next, the small segments that the new segment replaces, and whether
+    /// the new segment is a full one. Returns null while there are too few new events.
     /// </summary>
     /// <param name="segments">The live segments, the oldest first.</param>
     /// <param name="settled">The position up to which no further row can appear.</param>

@@ -12,7 +12,10 @@ namespace ActorCluster.Search;
 /// </remarks>
 internal sealed class IndexTables(StoreAddress store)
 {
-    /// <summary>The <c>rebuild_at</c> value of a segment that must be rebuilt immediately.</summary>
+    /// <summary>
+    /// The <c>rebuild_at</c> value of a segment that must be rebuilt immediately. That column is the Unix time in
+    /// milliseconds at which a rebuild is due, or 0 for none.
+    /// </summary>
     public const int RebuildNow = 1;
 
     /// <summary>
@@ -86,10 +89,11 @@ internal sealed class IndexTables(StoreAddress store)
 
     /// <summary>
     /// Returns the statements that put the segments of a range of journal positions on hold, in this index and in that
-    /// of 0.2.1. Segments that replace them inherit the hold.
+    /// of release 0.2.1. Segments that replace them inherit the hold.
     /// </summary>
     /// <remarks>
-    /// If the range reaches beyond an index, the version is raised, which fences off a segment that is being built.
+    /// If the range includes positions that an index does not cover yet, that index's version is raised. The indexer
+    /// may be building a segment for them from rows that the erasure has since changed, and its commit then fails.
     /// </remarks>
     public StoreStatement[] Hold(long first, long last) =>
         [.. CurrentAndPrevious.SelectMany(index => index.HoldStatements(first, last))];
@@ -101,8 +105,8 @@ internal sealed class IndexTables(StoreAddress store)
     public StoreStatement[] Release => [.. CurrentAndPrevious.SelectMany(index => index.ReleaseStatements())];
 
     /// <summary>
-    /// The query that counts, in both indexes, the segments that <see cref="Release"/> has flagged and that are still
-    /// stored.
+    /// The query that counts, in this index and that of release 0.2.1, the segments that <see cref="Release"/> has
+    /// flagged and that are still stored.
     /// </summary>
     public string CountOutdated =>
         $"SELECT {string.Join(" + ", CurrentAndPrevious.Select(index => index.OutdatedCount))}";
@@ -112,8 +116,8 @@ internal sealed class IndexTables(StoreAddress store)
     private IndexTables[] CurrentAndPrevious => [new(store), Previous(store)];
 
     /// <summary>
-    /// Returns the tables of the index of 0.2.1, which folds text differently. Only nodes of that release read and
-    /// build it.
+    /// Returns the tables of the index of release 0.2.1, which folds text differently. Only nodes of that release read
+    /// and build it.
     /// </summary>
     public static IndexTables Previous(StoreAddress store) =>
         new(store)

@@ -25,8 +25,8 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
     /// <summary>
-    /// Passes each message that meets an SQL condition to <paramref name="take"/> until that returns false. Returns
-    /// true if all rows were passed without that happening.
+    /// Passes each message that meets an SQL condition to <paramref name="take"/>, which returns false to stop. Returns
+    /// false if it was stopped, and true if the rows ran out.
     /// </summary>
     public Task<bool> VisitAsync(string conditionAndOrder, (string, object)[] values, Func<MessageRow, bool> take) =>
         reader.RunAsync(
@@ -64,7 +64,8 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
         );
 
     /// <summary>
-    /// Returns the position of the newest row, ignoring the temporary rows of readiness probes, or 0 if there is none.
+    /// Returns the position of the newest row, or 0 if there is none. It ignores the rows that a starting node writes
+    /// and deletes again as a readiness probe.
     /// </summary>
     public Task<long> HeadAsync() => ReadNumberAsync(JournalPositions.Newest(store, RoomJournal.ProbePrefix));
 

@@ -38,8 +38,9 @@ internal sealed class MessageSearch : IMessageSearch
     public IndexSizes Sizes { get; set; } = new();
 
     /// <summary>
-    /// Whether the index is enabled. A search of all rooms then reads the unindexed events from the journal, however
-    /// many pages that takes.
+    /// Whether the index is enabled. It matters for a search of all rooms while much of the journal is unindexed. If
+    /// true, that search reads all unindexed events, however many pages that takes. If false, it covers only the newest
+    /// messages of each room.
     /// </summary>
     public bool ExpectsIndex { get; set; }
 
@@ -67,8 +68,9 @@ internal sealed class MessageSearch : IMessageSearch
         {
             var id = RoomJournal.IdOf(room);
             from = Math.Max(from, query.ReplyTo);
-            // Start at the position of the last readable event instead of the next one, because the user may have been
-            // removed from the room since.
+            // The index works with journal positions, so convert the upper bound. Use the position of the last readable
+            // event (before - 1) instead of the event after it, which the user may not read if they have been removed
+            // from the room.
             if (
                 before - from > Sizes.Small
                 && await _rows.PositionAsync(id, before - 1).ConfigureAwait(false) is > 0 and var last
@@ -163,8 +165,8 @@ internal sealed class MessageSearch : IMessageSearch
     }
 
     /// <summary>
-    /// Passes the messages at some positions to the page. The concatenation in the SQL keeps the database from reading
-    /// whole rooms through their index.
+    /// Passes the messages at some positions to the page. The <c>|| ''</c> in the SQL keeps the database from choosing
+    /// the index on <c>persistence_id</c>, through which it would read whole rooms.
     /// </summary>
     private Task<bool> CheckAsync(PageCollector page, string positions) =>
         _rows.VisitAsync(

@@ -23,8 +23,8 @@ internal sealed class SearchFeature(
     ];
 
     /// <summary>
-    /// The capability that nodes of 0.2.1 announce. They use it to choose the indexer of their own index among
-    /// themselves.
+    /// The capability that nodes of release 0.2.1 announce. That release has its own, older index, and its nodes use
+    /// the capability to choose which of them builds it.
     /// </summary>
     public const string PreviousIndexCapability = "actorcluster:index";
 
@@ -64,7 +64,7 @@ internal sealed class SearchFeature(
         node.Meters.ObserveCount(
             "search.backlog",
             "event",
-            "The events that are not in the search index, on the node that builds it.",
+            "The number of events that are not in the search index yet. Only the node that builds it reports them.",
             () => Backlog
         );
     }
@@ -80,7 +80,7 @@ internal sealed class SearchFeature(
         await using var indexer = new SearchIndexer(node.Store, search.Sizes);
         var task = new BackgroundTask(
             "search-index",
-            "The search index falls behind",
+            "New messages are not added to the search index",
             search.Sizes.PollInterval,
             cancel => StepAsync(indexer, cancel)
         )

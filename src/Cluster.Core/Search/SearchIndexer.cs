@@ -25,7 +25,13 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private readonly IndexWriter _writer;
     private readonly FinishedErasures _erasures;
     private long _comparedAt = Stopwatch.GetTimestamp();
+
+    /// <summary>
+    /// The <see cref="Segment.After"/> of the segment that was last compared with the journal, or -1 for none.
+    /// </summary>
     private long _lastComparedAfter = -1;
+
+    /// <summary>The range of journal positions whose edits and deletions the last step recorded.</summary>
     private (long After, long Last) _recordedRange;
 
     public SearchIndexer(StoreAddress store, IndexSizes sizes)
@@ -89,8 +95,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
     public Task DropAsync(CancellationToken stop) => _writer.DropAsync(_reader, stop);
 
     /// <summary>
-    /// Deletes the index of 0.2.1, for the same reason as <see cref="DropAsync"/>. Call it when no node of that release
-    /// updates it.
+    /// Deletes the older index that release 0.2.1 builds, because it would keep traces of texts that are deleted later.
+    /// Call it once no node of that release is left to update it.
     /// </summary>
     /// <inheritdoc cref="StepAsync" path="/exception" />
     public async Task DropPreviousIndexAsync(CancellationToken stop)
@@ -105,7 +111,10 @@ internal sealed class SearchIndexer : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _writer.DisposeAsync();
 
-    /// <summary>Returns the newest journal position, after waiting until no further row can appear below it.</summary>
+    /// <summary>
+    /// Returns the newest journal position, after waiting for the open transactions that could still commit a row below
+    /// it. Such a position is called <i>settled</i>.
+    /// </summary>
     private async Task<long> ReadSettledPositionAsync(CancellationToken stop)
     {
         var head = await _rows.HeadAsync().ConfigureAwait(false);

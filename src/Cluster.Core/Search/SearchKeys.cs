@@ -12,6 +12,7 @@ namespace ActorCluster.Search;
 /// </remarks>
 internal static class SearchKeys
 {
+    /// <summary>The length of the longest n-gram, in UTF-16 code units.</summary>
     private const int MaxGramLength = 3;
 
     /// <summary>The most keys taken from a query's text. Further keys would cost more reads than they save.</summary>

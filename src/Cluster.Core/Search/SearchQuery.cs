@@ -10,9 +10,9 @@ namespace ActorCluster.ChatRooms;
 public sealed record SearchQuery
 {
     /// <summary>
-    /// The words to find, at most 100 characters in total. Each word must occur in the message's text or in the name of
-    /// one of its files, in any order, and may be part of a longer word. Case, width and accents are ignored. There are
-    /// no operators.
+    /// The words to find, at most 100 UTF-16 code units in total. Each word must occur in the message's text or in the
+    /// name of one of its files, in any order, and may be part of a longer word. Case, accents and the difference
+    /// between full-width and half-width characters are ignored. There are no operators.
     /// </summary>
     public string Text { get; init; } = "";
 

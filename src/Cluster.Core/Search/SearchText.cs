@@ -9,6 +9,7 @@ namespace ActorCluster.Search;
 /// </summary>
 internal sealed class SearchText(string typed)
 {
+    /// <summary>The maximum length of a search text, in UTF-16 code units.</summary>
     public const int CharactersMax = 100;
 
     /// <summary>
@@ -32,7 +33,8 @@ internal sealed class SearchText(string typed)
         if (Words.Length == 0)
             return text.Contains(typed, StringComparison.Ordinal);
 
-        // Most texts need no folded copy. Only for ASCII does every runtime ignore case in the same way.
+        // An ASCII text needs no folded copy, because a case-insensitive comparison gives the same result. Any other
+        // text must be folded, because the case rules beyond ASCII differ between runtimes.
         var folded = Ascii.IsValid(text) ? null : TextFold.Fold(text);
         foreach (var word in Words)
         {

@@ -11,6 +11,9 @@ internal sealed record Segment(long Id, long After, long Last)
     /// <summary>The number of the part that lists the messages of each room.</summary>
     public const int RoomsPart = 0;
 
+    /// <summary>
+    /// The most parts that a segment has. Row ids are computed from it, so it is part of the stored format.
+    /// </summary>
     public const int PartsMax = 8_192;
 
     /// <summary>

@@ -11,7 +11,8 @@ namespace ActorCluster.Search;
 internal sealed class SegmentBuilder(long after)
 {
     /// <summary>
-    /// The target size of a part. It is small enough to be stored in its row's page in both databases.
+    /// The target size of a part in bytes. It is small enough that both databases store such a part inline, in the page
+    /// of its row.
     /// </summary>
     private const int PartBytes = 1_200;
 

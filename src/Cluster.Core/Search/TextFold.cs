@@ -4,7 +4,7 @@ namespace ActorCluster.Search;
 
 /// <summary>Removes the differences that a search ignores, such as case, width, accents and ligatures.</summary>
 /// <remarks>
-/// Each character is folded independently, so a substring of a text folds to a substring of the folded text. The index
+/// Each code point is folded independently, so a substring of a text folds to a substring of the folded text. The index
 /// stores the result, so a change needs new <see cref="IndexTables"/>. This class must not use the Unicode data of .NET
 /// or ICU, which can differ between nodes.
 /// </remarks>
@@ -44,8 +44,8 @@ internal static class TextFold
     }
 
     /// <summary>
-    /// Returns whether a folded text contains a folded word, where the match must end at the end of a letter. For
-    /// example, ミス is not in ミズ, and 가 is not in 강.
+    /// Returns whether a folded text contains a folded word. Folding splits some letters into several code points, and
+    /// a match must not end inside such a letter. For example, ミス is not in ミズ, and 가 is not in 강.
     /// </summary>
     public static bool Contains(ReadOnlySpan<char> text, string word)
     {

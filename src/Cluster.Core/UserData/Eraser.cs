@@ -30,6 +30,8 @@ internal sealed class Eraser(
 )
 {
     private const int MaxParallelRooms = 64;
+
+    /// <summary>How often a command is sent to a room that fails transiently.</summary>
     private const int MaxAttempts = 3;
     private const int RowsPerCommit = 200;
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
@@ -66,6 +68,8 @@ internal sealed class Eraser(
             var messages = found.Count(row =>
                 row.Stored.Event is SaidEvent { IsDeleted: false } posted && posted.User == _user
             );
+
+            // Put the search index's segments with these messages on hold, so that each is rebuilt once, at the end.
             var changed = found.FindAll(row => row.Stored.Event is SaidEvent posted && posted.User == _user);
             StoreStatement[] holdStatements =
                 changed.Count > 0 ? _index.Hold(changed[0].Position, changed[^1].Position) : [];
@@ -74,6 +78,7 @@ internal sealed class Eraser(
             position = reached;
         }
 
+        // Have the segments on hold rebuilt. The loop below waits until their old versions have been deleted.
         await WriteAsync(_index.Release, stop).ConfigureAwait(false);
         await DeleteOutsideJournalAsync(stop).ConfigureAwait(false);
         await caches.DropAsync(_user, stop).ConfigureAwait(false);
@@ -87,22 +92,24 @@ internal sealed class Eraser(
     }
 
     /// <summary>
-    /// Runs the second phase, which removes the id's rights. All cluster members must have
-    /// <see cref="EraseCodec.Capability"/>.
+    /// Runs the second phase, which removes the user id's memberships and rights in all rooms, and records the erasure
+    /// as done. All cluster members must have <see cref="EraseCodec.Capability"/>.
     /// </summary>
     public async Task FinishAsync(string remains, CancellationToken stop)
     {
         await InEachRoomAsync(room => TrySendAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
 
-        // Rooms that cannot be started have not removed their rows.
+        // A room deletes the user's rows in these tables itself. Delete them here too, for rooms that cannot be
+        // started.
         string[] tables = [RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks];
         await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.Finish(erasure, remains)], stop)
             .ConfigureAwait(false);
     }
 
     /// <summary>
-    /// Runs the second phase for an erasure that a node of 0.2.1 has recorded as done. The id may meanwhile belong to a
-    /// new user, who keeps everything after the last journal position that the erasure read.
+    /// Runs the second phase for an erasure that release 0.2.1 recorded as done. That release removed a user's content,
+    /// but not their rights. The id may meanwhile belong to a new user, who keeps the rights that were granted after
+    /// the last journal position that the erasure read.
     /// </summary>
     public async Task CompleteAsync(CancellationToken stop)
     {
@@ -178,8 +185,8 @@ internal sealed class Eraser(
     {
         if (ErasureRules.Redact(row.Stored, _user) is not { } redacted)
             yield break;
-        // Clear the topic before the journal row, which is the only record of who set it. The two statements may end up
-        // in different transactions.
+        // The two statements may end up in different transactions, so clear the topic first. Once the journal row is
+        // redacted, nothing shows that this user set the topic, and a retry could not clear it.
         if (ErasureRules.TopicOf(row.Stored.Event) is { Length: > 0 } topic)
         {
             yield return new(
@@ -243,8 +250,8 @@ internal sealed class Eraser(
         }
         catch (ChatRoomException cause) when (cause.IsTransient && attempt < MaxAttempts)
         {
-            // Many shards may be waiting for a node. Retry here, so that one slow room does not restart the work on all
-            // others.
+            // The room's shard may still be waiting to be placed on a node. Retry here, because throwing would restart
+            // the work on all other rooms too.
             await Task.Delay(s_pause, stop).ConfigureAwait(false);
             return await TrySendAsync(room, command, stop, attempt + 1).ConfigureAwait(false);
         }

@@ -5,8 +5,8 @@ using ActorCluster.Rooms;
 namespace ActorCluster.UserData;
 
 /// <summary>
-/// The pure rules for what the erasure of a user removes from an event. Replaying a room does not depend on anything
-/// that they remove.
+/// The pure rules for what the erasure of a user removes from an event. A room that replays its events does not depend
+/// on the removed parts.
 /// </summary>
 internal static class ErasureRules
 {
@@ -70,7 +70,8 @@ internal static class ErasureRules
 
     /// <summary>
     /// Returns whether an event belongs to the current user with this id, and is not a remnant of an erased user who
-    /// had the same id.
+    /// had the same id. An event up to the journal position <paramref name="erasedUpTo"/> is such a remnant, unless it
+    /// still has content that an erasure would have removed.
     /// </summary>
     public static bool BelongsToCurrentUser(UserRow row, string user, long erasedUpTo) =>
         row.Stored.Event is not ErasedEvent

@@ -7,8 +7,9 @@ namespace ActorCluster.UserData;
 
 /// <summary>Stores one row for each user whose erasure was requested, with its progress.</summary>
 /// <remarks>
-/// A node of 0.2.1 sets <c>done</c> without removing the id's rights. A second table therefore records which request is
-/// complete, and up to which journal position the id's events belong to an erased user.
+/// Release 0.2.1 sets <c>done</c> after removing a user's content, without removing the id's rights. A second table,
+/// <see cref="Completions"/>, therefore records whether the rights have been removed too, and up to which journal
+/// position the id's events belong to an erased user. In both tables, <c>at</c> is the time of the request.
 /// </remarks>
 internal sealed class ErasureTable(StoreAddress store)
 {
@@ -98,6 +99,9 @@ internal sealed class ErasureTable(StoreAddress store)
         return positions.DefaultIfEmpty().Max();
     }
 
+    /// <summary>
+    /// Returns the statement that records the journal position reached, and adds to the number of deleted messages.
+    /// </summary>
     public StoreStatement Advance(UserErasure erasure, long position, long messages) =>
         new(
             $"""
@@ -107,6 +111,9 @@ internal sealed class ErasureTable(StoreAddress store)
             [("position", position), ("messages", messages), .. KeyOf(erasure)]
         );
 
+    /// <summary>Returns the statements that record an erasure as done and as complete.</summary>
+    /// <param name="erasure">The erasure.</param>
+    /// <param name="remains">The description, for the operator, of the data that could not be erased.</param>
     public StoreStatement[] Finish(UserErasure erasure, string remains) =>
         [
             new(
@@ -119,6 +126,7 @@ internal sealed class ErasureTable(StoreAddress store)
             Complete(erasure),
         ];
 
+    /// <summary>Returns the statement that records that the id's rights have been removed too.</summary>
     public StoreStatement Complete(UserErasure erasure) =>
         new(
             $"""
@@ -134,8 +142,8 @@ internal sealed class ErasureTable(StoreAddress store)
 
     private static UserErasure ReadErasure(DbDataReader row)
     {
-        // A request that 0.2.1 accepted and recorded as done has no completion row. It stays done while it is completed
-        // in the background.
+        // A request that release 0.2.1 both accepted and finished has no completion row. It was already reported as
+        // done, and stays so while the id's rights are removed in the background.
         var isDone = row.GetInt32(4) == 1 && (row.IsDBNull(6) || row.GetInt32(6) == 1);
         return new UserErasure(row.GetString(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)))
         {

@@ -17,7 +17,7 @@ internal static class ExportJson
     /// <summary>The suffix of the empty entry for a file whose content cannot be read at the moment.</summary>
     public const string Unreadable = ".unreadable";
 
-    /// <summary>The longest file name that ext4 and most other file systems accept.</summary>
+    /// <summary>The longest file name, in UTF-8 bytes, that ext4 and most other file systems accept.</summary>
     private const int MaxNameBytes = 255;
 
     private const int MaxExtensionBytes = 32;
@@ -78,7 +78,10 @@ internal static class ExportJson
         json.WriteEndObject();
     }
 
-    /// <summary>Truncates a name at a character boundary, and keeps its extension.</summary>
+    /// <summary>
+    /// Truncates a name to <see cref="MaxNameBytes"/> without splitting a code point. It keeps the extension, unless
+    /// that is longer than <see cref="MaxExtensionBytes"/>.
+    /// </summary>
     private static string Truncate(string name)
     {
         if (Encoding.UTF8.GetByteCount(name) <= MaxNameBytes)

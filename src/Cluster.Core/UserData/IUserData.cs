@@ -70,7 +70,8 @@ public sealed record UserErasure(string User, DateTimeOffset RequestedAt)
     internal long Position { get; init; }
 
     /// <summary>
-    /// Whether a node has recorded the request as done. If that was a node of 0.2.1, the id still has its rights.
+    /// Whether a node has recorded the request as done. If that node ran release 0.2.1, it has removed only the user's
+    /// content, and the id still has its rights.
     /// </summary>
     internal bool IsContentErased { get; init; }
 }

@@ -49,7 +49,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         }
         catch (AskTimeoutException)
         {
-            throw new HostException(HostFailure.Timeout, $"Node {member.Name} does not answer.");
+            throw new HostException(HostFailure.Timeout, $"Node {member.Name} did not confirm clearing its caches.");
         }
     }
 

@@ -14,6 +14,10 @@ namespace ActorCluster.UserData;
 /// Carries out the stored erasure requests, one at a time. They run on the oldest member that hosts both chat rooms and
 /// conferences or, if there is none, on the oldest that hosts either.
 /// </summary>
+/// <remarks>
+/// An erasure has two phases. The first removes the user's content. The second removes the user id's memberships and
+/// rights, and needs a command that older releases do not know, so it waits for the end of a rolling update.
+/// </remarks>
 internal sealed class UserDataFeature(
     NodeState node,
     ChatHost host,
@@ -48,6 +52,7 @@ internal sealed class UserDataFeature(
 
     public override void Configure(NodeContext context)
     {
+        // A kind of room has a plan only if this node is configured to host it.
         if (kinds.Any(kind => kind.Plan is not null))
             node.Capabilities.Add(ErasureCapability);
         if (kinds.All(kind => kind.Plan is not null))
@@ -65,7 +70,7 @@ internal sealed class UserDataFeature(
         if (!node.Capabilities.Contains(ErasureCapability))
             return;
         context.Run(
-            new("erasure", "The erasure of a user waits", s_pollInterval, stop => EraseAllAsync(context, stop))
+            new("erasure", "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
             {
                 ShouldRunHere = IsHere,
                 StepMax = TimeSpan.FromHours(1),
@@ -99,8 +104,8 @@ internal sealed class UserDataFeature(
             {
                 await EraseAsync(erasure, context, allCanFinish: outdatedNode is null, stop).ConfigureAwait(false);
 
-                // Complete only one request of 0.2.1 in each step, so that a new request does not wait for a thousand
-                // of them.
+                // An incomplete erasure whose content is already erased was left by release 0.2.1, which did not remove
+                // rights. Finish only one of those in each step, so that a backlog of them does not delay new requests.
                 if (erasure.IsContentErased)
                     break;
             }
@@ -113,7 +118,7 @@ internal sealed class UserDataFeature(
         _waitingWarning =
             outdatedNode is null || incomplete.Count == 0
                 ? null
-                : $"The erasure of a user waits: node {outdatedNode} runs an older release. "
+                : $"A user's erasure is delayed: node {outdatedNode} runs an older release. "
                     + "It is completed once all nodes are updated.";
         failure?.Throw();
         return NextStep.AfterPeriod;
@@ -136,9 +141,9 @@ internal sealed class UserDataFeature(
         }
         else if (!_waiting.Contains(key))
         {
-            var remains = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
+            var notErased = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
             if (allCanFinish)
-                await eraser.FinishAsync(remains, stop).ConfigureAwait(false);
+                await eraser.FinishAsync(notErased, stop).ConfigureAwait(false);
             else
                 _waiting.Add(key);
         }

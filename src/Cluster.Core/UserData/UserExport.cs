@@ -17,9 +17,9 @@ namespace ActorCluster.UserData;
 internal sealed class UserExport(string user, RoomJournal journal)
 {
     /// <summary>
-    /// A file up to this size is verified before its ZIP entry is started, because an entry cannot be taken back.
-    /// Verifying a larger file could leave the response idle until a proxy closes it, so that is done only if the file
-    /// has a previous copy to fall back on.
+    /// A file up to this size is verified before its ZIP entry is started, because a started entry cannot be removed.
+    /// Nothing is sent during a verification, so for a larger file a proxy might close the idle response. A larger file
+    /// is therefore verified first only if it has a previous copy that could be exported instead.
     /// </summary>
     private const long MaxBytesVerifiedFirst = 16 << 20;
 

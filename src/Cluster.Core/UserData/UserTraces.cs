@@ -53,8 +53,8 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     /// Yields, in batches, the keys of the rooms that refer to the id. A room may occur more than once.
     /// </summary>
     /// <remarks>
-    /// The journal is searched before the snapshots, because the retention moves events from the journal into
-    /// snapshots.
+    /// The retention moves events from the journal into snapshots. The journal is searched first, so that an event
+    /// which is moved during the search is still found in the snapshots.
     /// </remarks>
     public async IAsyncEnumerable<List<string>> RoomsAsync(
         bool skipsMessages,
@@ -104,6 +104,8 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     public async Task<EraseCommand?> EraseCommandAsOfAsync(string room, long position)
     {
         var id = RoomJournal.IdOf(room);
+
+        // The "+ 0" keeps the database from choosing the index on "ordering".
         var last = new StoreStatement(
             $"""
             SELECT coalesce(max(sequence_number), 0) FROM {_journal}
@@ -201,12 +203,12 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     }
 
     private bool HasUser(byte[] bytes) =>
-        DecodeSnapshot(bytes) is { Metadata: var charter } snapshot
+        DecodeSnapshot(bytes) is { Metadata: var metadata } snapshot
         && (
             snapshot.CreatedBy == user
-            || charter.LastOwner == user
+            || metadata.LastOwner == user
             || snapshot.Members.Any(member => member.User == user)
-            || charter.Invited.Concat(charter.FormerGuests).Concat(charter.Blockers).Contains(user)
+            || metadata.Invited.Concat(metadata.FormerGuests).Concat(metadata.Blockers).Contains(user)
             || (
                 snapshot.State is ConferenceState conference
                 && conference.Participants.Any(participant => participant.Name == user)

@@ -41,7 +41,10 @@ internal abstract class BackupMethod
     public abstract Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store);
 
     /// <summary>Restores the tables of a verified backup, together with a <see cref="RestoreMarker"/>.</summary>
-    /// <returns>The names of the tables that were left out.</returns>
+    /// <returns>
+    /// The names of the application's own tables that were not copied from a backup of SQLite into PostgreSQL. It is
+    /// empty for every other restore.
+    /// </returns>
     public abstract Task<IReadOnlyList<string>> RestoreAsync(
         Backup backup,
         StoreAddress store,

@@ -16,8 +16,8 @@ internal sealed class LibpqCertificates : IDisposable
     private DirectoryInfo? _folder;
 
     /// <summary>
-    /// The password that encrypts the copy of the client's key. It is useless without that file, so it may appear on a
-    /// command line.
+    /// The random password that encrypts the temporary copy of the client's key. The password is useless without that
+    /// copy, which only this user can read, so it may appear on a command line.
     /// </summary>
     public string KeyPassword { get; } = RandomNumberGenerator.GetHexString(64);
 

@@ -71,8 +71,9 @@ internal static partial class LibpqSettings
         ).FirstOrDefault();
 
     /// <summary>
-    /// Reads the password from the password file. libpq, unlike Npgsql, ignores a file that other users can read, as is
-    /// usual for a container's secrets.
+    /// Reads the password from the password file, so that it can be passed in the environment. Npgsql accepts a
+    /// password file that other users can read, as is usual for a container's secrets, but libpq would ignore such a
+    /// file.
     /// </summary>
     private static string? FromPassfile(NpgsqlConnection server, NpgsqlConnectionStringBuilder settings)
     {

@@ -93,7 +93,8 @@ internal sealed class PostgresBackupMethod : BackupMethod
                 $"The backup was made from PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. "
                     + "Restore it into that version or a newer one."
             );
-        // A backup of 0.2.0 records no version, and may need the newer programs that it was made with.
+        // Release 0.2.0 recorded no server version, and may have made the dump with a pg_dump that is newer than the
+        // server. Such a dump needs an equally new pg_restore, so the program's version is not checked then.
         if (backup.Manifest.PostgresVersion > 0)
             await PostgresTools.EnsureServerVersionAsync(target, "pg_restore", cancel).ConfigureAwait(false);
         if (!backup.IsPostgres)
@@ -104,7 +105,8 @@ internal sealed class PostgresBackupMethod : BackupMethod
         var isDumpLoaded = await RejectIfTakenAsync(target, backup).ConfigureAwait(false) is not null;
         await PostgresEngine.CreateSchemaAsync(target.Db, store).ConfigureAwait(false);
 
-        // The marker is committed first, because pg_restore commits its own transaction.
+        // pg_restore commits in its own transaction, so commit the restore marker before it runs. Otherwise a crash
+        // could leave restored tables without a marker, and nodes would start on them.
         await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
         await RestoreMarker.WriteAsync(target, backup, hasTables: false).ConfigureAwait(false);
         await target.Db.RunAsync("COMMIT").ConfigureAwait(false);

@@ -11,8 +11,9 @@ namespace ActorCluster.Backups;
 internal static partial class PostgresTools
 {
     /// <summary>
-    /// Checks that a program has the server's major version, and returns that version. A newer <c>pg_dump</c> writes
-    /// dumps that neither version of <c>pg_restore</c> can load into that server.
+    /// Checks that a program has the server's major version, and returns that version. A dump that a newer
+    /// <c>pg_dump</c> writes cannot be loaded back into that server, neither by the server's <c>pg_restore</c> nor by
+    /// the newer one.
     /// </summary>
     /// <exception cref="BackupException">The program has another major version.</exception>
     public static async Task<int> EnsureServerVersionAsync(
@@ -121,8 +122,8 @@ internal static partial class PostgresTools
     {
         var program = Path.GetFileName(start.FileName);
 
-        // PGHOST is missing only in calls without a server. Without it, Debian's wrapper would choose the version of
-        // the local server, which may be unable to read the dump.
+        // PGHOST is missing only in calls that need no server. Set it anyway: without it, Debian's pg_wrapper would run
+        // the program in the version of the local server, which may be unable to read the dump.
         start.Environment.TryAdd("PGHOST", "localhost");
         start.RedirectStandardError = true;
         start.RedirectStandardOutput = true;
@@ -137,7 +138,7 @@ internal static partial class PostgresTools
             if (process.ExitCode != 0)
             {
                 var errors = (await errorOutput.ConfigureAwait(false)).ReplaceLineEndings(" ").Trim();
-                throw new BackupException($"{program} ended with {process.ExitCode}: {errors}");
+                throw new BackupException($"{program} failed with exit code {process.ExitCode}: {errors}");
             }
         }
         catch (Win32Exception)

@@ -8,6 +8,7 @@ namespace ActorCluster.Backups;
 /// <summary>Backs up SQLite as a database file, and restores it by copying that file.</summary>
 internal sealed class SqliteBackupMethod : BackupMethod
 {
+    /// <summary>The result code <c>SQLITE_FULL</c>: the disk is full.</summary>
     private const int SqliteFull = 13;
 
     public override Task<int> CheckServerAsync(BulkConnection source, CancellationToken cancel) => Task.FromResult(0);
@@ -126,7 +127,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
 
     /// <summary>
     /// Reads the restore marker, or returns null if there is none. It also returns null for a file that is damaged or
-    /// not a database, since a restore often has to replace such a file.
+    /// not a database. Damage is a common reason for a restore, and the caller then advises moving the file away.
     /// </summary>
     private static async Task<RestoreMarker?> ReadMarkerAsync(StoreAddress store)
     {

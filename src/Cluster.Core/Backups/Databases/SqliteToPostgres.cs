@@ -30,8 +30,9 @@ internal static class SqliteToPostgres
         using var source = await BulkConnection.OpenFileAsync(file).ConfigureAwait(false);
         var tables = await source.TablesAsync().ConfigureAwait(false);
         await Migrations.ApplyAsync(target.Db, target.Address, [.. schema, LeaseTable.Schema]).ConfigureAwait(false);
-        // Keep only the source's migration records, so that the first node runs the remaining migrations on the copied
-        // rows.
+        // All migrations have run to create the tables, but the source may be of an older release. Delete their
+        // records, so that only the source's records remain after the copy, and the first node runs the newer
+        // migrations on the copied rows.
         await target.Db.RunAsync($"DELETE FROM {target.Address.Table(Migrations.Table)}").ConfigureAwait(false);
         foreach (var table in tables.Where(t => t.StartsWith(SamplePrefix, StringComparison.Ordinal)))
             await target

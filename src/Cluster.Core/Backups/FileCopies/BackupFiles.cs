@@ -69,8 +69,9 @@ internal sealed class BackupFiles(string folder)
     }
 
     /// <summary>
-    /// Copies the files that the backup does not have yet. It is called before the database snapshot, for files that
-    /// are deleted afterwards, and again after the snapshot, for files that were uploaded in the meantime.
+    /// Copies the files that the backup does not have yet. It is called twice. The call before the database snapshot
+    /// saves files that are in the snapshot but are deleted soon after it. The call after the snapshot adds the files
+    /// that were uploaded during the first call.
     /// </summary>
     /// <exception cref="BackupException">A file store cannot be read.</exception>
     public Task CopyAsync(FileContents contents, FileProgress progress, CancellationToken cancel) =>
@@ -211,8 +212,8 @@ internal sealed class BackupFiles(string folder)
         var problem = await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false);
         if (isCopied && !ExpectedHashes.Accepts(file, hash))
         {
-            // Nodes cannot detect damage to a file without a hash, so report it instead of hiding it with a previous
-            // copy.
+            // The file has no hash of its own, and differs from its copy in an earlier backup. The nodes cannot detect
+            // such damage, so report it here instead of silently backing up a copy from before a move.
             progress.Skip(file, file.DamagedMessage);
             isCopied = false;
         }

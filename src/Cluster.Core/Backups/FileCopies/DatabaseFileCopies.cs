@@ -11,7 +11,7 @@ internal sealed class DatabaseFileCopies(Backup backup)
 {
     /// <summary>
     /// The size limit of the temporary file in which pieces are put in order, since a dump has its rows in any order.
-    /// Only a single larger file can exceed the limit.
+    /// Files are read in batches of this total size. A file that is larger by itself forms its own batch.
     /// </summary>
     private const long MaxStagedBytes = 1L << 30;
 
@@ -21,7 +21,8 @@ internal sealed class DatabaseFileCopies(Backup backup)
     public bool HasChanged { get; private set; }
 
     /// <summary>
-    /// Returns those of the given files that the database copy contains, or none if the copy has changed.
+    /// Returns those of the given files that the database copy contains, or none if the copy is missing or no longer
+    /// matches its hash.
     /// </summary>
     /// <remarks>A file whose content differs from the <paramref name="known"/> hash does not count.</remarks>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
@@ -86,8 +87,10 @@ internal sealed class DatabaseFileCopies(Backup backup)
     }
 
     /// <summary>
-    /// Finds files that the <see cref="DatabaseFileList"/> has not checked, as is the case for all files in a backup of
-    /// 0.3.0. Only files whose hash is known are written to the temporary file.
+    /// Returns those of the given files that are intact in the database copy, by reading their pieces. This is needed
+    /// for files that the <see cref="DatabaseFileList"/> has no hash for, and for all files in a backup of release
+    /// 0.3.0, which has no such list. A file whose expected hash is known is assembled and hashed. For any other file,
+    /// only the total length of its pieces is checked.
     /// </summary>
     private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, FileHashes known, CancellationToken cancel)
     {

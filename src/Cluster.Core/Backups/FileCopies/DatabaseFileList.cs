@@ -13,7 +13,10 @@ internal static class DatabaseFileList
     public const string Name = "in-database.txt";
     public const string Unchecked = "?";
 
-    /// <summary>Reads all lines. Returns null for a backup of 0.3.0 or older, or if the list has changed.</summary>
+    /// <summary>
+    /// Reads all lines. Returns null if the list no longer matches its hash in the manifest, or if the backup has no
+    /// list because release 0.3.0 or older made it.
+    /// </summary>
     public static IEnumerable<(string Id, string Sha256)>? ReadLines(Backup backup)
     {
         var path = Path.Combine(backup.Folder, Name);

@@ -3,8 +3,9 @@ using ActorCluster.Files;
 namespace ActorCluster.Backups;
 
 /// <summary>
-/// Provides the expected hash of each file. For a file that was stored without a hash, it is taken from the backups. An
-/// upload never changes, so the oldest backup wins if they disagree.
+/// Provides the expected hash of each file. For a file that was stored without a hash, it is the hash that a backup
+/// recorded. If backups disagree, the oldest one is trusted: an uploaded file never changes, so a later difference is
+/// damage.
 /// </summary>
 internal sealed class FileHashes(IEnumerable<Backup> backups)
 {
@@ -19,8 +20,8 @@ internal sealed class FileHashes(IEnumerable<Backup> backups)
     public static FileHashes None { get; } = new([]);
 
     /// <summary>
-    /// Returns the hashes of a backup's files, inside and outside its database. A list that has changed proves nothing
-    /// and is ignored.
+    /// Returns the hashes of a backup's files, inside and outside its database. A list of files that no longer matches
+    /// its own hash in the manifest is ignored.
     /// </summary>
     public static IEnumerable<(string Id, string Sha256)> ReadFrom(Backup backup) =>
         new BackupFiles(backup.Folder)

@@ -23,7 +23,7 @@ internal sealed class BackupDirectory(string folder)
 
     /// <summary>
     /// Returns the backups of one database, the newest first. Backups of its copies, which have the same id but another
-    /// <see cref="BackupOrigin"/>, are excluded.
+    /// <see cref="BackupOrigin"/>, are excluded. Backups of release 0.2.0 record no origin, and are included.
     /// </summary>
     public IEnumerable<Backup> ListForDatabase(string store, string origin) =>
         All.Where(b => b.Manifest.Store == store && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0));

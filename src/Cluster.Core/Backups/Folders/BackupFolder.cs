@@ -13,8 +13,8 @@ internal sealed record LastBackup(DateTimeOffset At, string Folder);
 internal sealed class BackupFolder(StoreAddress store, string folder)
 {
     /// <summary>
-    /// The table that records when each folder last received a backup. An empty folder alone does not show that backups
-    /// have been lost.
+    /// The table that records when each folder last received a backup. It tells a new, empty folder from one whose
+    /// backups have vanished.
     /// </summary>
     public const string Table = "ac_backup";
 

@@ -24,7 +24,8 @@ internal static class BackupPruning
 {
     /// <summary>
     /// Decides which backups are needed beyond the configured number. A backup is needed while it has the only copy of
-    /// a file, or proves that the copy in a kept backup is damaged.
+    /// a file. It is also needed while it has an intact copy of a file that a newer, kept backup has in damaged form:
+    /// for a file without its own hash, only the older copy reveals that damage.
     /// </summary>
     /// <param name="backups">The backups, the newest first.</param>
     /// <param name="count">The number of backups that are kept in any case.</param>
@@ -57,8 +58,9 @@ internal static class BackupPruning
         StoreAddress store
     )
     {
-        // A backup with a later time comes from a run that overtook this one, or from a wrong clock. It is neither
-        // counted nor deleted. A backup of a stale standby counts as the oldest.
+        // Backups that are dated after this one come from a concurrent run or a wrong clock, and are neither counted
+        // nor deleted. Backups of a stale standby are sorted last, as if they were the oldest, because their data may
+        // be of any age.
         var others = directory
             .ListForDatabase(made.Manifest.Store, made.Manifest.Origin)
             .Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt)
@@ -71,7 +73,9 @@ internal static class BackupPruning
         List<SparedBackup> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
         {
-            // A backup of a stale standby is sorted last, but may be newer than the backups before it in this list.
+            // A backup is kept if it has lost fewer events than every newer one. A backup of a stale standby is sorted
+            // last, but may be newer than the backups before it in this list, so it is compared only with the backup
+            // that was just made.
             var lostInNewer = old.Manifest.IsStale ? Math.Max(fewestLost, made.Manifest.LostEvents) : fewestLost;
             if (old.Manifest.LostEvents < lostInNewer)
                 spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));

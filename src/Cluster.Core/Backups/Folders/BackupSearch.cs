@@ -1,8 +1,8 @@
 namespace ActorCluster.Backups;
 
 /// <summary>
-/// Finds the backups in a folder in order to read them. Unlike <see cref="BackupDirectory"/>, which is used for
-/// pruning, it also finds renamed and nested backups.
+/// Finds the backups in a folder in order to read them. It also finds renamed and nested backups, which
+/// <see cref="BackupDirectory"/> ignores so that they are never pruned.
 /// </summary>
 internal sealed class BackupSearch
 {

@@ -25,8 +25,9 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupDirecto
     public void ClearWarning() => _hasSpared = false;
 
     /// <summary>
-    /// Prunes before a new backup, because after a manual backup or a restart the disk may have no room for another
-    /// one. A failure is only logged, so that it does not stop the new backup.
+    /// Prunes before a new backup is made. A manual backup, or a restart before the last pruning, can leave more
+    /// backups than the configured number, and the disk may then have no room for another. A failure is only logged, so
+    /// that it does not stop the new backup.
     /// </summary>
     public async Task MakeRoomAsync(
         Backup newest,
@@ -51,8 +52,9 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupDirecto
     }
 
     /// <summary>
-    /// Prunes the older backups. A database whose file stores another database has adopted prunes nothing, because the
-    /// adopter may need those backups. The node warns about that state elsewhere.
+    /// Prunes the older backups. Nothing is pruned if another database, such as a restored copy, has adopted this
+    /// database's file stores, because that database may need these backups. <see cref="FilesFeature"/> warns about
+    /// that state.
     /// </summary>
     public async Task PruneAsync(Backup newest, FileContents? files, ILogger log)
     {
@@ -72,7 +74,7 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupDirecto
     [LoggerMessage(
         1605,
         LogLevel.Warning,
-        "No backup was pruned before the next one: {Reason}",
+        "Old backups could not be pruned before the next backup: {Reason}",
         EventName = "NotPruned"
     )]
     private static partial void LogNotPruned(ILogger log, string reason);

@@ -26,8 +26,8 @@ internal sealed class UnfinishedBackup : IDisposable
     public string Folder { get; }
 
     /// <summary>
-    /// Returns whether the folder's process has ended, or null if the lock file is missing or inaccessible. Folders of
-    /// 0.3.0 have no lock file.
+    /// Returns whether the folder's process has ended, or null if the lock file is missing or inaccessible. Release
+    /// 0.3.0 created no lock file.
     /// </summary>
     public static bool? IsAbandoned(string folder)
     {

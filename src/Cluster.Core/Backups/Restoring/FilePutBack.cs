@@ -31,8 +31,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public bool IsRestore { get; init; }
 
     /// <summary>
-    /// The ids of files without a hash that are replaced if they differ from the backup, although the backup's copy may
-    /// be the damaged one.
+    /// The ids that the operator gave with <c>--replace-changed</c>. If a file has no hash of its own and differs from
+    /// its copy in a backup, it is unknown which of the two is damaged. Such a file is replaced by the backup's copy
+    /// only if it is listed here.
     /// </summary>
     public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
@@ -103,7 +104,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
             _lost[file.Id] = (file, $"{problem ?? file.DamagedMessage} {NoCopyMessage}");
         else if (isChanged)
-            progress.Skip($"{file.DamagedMessage} If its download is damaged, add: --replace-changed {file.Id}");
+            progress.Skip($"{file.DamagedMessage} If the downloaded file is damaged, add: --replace-changed {file.Id}");
         else if (!IsRestore)
             await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
 
@@ -135,7 +136,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (await copies.FindProblemAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 _lost[file.Id] = (file, problem);
-                _acceptedLosses.Remove(file.Id); // The operator has not accepted that this copy is bad.
+                // The file was given up, but the operator may not know that its copy in this backup is bad too, so
+                // report it.
+                _acceptedLosses.Remove(file.Id);
                 continue;
             }
 
@@ -181,7 +184,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
-                // Even a restore continues here. It must finish, or no node could ever write that store's marker.
+                // Even a restore continues here. The store may only lack its marker, which a node writes, and no node
+                // can start until the restore has finished.
                 SkipUnwritten(file, cause);
             }
         }
@@ -208,8 +212,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     }
 
     /// <summary>
-    /// Returns the store in which a file is put back. Files of a forgotten store count as files of the database, and
-    /// like those go to the store for new files.
+    /// Returns the store in which a file is put back: its own store or, for a file of the database, the store for new
+    /// files. After <c>actorcluster files forget</c>, the files of the forgotten store count as files of the database.
     /// </summary>
     private string TargetStoreName(StoredFile file) =>
         file.Store == DatabaseFileStore.StoreName ? contents.Stores.Preferred.Name : file.Store;

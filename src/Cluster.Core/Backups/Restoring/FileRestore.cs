@@ -23,6 +23,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     /// <summary>The number of files that are still read from the original cluster's stores.</summary>
     public long Borrowed { get; private set; }
 
+    /// <summary>Whether the restored database itself holds the content of some files.</summary>
     public bool HasFilesInDatabase { get; private set; } =
         backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) > 0;
 
@@ -171,7 +172,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             if (store == target.Name && await ((GuardedFileStore)target).HasMarkerAsync().ConfigureAwait(false))
                 continue;
             throw new BackupException(
-                $"An earlier run has written files to a store '{store}' that this one does not have. "
+                $"An earlier run has written files to a store '{store}' that this run was not given. "
                     + "Give the same --files again. "
                     + "To start over elsewhere, delete those files and the unfinished database."
             );
@@ -263,9 +264,11 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
     }
 
     /// <summary>
-    /// Deletes the rows of the original cluster's objects that no file needs. It also deletes those of the skipped
-    /// files, unless their store is configured for this restore; such a file then counts as lost instead of borrowed.
-    /// Objects in the application's own stores are kept as previous copies, because those stores cannot be listed.
+    /// Removes the restored database's references to the original cluster's objects, after the files have been copied.
+    /// A row is kept in two cases. A file that could not be copied keeps its object if that object's store is
+    /// configured for this restore; otherwise the file counts as lost from then on. Objects in the application's own
+    /// stores are kept as previous copies, because those stores cannot be listed, so an object without a row could
+    /// never be found again.
     /// </summary>
     private async Task DetachFromOriginalAsync(IFileStore target, FileProgress progress, CancellationToken cancel)
     {

@@ -29,7 +29,11 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     /// </summary>
     public bool HasBegun { get; private set; }
 
-    /// <returns>The names of the tables that were left out.</returns>
+    /// <summary>Restores the tables, unless an earlier run has done so, and then the files.</summary>
+    /// <returns>
+    /// The names of the application's own tables that this run did not copy from a backup of SQLite into PostgreSQL. It
+    /// is empty for every other restore.
+    /// </returns>
     /// <exception cref="BackupException">
     /// The backup is damaged, the target is in use, or a file store failed.
     /// </exception>
@@ -71,6 +75,8 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     public static async Task EndIncarnationsAsync(BulkConnection target)
     {
         var store = target.Address;
+
+        // The table ac_life has a row for each incarnation. The state 'Out' means downed, and "why" is the reason.
         await target
             .Db.RunAsync(
                 $"""
@@ -80,9 +86,13 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
             )
             .ConfigureAwait(false);
 
-        // Other systems know the fencing tokens that were issued since the backup, including those after an earlier
-        // restore. No token runs ahead of the clock, so the current time is a safe new value.
+        // External systems remember the fencing tokens that were issued after the backup, and reject lower ones. The
+        // backup does not know those tokens, so raise each token to at least the current Unix time in milliseconds.
+        // That exceeds them, even if an earlier restore raised them in the same way, because a token grows by far less
+        // than one per millisecond.
         var token = $"{store.Sql.Greatest}(token + {MinTokenIncrease}, {store.Sql.NowMs})";
+
+        // Clear each controller's holder ("node", and "life", its incarnation id) and any requested move ("wanted").
         await target
             .Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}")
             .ConfigureAwait(false);
@@ -94,6 +104,8 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
             await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
         if (tables.Contains(FileTables.OwnersName))
             await target.Db.RunAsync(FileOwners.DisownAll(store)).ConfigureAwait(false);
+
+        // Release all leases: clear the holder's incarnation id ("life") and the expiry time ("until").
         if (tables.Contains(LeaseTable.Name))
             await target
                 .Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}")

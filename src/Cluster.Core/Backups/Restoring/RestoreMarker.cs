@@ -16,8 +16,8 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     public bool Matches(Backup backup) => Sha256 == backup.Manifest.Sha256;
 
     /// <summary>
-    /// Reads the marker, or returns null if the database has none. The marker table of 0.3.0 has no row, and matches no
-    /// backup.
+    /// Reads the marker, or returns null if the database has none. Release 0.3.0 created the marker table without a
+    /// row; the marker that is returned for such a table matches no backup.
     /// </summary>
     public static async Task<RestoreMarker?> ReadAsync(BulkConnection target)
     {

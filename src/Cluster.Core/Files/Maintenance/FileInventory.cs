@@ -8,7 +8,10 @@ namespace ActorCluster.Files;
 /// <param name="Files">The number of completely uploaded files.</param>
 /// <param name="Bytes">The total size of those files.</param>
 /// <param name="Borrowed">The number of those files whose objects were written by another cluster.</param>
-/// <param name="Leftovers">The number of contents that nodes have yet to delete or are still writing.</param>
+/// <param name="Leftovers">
+/// The number of stored contents that no complete file needs: those that wait for deletion, and those that are still
+/// being written.
+/// </param>
 internal sealed record FileStoreUsage(string Store, long Files, long Bytes, long Borrowed, long Leftovers);
 
 /// <summary>
@@ -125,8 +128,8 @@ internal sealed class FileInventory(FileContents contents)
     }
 
     /// <summary>
-    /// Returns a warning for each store that has files but that this database must not change; see
-    /// <see cref="FileStoreStatus.ReadOnlyReason"/>.
+    /// Returns a warning for each store that has files but that this database must not change, for example because a
+    /// restored copy of the database has adopted the store; see <see cref="FileStoreStatus.ReadOnlyReason"/>.
     /// </summary>
     public async Task<List<string>> RetirementWarningsAsync()
     {

@@ -14,7 +14,8 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
     private const int MaxParallelMoves = 4;
 
     /// <summary>
-    /// Moves the files. A file whose content cannot be read stays where it is, and is counted as skipped or unreached.
+    /// Moves the files. A file whose content cannot be read stays where it is. It is counted in
+    /// <see cref="FileProgress.Skipped"/>, or in <see cref="FileProgress.Unreached"/> if its whole store has failed.
     /// </summary>
     /// <exception cref="HostException">The database or the target store failed.</exception>
     public async Task RunAsync(CancellationToken cancel)
@@ -37,8 +38,9 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
         if (file.IsGivenUp && await TryMoveWithoutContentAsync(file, cancel).ConfigureAwait(false))
             return;
 
-        // The database holds only one copy of a file, and the copy that this move overwrites may be the last intact
-        // one. In that case, verify the source first.
+        // The database has room for only one copy of a file, so a move into it overwrites any pieces that an earlier
+        // move left there. If the source is damaged, those pieces may be the last intact copy. So verify the source
+        // first whenever the file has a previous copy.
         var problem =
             target is DatabaseFileStore
             && await new SpareCopies(contents).HasPreviousAsync(file, cancel).ConfigureAwait(false)

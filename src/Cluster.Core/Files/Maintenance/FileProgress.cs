@@ -21,10 +21,13 @@ internal sealed class FileProgress
     /// <summary>The number of files in the current stage, or 0 if the stage does not process files.</summary>
     public long Total { get; private set; }
 
+    /// <summary>The number of files that have been processed, in all stages.</summary>
     public long Files { get; private set; }
 
+    /// <summary>The total size of the processed files.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>The number of files that were left out because of a problem with that one file.</summary>
     public long Skipped { get; private set; }
 
     /// <summary>

@@ -26,8 +26,8 @@ internal sealed class FilePrune(FileContents contents, FileProgress progress)
         if (DespiteLostFiles)
             return null;
 
-        // A move gives an object a new key. After a restore from before the move, an unknown object may therefore be a
-        // file's only copy.
+        // A move gives a file's content a new key. If the database is then restored to a time before the move, it does
+        // not know that key, although the object under it may be the file's only remaining copy.
         var spares = new SpareCopies(contents);
         var unknown = await spares.DescribeUnknownAsync(cancel).ConfigureAwait(false);
         var hashes = unknown.Select(found => found.Sha256).ToHashSet();
@@ -35,7 +35,7 @@ internal sealed class FilePrune(FileContents contents, FileProgress progress)
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             if (contents.Stores.IsOutOfReach(file.Store))
-                continue; // The CLI cannot move files out of an application's store, so they have no copies.
+                continue; // The CLI cannot move files out of an application's store, so no move has left a copy.
             var mayHaveCopy =
                 (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
                 || spares.DescribePossibleCopy(file) is not null;

@@ -11,6 +11,9 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// <summary>How long the previous copy is kept after a move, so that running downloads can finish.</summary>
     private static readonly TimeSpan s_previousCopyRetention = TimeSpan.FromMinutes(10);
 
+    /// <summary>
+    /// The age at which a pending object is deleted. It exceeds the longest write by a safety margin.
+    /// </summary>
     private static readonly TimeSpan s_abandonedAfter = FileContents.MaxWriteDuration + TimeSpan.FromHours(4);
 
     /// <summary>The SQL condition that the file of the row <c>o</c> has been deleted.</summary>
@@ -179,8 +182,9 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     }
 
     /// <summary>
-    /// Returns whether a file does not need this copy. The object's state is read again, because
-    /// <see cref="ForgetStoreAsync"/> may meanwhile have made it the current copy, which was just verified.
+    /// Returns whether a file does not need this copy, because the file is deleted or its current copy is intact. The
+    /// object's state is read again afterwards: <see cref="ForgetStoreAsync"/> may meanwhile have made this very object
+    /// the current copy, and it must then not be deleted.
     /// </summary>
     private async Task<bool> IsSpareAsync(string id, string file, SweepFailures failures, CancellationToken stop) =>
         await NeedsNoPreviousCopyAsync(file, failures, stop).ConfigureAwait(false)
@@ -204,8 +208,8 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     }
 
     /// <summary>
-    /// Returns true if the file is deleted or its current copy is intact. A lost or damaged current copy becomes a
-    /// warning.
+    /// Returns true if the file is deleted or its current copy is intact. If the verification finds the current copy
+    /// lost or damaged, it adds the file to <see cref="FileContents.Lost"/>, which the node reports as a warning.
     /// </summary>
     private async Task<bool> NeedsNoPreviousCopyAsync(string id, SweepFailures failures, CancellationToken stop)
     {

@@ -16,6 +16,8 @@ internal sealed record SpareCopy(StoredFile File, string Store, string Key);
 /// </remarks>
 internal sealed class SpareCopies(FileContents contents)
 {
+    // A "doubt" is a message that says why an intact copy may exist although none was found. It applies to one file, to
+    // all files (unknown objects were not searched), or to the files that a restore lacked.
     private readonly Dictionary<string, string> _doubtsByFile = [];
     private string? _unknownObjectsDoubt;
     private string? _restoreDoubt;
@@ -96,8 +98,8 @@ internal sealed class SpareCopies(FileContents contents)
         && await TryReadAsync(previous, read, cancel).ConfigureAwait(false);
 
     /// <summary>
-    /// Finds objects without a row whose content is one of the given files. Such objects are left by
-    /// <c>actorcluster files forget</c> and by a restore.
+    /// Finds objects without a row whose content is one of the given files. An object loses its row through
+    /// <c>actorcluster files forget</c>, or when the database is restored to a time before the object was written.
     /// </summary>
     /// <remarks>
     /// For a file without a hash, an object of the same length is only reported by <see cref="DescribePossibleCopy"/>,

@@ -36,15 +36,15 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
             throw HostException.OfFileStore(
                 store.Name,
                 "This server is a standby and may lack the newest files, so it cannot tell which objects are unknown. "
-                    + "Name the primary."
+                    + "Connect to the primary server instead."
             );
         }
 
         await store.ProbeAsync().ConfigureAwait(false);
         var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
 
-        // An object that may still be an upload in progress counts as known, even if the CLI has a different secret
-        // than the nodes.
+        // An object that may still be an upload in progress counts as known whoever owns it. A CLI that has a different
+        // secret than the nodes takes their objects for another cluster's, and must not prune such an upload.
         var isUpload =
             $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
             + $" OR (o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", FileContents.MaxWriteDuration)})";
@@ -58,8 +58,8 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     }
 
     /// <summary>
-    /// Returns whether the store has objects that this cluster did not write, including ones that it reads. The store
-    /// needs no marker.
+    /// Returns whether the store has objects that this cluster did not write, even if its files refer to them. It also
+    /// works on a store that has no <see cref="StoreMarker"/> yet.
     /// </summary>
     public async Task<bool> HasForeignAsync(GuardedFileStore store, CancellationToken cancel)
     {
@@ -68,7 +68,10 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         return await keys.MoveNextAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Lists the keys that have no row at all, regardless of their owner. The store needs no marker.</summary>
+    /// <summary>
+    /// Lists the keys of the objects for which the database has no row at all. It also works on a store that has no
+    /// <see cref="StoreMarker"/> yet.
+    /// </summary>
     public IAsyncEnumerable<string> WithoutRowAsync(GuardedFileStore store, CancellationToken cancel) =>
         KeysExceptAsync(store, "TRUE", [], cancel);
 

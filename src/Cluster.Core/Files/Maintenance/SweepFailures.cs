@@ -3,8 +3,8 @@ using ActorCluster.Entities;
 namespace ActorCluster.Files;
 
 /// <summary>
-/// Collects the stores and objects that failed during one run of <see cref="FileSweeper"/>, which continues without
-/// them.
+/// Collects the failures of whole file stores and of single objects during one run of <see cref="FileSweeper"/>. The
+/// sweeper skips what has failed, deletes the rest, and calls <see cref="ThrowIfAny"/> at the end.
 /// </summary>
 internal sealed class SweepFailures
 {
@@ -15,6 +15,7 @@ internal sealed class SweepFailures
     /// <summary>Returns whether the whole store has failed.</summary>
     public bool Has(string store) => _stores.ContainsKey(store);
 
+    /// <summary>Records a failed call to a file store, as a failure of either the whole store or one object.</summary>
     public void Add(string store, HostException cause)
     {
         if (!cause.IsOfOneObject)
@@ -39,7 +40,8 @@ internal sealed class SweepFailures
         if (_firstObjectFailure is { } first)
             throw HostException.OfFileStore(
                 first.Store,
-                $"{_failedObjectCount} deleted files are left. {first.Message}",
+                $"{_failedObjectCount} deleted files are left. {first.Message} "
+                    + "Their contents could not be removed from the file store.",
                 isOfOneObject: true
             );
     }

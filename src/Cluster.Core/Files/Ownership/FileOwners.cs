@@ -12,9 +12,11 @@ namespace ActorCluster.Files;
 /// </summary>
 /// <remarks>
 /// An owner consists of an <i>origin</i>, which is the database's identity, and a <i>seal</i>, which is a fingerprint
-/// of <c>Cluster:Secret</c>. A restored dump has a different origin. A disk snapshot has the same origin, but can only
-/// run as a separate cluster with a different secret. An owner whose <c>at</c> column is 0 is <i>unsealed</i>: the CLI
-/// could not know the secret or the path of the SQLite file, and the next node sets both.
+/// of <c>Cluster:Secret</c>. Both must match, so that both kinds of copy are detected: a restored dump has a different
+/// origin, and a disk snapshot, which has the same origin, can only run as a separate cluster with a different secret.
+/// The column <c>at</c> is the time of sealing. It is 0 for an <i>unsealed</i> owner, which the CLI writes when it
+/// cannot know the nodes' secret or their path to the SQLite file. The next node that starts fills in its own origin
+/// and seal.
 /// </remarks>
 internal sealed class FileOwners(FileTables tables)
 {
@@ -30,8 +32,8 @@ internal sealed class FileOwners(FileTables tables)
     public bool IsNode { get; set; }
 
     /// <summary>
-    /// Returns the SQL that clears the origin of all owners. A restore runs it, because a restored database is a copy
-    /// even if it takes the original's place.
+    /// Returns the SQL that clears the origin of all owners, so that no existing object counts as this cluster's. A
+    /// restore runs it, because a restored database is a copy even if it takes the original's place.
     /// </summary>
     public static string DisownAll(StoreAddress store) =>
         $"UPDATE {store.Table(FileTables.OwnersName)} SET origin = ''";

@@ -6,6 +6,9 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class FileStoreLocations(FileTables tables, FileStores stores)
 {
+    /// <summary>
+    /// The advice for a file that is missing after a restore; see <see cref="RecordLeftFilesAsync"/>.
+    /// </summary>
     public const string LeftFilesAdvice =
         "The folder or prefix from before the restore may have files that the backup lacked. "
         + "To get them, copy its objects, without marker-*, into the present store, and run put-back.";
@@ -16,6 +19,9 @@ internal sealed class FileStoreLocations(FileTables tables, FileStores stores)
     /// </summary>
     private const string RowSuffix = " place";
 
+    /// <summary>
+    /// The key of the row in <see cref="FileTables.Markers"/> that <see cref="RecordLeftFilesAsync"/> writes.
+    /// </summary>
     private const string LeftFilesRow = "restore left files";
 
     /// <summary>
@@ -42,8 +48,8 @@ internal sealed class FileStoreLocations(FileTables tables, FileStores stores)
     }
 
     /// <summary>
-    /// Records that a restore lacked some files, which may still be in the folder or prefix that had the store's name
-    /// before the restore.
+    /// Records that a restore into a new folder or prefix could not restore some files. They may still be in the folder
+    /// or prefix that the original cluster used, so later reports of lost files include <see cref="LeftFilesAdvice"/>.
     /// </summary>
     public Task RecordLeftFilesAsync() =>
         tables.WriteAsync(

@@ -1,8 +1,9 @@
 namespace ActorCluster.Files;
 
 /// <summary>
-/// Decides what a database may do in a file store that another database may also use. Each rule returns the reason for
-/// a rejection, or null.
+/// Decides what a database may do in a file store that another database, such as its original or a restored copy, may
+/// also use. A database <i>adopts</i> a store to take it over, which <i>retires</i> the other database there; see
+/// <see cref="StoreAdoption"/>.
 /// </summary>
 /// <param name="Store">The store's name.</param>
 internal sealed record FileStoreStatus(string Store)
@@ -39,8 +40,9 @@ internal sealed record FileStoreStatus(string Store)
         };
 
     /// <summary>
-    /// The reason why lost files must not be put back into this store, or null. A file that looks lost to a copy of the
-    /// database may have been erased by the original.
+    /// The reason why recovered files must go to the database instead of this store, or null. The store still belongs
+    /// to the original cluster. A file that looks lost to this copy of the database may have been erased by the
+    /// original, and must not reappear in its store.
     /// </summary>
     public string? PutBackRejection =>
         ReadOnlyReason is not null || !IsBorrowed

@@ -6,20 +6,23 @@ namespace ActorCluster.Files;
 /// </summary>
 /// <param name="Store">The store's name.</param>
 /// <param name="ClusterLocation">
-/// The location that the nodes recorded, or null if only nodes of 0.3.0 have used the store.
+/// The location that the nodes recorded, or null if only nodes of release 0.3.0, which recorded none, have used the
+/// store.
 /// </param>
 /// <param name="ToolLocation">The location that the CLI was given.</param>
 internal sealed record LocationMismatch(string Store, string? ClusterLocation, string ToolLocation)
 {
+    /// <summary>The warning about the mismatch for the operator.</summary>
     public string Text =>
         ClusterLocation is null
             ? $"No node of 0.4.0 or newer has recorded where the store '{Store}' is, "
                 + $"so the tool cannot tell whether {ToolLocation} is an old copy."
             : $"The cluster has the store '{Store}' at {ClusterLocation}, and the tool at {ToolLocation}. "
-                + "Unless that is another way to the same files, it is an old copy: correct --files.";
+                + "Unless both paths lead to the same files, the tool's is an old copy: correct --files.";
 
     /// <summary>
-    /// The warning after a restore with adoption, where the nodes may be meant to use a copy of the store.
+    /// The warning after a restore with <c>--adopt</c>. There, the operator may have given a copy of the store on
+    /// purpose, so it explains how to continue with either the copy or the original.
     /// </summary>
     public string AfterAdoption =>
         (

@@ -8,7 +8,7 @@ namespace ActorCluster.Files;
 /// </summary>
 internal enum AdoptionStatus
 {
-    /// <summary>This database or none has adopted the store. A truncated token also counts as none.</summary>
+    /// <summary>This database has adopted the store, or no database has. A truncated token is ignored.</summary>
     Undisputed,
 
     /// <summary>Another database has adopted the store.</summary>
@@ -27,9 +27,11 @@ internal enum AdoptionStatus
 /// </summary>
 /// <remarks>
 /// The adopting database writes a random token both to its own tables and to an object that is named after the marker.
-/// The token begins with that marker's id, because a store that gets a new marker later cannot have the token. Copies
-/// and restores of a database share its markers. An unrelated database has its own markers, so neither can retire the
-/// other. The stored names call the adopting database the "heir".
+/// A database that finds a token other than its own in that object is retired. Copies and restores of a database share
+/// its markers, and so read the same object. An unrelated database has its own markers, so it can neither retire this
+/// one nor be retired by it. The token begins with the id of the marker that the store had when it was adopted. A
+/// missing token object is therefore suspicious only while the store still has that marker, and not after it got a new
+/// one. The stored names call the adopting database the "heir".
 /// </remarks>
 internal sealed class StoreAdoption(IFileStore store, FileTables tables)
 {

@@ -16,7 +16,7 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
     private const string UsedStorePrefix = "marker-used-";
 
     /// <summary>
-    /// Returns whether the store already had objects, not explained by lost files, when it got this marker.
+    /// Returns whether the store already had objects, probably of another database, when it got this marker.
     /// </summary>
     public static bool IndicatesEarlierUse(string? key) =>
         key?.StartsWith(UsedStorePrefix, StringComparison.Ordinal) == true;
@@ -43,7 +43,8 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
             return;
         var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
 
-        // A restore leaves rows of objects that another cluster has replaced or deleted. They do not count as use.
+        // A restored database may keep rows of another cluster's objects that no file needs any more. Those rows do not
+        // count as use of the store.
         var unused = $"""
             NOT EXISTS (SELECT 1 FROM {tables.Objects} o WHERE o.store = @store AND ({isOwn} OR {tables.IsNeeded}))
             """;
@@ -69,10 +70,11 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
                 "No node has reached it yet. Configure it on the nodes first, and give them a minute."
             );
         var ending = isUnused
-            ? "the nodes use."
-            : "has the files. If only that object was deleted, create it with any text (in a folder, below ma/). "
+            ? "that the nodes use."
+            : "that has the files. "
+                + "If only that object was deleted, create it with any text (in a folder, below ma/). "
                 + $"If the store is gone for good, run: actorcluster files forget {store.Name}";
-        throw new IOException($"It lacks the object {recorded}, so it is not mounted, or is not the one that {ending}");
+        throw new IOException($"It lacks the object {recorded}, so it is not mounted, or is not the one {ending}");
     }
 
     /// <summary>
@@ -126,8 +128,10 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         ).FirstOrDefault();
 
     /// <summary>
-    /// Returns whether the store has objects that probably belong to another database. If some files have no content,
-    /// the objects are taken to be theirs, left in a forgotten store, unless that store had foreign objects too.
+    /// Returns whether the store has objects that probably belong to another database. One case is excepted: if some of
+    /// this database's files have no content, the store is probably one that <c>actorcluster files forget</c> removed,
+    /// and the objects are those files' contents. That exception does not apply if the forgotten store was itself
+    /// marked as having foreign objects.
     /// </summary>
     private async Task<bool> HasForeignObjectsAsync()
     {

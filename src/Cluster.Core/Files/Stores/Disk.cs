@@ -29,8 +29,8 @@ internal static class Disk
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The symbol is looked up in the whole process instead of libc, so that a preloaded library intercepts it as it
-    /// does the runtime's own calls.
+    /// The C function <c>fsync</c>. It is looked up in the whole process instead of in libc, so that a library loaded
+    /// with <c>LD_PRELOAD</c> intercepts these calls just as it intercepts those of the .NET runtime.
     /// </summary>
     private static readonly Lazy<FileCall> s_fsync = new(() =>
         Marshal.GetDelegateForFunctionPointer<FileCall>(
@@ -149,7 +149,7 @@ internal static class Disk
         }
 
         if (!OperatingSystem.IsLinux())
-            RandomAccess.FlushToDisk(handle); // On macOS, only this empties the drive's cache.
+            RandomAccess.FlushToDisk(handle); // On macOS, fsync alone does not flush the drive's cache.
         return 0;
     }
 

@@ -95,7 +95,8 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         name is not (DatabaseFileStore.StoreName or FolderFileStore.StoreName or S3Options.StoreName);
 
     /// <summary>
-    /// Returns whether no setting can give this process the store. The CLI cannot load an application's store.
+    /// Returns whether this process can never access the store, whatever its settings. That is the case in the CLI for
+    /// an application's own store, whose code the CLI cannot load.
     /// </summary>
     public bool IsOutOfReach(string name) => !owners.IsNode && IsApplicationStore(name);
 
@@ -132,7 +133,8 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     /// <summary>Records in each store that this database has adopted it, which retires the previous database.</summary>
     /// <returns>
-    /// The reasons why that failed for some stores, and whether a store that is configured here failed.
+    /// A message for each store in which the previous database may not have been retired, and whether the write failed
+    /// in a store that is configured in this process.
     /// </returns>
     public async Task<(List<string> Faults, bool HasGivenStoreFailed)> RecordAdoptionAsync()
     {

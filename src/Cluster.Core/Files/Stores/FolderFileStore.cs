@@ -71,7 +71,7 @@ internal sealed class FolderFileStore(string folder) : IListedFileStore
     private string RequireFolder() =>
         Directory.Exists(folder)
             ? folder
-            : throw new DirectoryNotFoundException($"{folder} does not exist. Make it, or mount its share.");
+            : throw new DirectoryNotFoundException($"{folder} does not exist. Create it, or mount its network share.");
 
     private string PathOf(string key) => Path.Combine(folder, key[..2], key);
 }

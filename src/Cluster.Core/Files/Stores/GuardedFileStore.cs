@@ -21,6 +21,10 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     private const int MaxTimedOutObjects = 3;
 
     private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>
+    /// How long a failure remains the <see cref="Warning"/> if no later call shows that it is resolved.
+    /// </summary>
     private static readonly TimeSpan s_unresolvedWarningDuration = TimeSpan.FromMinutes(10);
 
     private readonly Lock _lock = new();
@@ -123,8 +127,9 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     }
 
     /// <summary>
-    /// Replaces the marker of a previously used store with a plain one, once the store has only this database's
-    /// objects. The marker's id is kept, so the adoption token stays valid.
+    /// Replaces a marker that records earlier use of the store (see <see cref="StoreMarker.IndicatesEarlierUse"/>) with
+    /// a plain one. Call it once the store has only this database's objects. The marker's id is kept, so the token of
+    /// <see cref="StoreAdoption"/> stays valid.
     /// </summary>
     public async Task EndEarlierUseAsync()
     {
@@ -146,12 +151,12 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public async Task<string?> RecordAdoptionAsync()
     {
         if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } marker)
-            return $"This database has never used the store '{Name}', so no other is retired there.";
+            return $"This database has never used the store '{Name}', so no other database is retired there.";
         await ProbeAsync().ConfigureAwait(false);
         await GuardAsync("heir", _adoption.AdoptAsync, default).ConfigureAwait(false);
         return StoreMarker.IndicatesEarlierUse(marker)
             ? $"The store '{Name}' had objects before this database began to use it. "
-                + "Their database is not retired there."
+                + "The database that wrote them is not retired there."
             : null;
     }
 
@@ -318,7 +323,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         {
             cancel.ThrowIfCancellationRequested();
 
-            // Only this object has failed if the marker can still be read. Otherwise the probe throws.
+            // The failure may concern only this object, or the whole store. Probe the marker to find out: if that
+            // cannot be read either, the probe throws the error for the whole store.
             var isOfOneObject = objectAction is not null && (!IsTimeout(cause) || TryCountTimeout(key));
             if (isOfOneObject)
                 await ProbeAsync().ConfigureAwait(false);

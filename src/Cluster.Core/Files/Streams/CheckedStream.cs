@@ -5,7 +5,7 @@ namespace ActorCluster.Files;
 /// client can therefore resume a download at any offset and at any time without receiving damaged data.
 /// </summary>
 /// <param name="source">The whole pieces that contain the range. It is disposed with this stream.</param>
-/// <param name="range">The requested range.</param>
+/// <param name="range">The requested range, and the position and length of the pieces that contain it.</param>
 /// <param name="checksums">The checksums of those pieces, in order.</param>
 /// <param name="onDamage">Called if a piece does not match its checksum.</param>
 internal sealed class CheckedStream(

@@ -63,7 +63,7 @@ internal sealed class DownloadStream(
             var reason = timeout.IsCancellationRequested
                 ? "It sent no data for a minute."
                 : StoreErrors.DescribeWithCauses(cause);
-            throw new DownloadException($"The file store '{store}' has broken off: {reason}", cause);
+            throw new DownloadException($"Reading from the file store '{store}' failed: {reason}", cause);
         }
 
         if (read > 0 && (read < _remainingBytes || _hashed is null || _hashed.Sha256 == sha256))

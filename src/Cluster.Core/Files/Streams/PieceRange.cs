@@ -1,6 +1,9 @@
 namespace ActorCluster.Files;
 
-/// <summary>The whole pieces of a file that contain a requested byte range.</summary>
+/// <summary>
+/// A requested byte range of a file, and the whole pieces (blocks of <see cref="ForwardStream.PieceBytes"/> bytes) that
+/// contain it.
+/// </summary>
 /// <param name="Offset">The position of the range's first byte.</param>
 /// <param name="Length">The length of the range.</param>
 /// <param name="FileBytes">The length of the file.</param>

@@ -1,7 +1,8 @@
 namespace ActorCluster.Files;
 
 /// <summary>
-/// An upload did not have the announced length, or its connection broke. This is not a failure of a file store.
+/// An upload did not have the announced length, stalled, or lost its connection. This is not a failure of a file store.
+/// The message is a clause, which the caller inserts into a sentence that also gives the announced length.
 /// </summary>
 internal sealed class UploadException(string message, bool isTooLong = false, Exception? cause = null)
     : Exception(message, cause)
@@ -54,7 +55,7 @@ internal sealed class UploadStream(Stream source, long length, UploadIdleTimeout
             var read = await ReadSourceAsync(buffer, cancellationToken).ConfigureAwait(false);
             _received += read;
             if (read == 0)
-                throw new UploadException($"{_received} bytes arrived");
+                throw new UploadException($"only {_received} bytes arrived");
             if (_received == length && await ReadSourceAsync(new byte[1], cancellationToken).ConfigureAwait(false) > 0)
                 throw new UploadException($"more than {length} bytes arrived", isTooLong: true);
             return read;
