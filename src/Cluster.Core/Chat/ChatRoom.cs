@@ -23,6 +23,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     /// <summary>The maximum number of members.</summary>
     public const int MembersMax = 10_000;
 
+    // The maximum lengths of a title and a topic, in UTF-16 code units.
     public const int TitleCharactersMax = 100;
     public const int TopicCharactersMax = 1_000;
 
@@ -52,6 +53,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     /// <summary>The user who created the room; null while the room does not exist.</summary>
     private string? _createdBy;
+
+    /// <summary>Whether the room uses the owner role; see <see cref="ChatRoomMetadata.IsOwned"/>.</summary>
     private bool _isOwned;
     private bool _isClosed;
 
@@ -172,8 +175,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             (_erased = new(_members)).Restore(snapshot.Metadata);
     }
 
-    // The steps of Decide return null to pass a command on. They use statements, because in a switch or conditional
-    // expression a null could be converted to an empty RoomDecision, which accepts the command.
+    // Steps 1 to 5 of Decide return null to pass a command on to the next step. They are written with return statements, because in a switch or conditional expression a null could be converted to an empty RoomDecision, which accepts the command.
 
     /// <summary>Step 1: rejects a title, topic or text that is too long, whatever the room's state.</summary>
     private static RoomDecision? CheckLengths(RoomCommand command)
@@ -541,7 +543,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 _banned.Add(managed.Whom);
                 var wasListed = _members.ContainsKey(managed.Whom) || _invited.ContainsKey(managed.Whom);
                 var changes = Remove(managed.Whom);
-                // Otherwise any user could flood another with notifications, by banning them repeatedly.
+                // Report no change for a user who was neither a member nor invited. Otherwise any user could flood another with notifications, by banning them repeatedly from a room of their own.
                 return wasListed ? changes : [];
             case RoomAct.Forgive:
                 _banned.Remove(managed.Whom);

@@ -123,7 +123,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         if (rejection == RoomRefusal.None && before is not null)
             rejection = _drafts!.Append(append);
 
-        // The room's previous actor may have stored and acknowledged the missing piece.
+        // Load the draft if it is not in memory yet, or if a piece is missing: the room's previous actor may have stored and acknowledged that piece.
         var isNotLoaded = rejection == RoomRefusal.None && before is null;
         var mayLackStoredPiece = rejection == RoomRefusal.WrongPiece && append.IsStored;
         if (mayLoad && (isNotLoaded || mayLackStoredPiece))
@@ -215,6 +215,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 
+    /// <summary>The timer's message, which triggers <see cref="ReviewDrafts"/>.</summary>
     private sealed class Review : INoSerializationVerificationNeeded, IDeadLetterSuppression
     {
         public static readonly Review Instance = new();

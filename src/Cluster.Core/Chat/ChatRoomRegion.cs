@@ -14,7 +14,7 @@ internal static class ChatRoomRegion
     /// <summary>The name of the entity type.</summary>
     public const string TypeName = "room";
 
-    /// <summary>All nodes must use the same number, for the whole lifetime of a cluster.</summary>
+    /// <summary>The number of shards. It must be the same on all nodes, for the whole lifetime of a cluster.</summary>
     public const int Shards = LiveOptions.RoomShards;
 
     private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message =>

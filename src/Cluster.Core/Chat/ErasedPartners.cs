@@ -2,10 +2,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Chat;
 
-/// <summary>The ids in a conversation whose users were erased. Not thread-safe.</summary>
+/// <summary>Tracks the user ids in a direct conversation whose users were erased. Not thread-safe.</summary>
 /// <remarks>
-/// Such an id is absent: it is not a member until a later user of the id joins, or a message is posted. It may read
-/// only the events after the erasure.
+/// The application may give such an id to a new user. The id is absent, which means not a member, until that user joins or either user posts a message. The new user may read only the events after the erasure.
 /// </remarks>
 /// <param name="members">The conversation's members, which this class updates.</param>
 internal sealed class ErasedPartners(Dictionary<string, RoomMember> members)

@@ -8,11 +8,10 @@ namespace ActorCluster.Chat;
 /// </summary>
 internal sealed class OpenMessages
 {
+    /// <summary>The maximum number of open messages in a room.</summary>
     public const int Max = 256;
 
-    /// <summary>
-    /// This is below <see cref="Max"/>, so that a single user cannot keep an assistant from streaming its reply.
-    /// </summary>
+    /// <summary>The maximum number of one author's open messages. It is below <see cref="Max"/>, so that a single user cannot keep others, such as an AI assistant, from streaming a message.</summary>
     public const int PerAuthorMax = 200;
 
     private readonly Dictionary<long, string> _authors = [];

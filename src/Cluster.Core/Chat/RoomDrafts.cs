@@ -15,6 +15,7 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     /// </summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(30);
 
+    /// <summary>A message is interrupted once this actor has known it as open for this long, even if pieces still arrive.</summary>
     public static readonly TimeSpan OpenMax = TimeSpan.FromHours(1);
 
     private readonly Dictionary<long, Entry> _entries = [];
@@ -56,7 +57,7 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         return RoomRefusal.None;
     }
 
-    /// <summary>Restarts the timeouts of all writers, because their pieces could not be accepted until now.</summary>
+    /// <summary>Restarts the timeouts of all writers. It is called while the database is unavailable, because no piece is accepted during that time.</summary>
     public void RestartTimeouts()
     {
         foreach (var entry in _entries.Values)

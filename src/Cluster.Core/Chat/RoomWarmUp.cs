@@ -7,8 +7,7 @@ using Akka.Actor;
 namespace ActorCluster.Chat;
 
 /// <summary>
-/// Exercises a temporary room before the node hosts real ones. Code takes seconds the first time that a process runs
-/// it, and the users of a room that has just moved here would otherwise wait for that.
+/// Exercises a temporary room before the node hosts real ones. The first run of a room's code takes seconds, for JIT compilation and other initialization. Without the warm-up, the users of the first room that moves here would wait for that.
 /// </summary>
 internal static class RoomWarmUp
 {
@@ -38,8 +37,7 @@ internal static class RoomWarmUp
         {
             using var timeout = new CancellationTokenSource(s_timeout);
             var store = JournalStore.Of(system);
-            // Events are deleted first: the last snapshot may still be in flight, and is saved only if its event
-            // exists.
+            // Delete the events first. The save of the last snapshot may still be in flight, and it stores nothing once its event is gone.
             (string Table, string Key)[] tables =
             [
                 (JournalSchema.Journal, "persistence_id"),

@@ -11,11 +11,11 @@ namespace ActorCluster.Entities;
 internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
 {
     private const int BatchHeartbeatEveryMs = 2_000;
+
+    /// <summary>The maximum number of subscription renewals that one tick sends.</summary>
     private const int SubscriptionsPerTick = 250;
 
-    /// <summary>
-    /// The limit while many calls are pending, so that the entities which they wait for recover first.
-    /// </summary>
+    /// <summary>Replaces <see cref="SubscriptionsPerTick"/> while many calls are pending. A subscription makes its entity recover, and the entities with pending calls should recover first.</summary>
     private const int SubscriptionsPerBusyTick = 25;
 
     private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(50);
@@ -65,7 +65,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         Tick();
     }
 
-    /// <summary>Makes the next tick come soon, because it has work to do.</summary>
+    /// <summary>Switches the timer from its idle interval to its short one, because there is pending work.</summary>
     public void Wake() => _timer.Wake();
 
     public void Subscribe(string key, IEntityListener listener)

@@ -79,7 +79,7 @@ internal sealed class EntityInbox(
     /// </summary>
     private void RejectRequests(IEntityMessage message, PeerNode from)
     {
-        var failure = new EntityFailure(HostFailure.Unavailable, "It is moving to another node.");
+        var failure = new EntityFailure(HostFailure.Unavailable, "The room or entity is moving to another node.");
         foreach (var request in EntityRequest.In(message))
             batches.Send(from, new CallReplies([CallReply.Failed(request.Number, failure)]));
     }

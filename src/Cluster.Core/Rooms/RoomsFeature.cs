@@ -83,10 +83,7 @@ internal sealed class RoomsFeature(
         return Task.CompletedTask;
     }
 
-    /// <summary>
-    /// Applies <c>Retention:JournalAge</c> to the kinds that this node hosts. Together the members make about one pass
-    /// an hour.
-    /// </summary>
+    /// <summary>Applies <c>Retention:JournalAge</c> to the kinds of room that this node hosts. Each member waits one hour for every member of the cluster, so that together they make about one pass an hour.</summary>
     private async Task<NextStep> ExpireAsync(RoomExpiry expiry, NodeContext context, CancellationToken stop)
     {
         var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
@@ -105,6 +102,7 @@ internal sealed class RoomsFeature(
         return NextStep.AfterPeriod;
     }
 
+    /// <summary>Returns whether this node takes part in the maintenance that all nodes share. It does unless it is draining and another member can do the work.</summary>
     private bool TakesItsShare() => TaskPlacement.TakesItsShare(node, kinds.Select(kind => kind.Plan?.Role));
 
     private IRoomRules? RulesOf(string key) =>

@@ -15,9 +15,7 @@ internal static class ShardRegions
     private static readonly string s_serializerType =
         $"{typeof(StableShardingSerializer).FullName}, {typeof(ShardRegions).Assembly.GetName().Name}";
 
-    /// <summary>
-    /// The settings that differ from Akka's defaults. Akka reads several of them only for the whole system.
-    /// </summary>
+    /// <summary>The sharding settings that differ from Akka's defaults. They are set for the whole actor system, because Akka does not read several of them per region.</summary>
     public static Config Tuning { get; } =
         ConfigurationFactory.ParseString(
             $$"""
@@ -97,6 +95,7 @@ internal static class ShardRegions
             RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
         };
 
+    /// <summary>Checks that the application does not already use the region's name.</summary>
     /// <exception cref="ClusterStartException">
     /// The application has started a region or a proxy of the same name.
     /// </exception>

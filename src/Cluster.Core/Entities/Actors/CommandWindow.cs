@@ -34,7 +34,7 @@ internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Cou
 
 /// <summary>One client's part of a <see cref="CommandWindow"/>, as it is stored in snapshots.</summary>
 /// <param name="Client">The client.</param>
-/// <param name="LowWater">The highest command number that was dropped from the window.</param>
+/// <param name="LowWater">The highest command number that was dropped from the window; 0 if none was.</param>
 /// <param name="LastUnixMs">When the client's last command was executed.</param>
 /// <param name="Commands">The executed commands, ordered by number.</param>
 internal sealed record ClientCommands(
@@ -46,8 +46,7 @@ internal sealed record ClientCommands(
 
 /// <summary>The commands that an entity has executed, by client. It makes retries idempotent.</summary>
 /// <remarks>
-/// Not thread-safe. It keeps 256 commands for each client. Above 65,536 commands in total, it drops the client that has
-/// been idle longest. It also keeps the latest 4,096 clients that have no executed command.
+/// Not thread-safe. It keeps 256 commands for each client. Above 65,536 commands in total, it drops the clients that have been idle longest, unless they were active in the last 10 seconds. It also keeps the latest 4,096 clients that have no executed command.
 /// </remarks>
 internal sealed class CommandWindow
 {
@@ -59,6 +58,8 @@ internal sealed class CommandWindow
     /// <see cref="PerEntityMax"/>.
     /// </summary>
     private const long RetriedWithinMs = 10_000;
+
+    /// <summary>The maximum number of clients that are kept although none of their commands had an effect.</summary>
     public const int RejectedClientsMax = 4_096;
 
     /// <summary>How long a retry is recognized after the client's last command.</summary>
@@ -108,10 +109,7 @@ internal sealed class CommandWindow
         return id.Sequence < client.HandledUpTo ? CommandKnowledge.Overtaken : CommandKnowledge.Fresh;
     }
 
-    /// <summary>
-    /// Returns whether the client's command <paramref name="sequence"/> was executed, was finally rejected, or is older
-    /// than the window.
-    /// </summary>
+    /// <summary>Returns whether the client's command number <paramref name="sequence"/> was executed, was handled without an effect, was overtaken by a later command, or is older than the window.</summary>
     public bool HasHandled(ClientId id, long sequence) =>
         _clients.TryGetValue(id, out var client)
         && (sequence <= client.LowWater || sequence <= client.HandledUpTo || client.Find(sequence) is not null);
@@ -134,7 +132,7 @@ internal sealed class CommandWindow
         }
         _clients[id.Client] = new Client(id.Client) { HandledUpTo = id.Sequence };
         _rejectedOnly.Enqueue(id.Client);
-        // The next command of an evicted client fails because its predecessor is unknown, as it would after a failover.
+        // Evict the oldest such client if there are too many. Its next command then fails because the predecessor is unknown, as it would after a failover.
         if (_rejectedOnly.Count <= RejectedClientsMax)
             return;
         var first = _rejectedOnly.Dequeue();
@@ -156,13 +154,10 @@ internal sealed class CommandWindow
             ForgetLongestIdle();
     }
 
-    /// <summary>Forgets the fingerprint of an event's command, from which a deleted text could be guessed.</summary>
+    /// <summary>Forgets the fingerprint of the command that caused event <paramref name="seq"/>. Otherwise a deleted text could be guessed from the fingerprint.</summary>
     public void ForgetFingerprint(long seq) => (_withoutFingerprint ??= []).Add(seq);
 
-    /// <summary>
-    /// Drops the commands up to an event, except each client's last one, so that busy clients do not displace idle
-    /// ones.
-    /// </summary>
+    /// <summary>Drops the commands whose events have a sequence number up to <paramref name="seq"/>, but keeps each client's last command. Trimming keeps the window below <see cref="PerEntityMax"/>, where the commands of busy clients would displace idle clients.</summary>
     public void TrimUpTo(long seq)
     {
         foreach (var client in _byUse)
@@ -241,6 +236,7 @@ internal sealed class CommandWindow
         /// <summary>The highest command number that was dropped from the window.</summary>
         public long LowWater { get; set; }
 
+        /// <summary>The highest command number that was handled, with or without an effect.</summary>
         public long HandledUpTo { get; set; }
 
         public long LastUnixMs { get; set; }

@@ -8,7 +8,7 @@ namespace ActorCluster.Entities;
 /// entity over without this node knowing.
 /// </summary>
 /// <param name="Committed">The sequence number of the entity's newest committed event when the read began.</param>
-/// <param name="Snapshot">The sequence number of the entity's snapshot at that time.</param>
+/// <param name="Snapshot">The sequence number of the entity's newest snapshot when the read began; 0 for none.</param>
 internal sealed record Confirmation(long Committed, long Snapshot)
     : INoSerializationVerificationNeeded,
         IDeadLetterSuppression

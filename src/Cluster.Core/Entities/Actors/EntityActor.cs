@@ -40,7 +40,11 @@ internal abstract class EntityActor : PersistentActor
     /// them if the recovery fails, because Akka.Persistence would drop them silently.
     /// </summary>
     private List<(IEntityMessage Message, IActorRef Sender)>? _stashed = [];
+
+    /// <summary>The events that were decided but not yet passed to the journal; null for none.</summary>
     private List<JournalEvent>? _unwritten;
+
+    /// <summary>The sequence number of the last event that was passed to the journal.</summary>
     private long _writingUpTo;
     private EntityState _state = EntityState.Recovering;
     private EntityFailure? _rejection;
@@ -99,7 +103,9 @@ internal abstract class EntityActor : PersistentActor
     /// <summary>Whether the database may have lost commits since this actor started.</summary>
     private bool IsOutdated => _lossesAtStart != _setup.Journal.Losses;
 
-    private EntityFailure MovingFailure => new(HostFailure.Unavailable, $"{Description} is moving.");
+    /// <summary>The retryable failure for a request that this actor can no longer handle, because the entity is restarting or moving to another node. The retry reaches the entity's next actor.</summary>
+    private EntityFailure MovingFailure =>
+        new(HostFailure.Unavailable, $"{Description} is restarting or moving to another node.");
 
     protected sealed override bool AroundReceive(Receive receive, object message)
     {
@@ -180,8 +186,7 @@ internal abstract class EntityActor : PersistentActor
     /// </summary>
     protected sealed override void OnPersistFailure(Exception cause, object @event, long sequenceNr)
     {
-        // Events are stored as bytes, so text that the database rejects must come from a statement in the same commit.
-        // Only the calls that write text fail for good; the others are retried.
+        // An encoding error cannot come from an event, which is stored as bytes. It comes from an extra statement in the same commit that writes a text column. The calls with such statements fail permanently. The other pending calls get a retryable failure, so that the entity's next actor handles them.
         if (StoreErrors.IsEncodingError(cause))
             Passivate(MovingFailure, textFailure: EntityFailure.OfStore(cause));
         else
@@ -328,7 +333,7 @@ internal abstract class EntityActor : PersistentActor
             return;
         _state = EntityState.Serving;
 
-        // The two differ if the retention moved events into a new snapshot after the snapshot was looked up.
+        // The memory's head differs from the journal's last sequence number if, during this recovery, the retention saved a newer snapshot and deleted the events that it covers. In that case, restart to load the newer snapshot.
         if (_memory.Head == LastSequenceNr)
             OnRecovered();
         else
@@ -400,8 +405,7 @@ internal abstract class EntityActor : PersistentActor
         }
         else
         {
-            // The journal's event under a number that is being written here may be another owner's. In that case the
-            // write fails, and these replies are rejected.
+            // The read cannot confirm a sequence number that this actor is still writing, because another owner may already have taken that number. So these replies also wait for that write. If it fails, they are rejected.
             foreach (var reply in _replies.EndConfirmation())
                 _replies.AfterCommit(
                     reply with
@@ -415,22 +419,20 @@ internal abstract class EntityActor : PersistentActor
         BeginConfirmation();
     }
 
-    /// <summary>
-    /// Replaces an out-of-order failure by a retryable one if the predecessor has arrived meanwhile. A caller gives up
-    /// an out-of-order call once its predecessor has a reply, so the failure must still be true when it is sent.
-    /// </summary>
+    /// <summary>Returns the reply to send after a confirmation. An out-of-order failure is replaced by a retryable one if the command's predecessor has arrived meanwhile. Otherwise the caller would abandon a command that can now succeed, because it stops retrying an out-of-order command once the predecessor has its reply.</summary>
     private CallReply RecheckOrder(PendingReply reply) =>
         reply.Early is { } call && !_memory.IsEarly(call.Id, call.After)
             ? CallReply.Failed(
                 call.Number,
-                new(HostFailure.Unavailable, $"{Description} got the command before the one that it follows.")
+                new(HostFailure.Unavailable, $"{Description} received this command before its predecessor. Retry it.")
             )
             : reply.Content;
 
     private void PassivateAndStop(EntityFailure reason)
     {
         Passivate(reason);
-        Self.Tell(StopEntity.Instance); // The messages before it in the mailbox are rejected, and so retried.
+        // Requests that are ahead of this message in the mailbox are rejected, so that their callers retry them.
+        Self.Tell(StopEntity.Instance);
     }
 
     /// <summary>

@@ -27,10 +27,7 @@ internal class EntityJournal
 
     public StoreHealth Health => Store.Health;
 
-    /// <summary>
-    /// How often this node has noticed that the database may have lost commits. An entity restarts if this has changed
-    /// since it was loaded.
-    /// </summary>
+    /// <summary>How often this node has noticed that the database may have been rolled back and lost commits, as in a failover. An entity restarts if this count has changed since the entity was loaded.</summary>
     public int Losses => Volatile.Read(ref _losses);
 
     /// <summary>Whether the database is unavailable to this node.</summary>

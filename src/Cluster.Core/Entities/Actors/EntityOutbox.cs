@@ -9,9 +9,10 @@ namespace ActorCluster.Entities;
 /// <remarks>It belongs to the entity's actor, and may be used only while that actor handles a message.</remarks>
 internal sealed class EntityOutbox(string key, IActorContext context, BatchSender batches, TimeProvider time)
 {
-    /// <summary>When a subscription without batches expires. A node of an older release renews it every 2 s.</summary>
+    /// <summary>The time after which a subscription expires if its node does not use batches. Such a node renews the subscription every 2 s.</summary>
     private static readonly TimeSpan s_subscriptionTimeout = TimeSpan.FromSeconds(15);
 
+    /// <summary>The time after which a subscription expires if its node uses batches, and so renews less often.</summary>
     private static readonly TimeSpan s_batchedSubscriptionTimeout = 4 * EntitySubscriptions.RenewAfterMax;
 
     // Lists are sufficient, because there is at most one entry for each node.
@@ -35,7 +36,7 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
     {
         _subscribers.RemoveAll(known => known.Node.Equals(node));
         context.Unwatch(node);
-        // The request to unsubscribe may have been reordered with a newer subscription, so the node is notified.
+        // The node may have subscribed again, and that request may have overtaken this one. Notify the node, so that it subscribes once more if it still needs the events.
         if (batches.Find(node) is { } peer)
             batches.Send(peer, new SubscriptionEnded(key));
     }
@@ -111,5 +112,8 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
             batches.Send(peer, message);
     }
 
+    /// <param name="Node">The inbox actor of the subscribing node.</param>
+    /// <param name="Peer">The node as a recipient of batches; null if it does not use batches.</param>
+    /// <param name="Since">When the node last subscribed, as a timestamp of the node's clock.</param>
     private readonly record struct Subscriber(IActorRef Node, PeerNode? Peer, long Since);
 }

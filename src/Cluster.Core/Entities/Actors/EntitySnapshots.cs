@@ -19,7 +19,7 @@ internal sealed class EntitySnapshots(
     IActorRef actor
 )
 {
-    /// <summary>This is longer than the snapshot store takes to report a failure.</summary>
+    /// <summary>How long to wait for a save. It is longer than the snapshot store takes to report a failure.</summary>
     private static readonly TimeSpan s_saveTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>The snapshot that waits for the commit of its newest event; null if there is none.</summary>
@@ -74,7 +74,7 @@ internal sealed class EntitySnapshots(
             Save(content, committed);
     }
 
-    /// <summary>Uses Ask, because a direct reply would be logged as a dead letter if the actor stops first.</summary>
+    /// <summary>Saves a snapshot. It uses Ask, because a direct reply to the entity's actor would be logged as a dead letter if that actor stops first.</summary>
     private void Save(IReplacingSnapshot content, long seq)
     {
         var metadata = new SnapshotMetadata(persistenceId, seq, time.GetUtcNow().UtcDateTime);

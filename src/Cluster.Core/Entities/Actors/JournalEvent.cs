@@ -19,6 +19,7 @@ internal abstract record JournalEvent : IWire, IRequiresPredecessor, IHasExtraSt
     public static InvalidDataException Unknown(object row) =>
         new(
             (row as UnknownWire)?.Error
-                ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' is of a newer release; update this node."
+                ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' was written by a newer release; "
+                    + "update this node."
         );
 }

@@ -45,10 +45,7 @@ internal sealed class PendingReplies(EntityOutbox outbox)
         }
     }
 
-    /// <summary>
-    /// Returns true if the caller must read the journal now. That read confirms only the replies that were added before
-    /// it.
-    /// </summary>
+    /// <summary>Begins a confirmation if replies are waiting for one and none is in progress. Returns true if it has begun; the caller must then read the journal. That read confirms only the replies that were added before this call.</summary>
     public bool TryBeginConfirmation()
     {
         if (_confirming is not null || _unconfirmed is null)
@@ -75,7 +72,7 @@ internal sealed class PendingReplies(EntityOutbox outbox)
 
     /// <summary>Sends a failure in place of every pending reply.</summary>
     /// <param name="reason">The failure to send.</param>
-    /// <param name="textFailure">Replaces it for requests that write text, if the database has rejected a text.</param>
+    /// <param name="textFailure">If the database has rejected a text: the failure for the requests that write text columns. Otherwise null.</param>
     public void RejectAll(EntityFailure reason, EntityFailure? textFailure = null)
     {
         while (_uncommitted.TryDequeue(out var reply))

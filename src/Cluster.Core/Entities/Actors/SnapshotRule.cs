@@ -10,11 +10,13 @@ namespace ActorCluster.Entities;
 /// </remarks>
 internal static class SnapshotRule
 {
+    /// <summary>A snapshot is due after at most this many events, however large the entity is.</summary>
     public const int TailMax = 1_000;
 
     /// <summary>No entity saves a snapshot for fewer events.</summary>
     public const int TailMin = 16;
 
+    /// <summary>Returns whether a running entity should save a snapshot now.</summary>
     public static bool IsDue(long tail, int size) => tail >= Math.Clamp(size / 4, 4 * TailMin, TailMax);
 
     /// <summary>Returns whether an entity that is about to move or passivate should save a snapshot.</summary>

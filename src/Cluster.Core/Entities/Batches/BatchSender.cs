@@ -9,6 +9,7 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class BatchSender : Batcher
 {
+    /// <summary>The longest time that a signal, such as typing, waits for a batch to join.</summary>
     private const int SignalDelayMsMax = 100;
 
     private readonly Lock _lock = new();
@@ -19,7 +20,7 @@ internal sealed class BatchSender : Batcher
     private volatile IActorRef? _self;
     private bool _hasLateItems;
 
-    /// <summary>The actor that receives batches for this node; null until the node serves.</summary>
+    /// <summary>This node's inbox actor, which receives batches; null until <see cref="Open"/> is called.</summary>
     public IActorRef? Self => _self;
 
     /// <summary>Starts sending, and registers this node as a peer of itself.</summary>
@@ -64,8 +65,7 @@ internal sealed class BatchSender : Batcher
     {
         Append(peer, item);
 
-        // A signal, such as typing, may be delayed. On a busy node it joins the next batch, and needs no message of its
-        // own.
+        // A signal, such as typing, may be delayed. On a busy node it then joins the next batch, instead of causing a batch of its own.
         if (item is not IEntitySignal { MayBeLate: true } || peer.IsSelf)
             ScheduleSend();
         else if (Interlocked.Exchange(ref _hasLateItems, true) is false)

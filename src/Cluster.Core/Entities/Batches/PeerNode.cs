@@ -13,6 +13,7 @@ internal sealed class PeerNode(IActorRef actor)
 
     public bool IsSelf { get; } = actor.Path.Address.HasLocalScope;
 
+    /// <summary>Whether the node's inbox actor has terminated. No more batches are sent to such a node.</summary>
     public bool IsGone
     {
         get => _isGone;

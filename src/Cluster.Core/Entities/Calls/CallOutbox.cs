@@ -17,7 +17,7 @@ internal sealed class CallOutbox(Action<IEntityMessage> toRegion, Action<PeerNod
     private Dictionary<(string Key, PeerNode? Home), List<IEntityMessage>> _waiting = [];
     private Dictionary<(string Key, PeerNode? Home), List<IEntityMessage>> _outgoing = [];
 
-    /// <summary>Queues a message. Queries must take this path too, or they would overtake earlier commands.</summary>
+    /// <summary>Queues a message. Queries must be queued here too, or they would overtake earlier commands.</summary>
     /// <param name="call">The message to send.</param>
     /// <param name="home">The node that hosts the entity; null to let the shard region find it.</param>
     public void Add(IEntityMessage call, PeerNode? home = null)

@@ -58,9 +58,7 @@ internal sealed class EntityCalls(
     /// <param name="isFromClient">
     /// Whether the command is a client's, and so counts towards <see cref="TryAdmit"/>.
     /// </param>
-    /// <param name="inline">
-    /// Whether continuations run on the thread that delivers the reply. They must only queue the result.
-    /// </param>
+    /// <param name="inline">Whether the task's continuations run on the thread that delivers the reply. Such a continuation must do no more than queue the result.</param>
     /// <exception cref="HostException">There was no reply.</exception>
     public Task<T> CallAsync<T>(EntityCall call, bool isFromClient = false, bool inline = false) =>
         Spans.HasListeners || meters?.IsCallTimingEnabled == true
@@ -145,7 +143,7 @@ internal sealed class EntityCalls(
         {
             return Task.FromException<T>(
                 _calls.IsClosed
-                    ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.")
+                    ? new HostException(HostFailure.Unavailable, "This node is stopping; retry on another node.")
                     : new HostException(
                         HostFailure.Busy,
                         $"Too many calls to {NameOf(call)} are waiting for a reply. Retry later."
@@ -186,12 +184,13 @@ internal sealed class EntityCalls(
         var isFirst = call.LastFailure is null;
         call.RecordFailedAttempt();
 
-        // Busy promises that the command had no effect. That may be false while an earlier attempt awaits its commit.
+        // Busy guarantees to the caller that the command had no effect. But an earlier attempt that has no reply yet may still be committed, so ignore Busy in that case and keep the call pending.
         if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, AttemptsWithoutReply: > 0 })
             return;
         call.LastFailure = failure;
         if (failure.Kind == HostFailure.StoreUnavailable)
-            health.Suspect(); // The entity's node uses the same database as this one.
+            // The entity's node uses the same database as this node, so probe whether this node's writes fail too.
+            health.Suspect();
         switch (failure.Kind)
         {
             // Retry at once: the entity's next owner may already be running, or the preceding command was in flight.
@@ -212,7 +211,7 @@ internal sealed class EntityCalls(
     private void GiveUp(PendingCall call)
     {
         Measure(call, result: null);
-        var givenUp = $"Given up after {limits.AskTimeout.TotalSeconds:0.###} s";
+        var givenUp = $"Timed out after {limits.AskTimeout.TotalSeconds:0.###} s";
         if (node.NotStarted is { } advice)
         {
             call.Fail(HostFailure.NotStarted, $"{advice} {givenUp}; the call had no effect.");
@@ -220,7 +219,7 @@ internal sealed class EntityCalls(
         }
 
         var (kind, reason) = ExplainTimeout(call);
-        // On SQLite, the call's commit may still be waiting for this node's other writers.
+        // Look for advice in this node's own recent database errors too. On SQLite, the call's commit may not have failed itself, but still be waiting for this node's other writers.
         var hint = StoreErrors.AdviceOn($"{reason} {node.StoreError} {health.ErrorSince(call.Began)}");
         call.Fail(kind, $"{reason.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");
     }
@@ -230,7 +229,7 @@ internal sealed class EntityCalls(
         if (call.LastFailure is { } failure)
             return (failure.Kind, failure.Text);
         if (regions.Inbox is null)
-            return (HostFailure.Unavailable, "This node is not a member yet.");
+            return (HostFailure.Unavailable, "This node is not a member of the cluster yet.");
         if (call.Region?.NoHostsWarning() is { } missingHosts)
             return (HostFailure.Unavailable, missingHosts);
         if (node.State == HostState.StoreUnavailable)

@@ -20,10 +20,7 @@ internal sealed class EntityRegion(string enabledBy)
     /// </summary>
     public bool IsRunning => _started is { Ended.IsCompleted: false };
 
-    /// <summary>
-    /// Returns the shard of a key. It is null if calls always go through the region, and so are not batched between
-    /// nodes.
-    /// </summary>
+    /// <summary>The function that returns the shard of a key. The property is null for a region whose calls always go through Akka's shard region, and so are not batched between nodes.</summary>
     public Func<string, string>? ShardOf { get; init; }
 
     /// <summary>Returns the name of a key's entity, for error messages.</summary>
@@ -33,7 +30,7 @@ internal sealed class EntityRegion(string enabledBy)
     public Func<string?> NoHostsWarning { get; set; } = static () => null;
 
     public HostException NotHosted() =>
-        new(HostFailure.NotHosted, $"This server does not host that. Call {enabledBy} inside AddAkka.");
+        new(HostFailure.NotHosted, $"This feature is not enabled on this server. Call {enabledBy} inside AddAkka.");
 
     /// <summary>Sets the region's actor after its start or restart. Pass null if this node lacks the region.</summary>
     public void Connect(IActorRef? region)

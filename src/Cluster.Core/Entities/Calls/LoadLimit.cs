@@ -7,14 +7,16 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class LoadLimit
 {
+    /// <summary>The length of the intervals in which replies are counted.</summary>
     private const int IntervalMs = 250;
+
+    /// <summary>A reply that takes longer is slow. Overload begins when most replies are slow in two consecutive intervals.</summary>
     private const int SlowMs = 250;
 
-    /// <summary>
-    /// This many calls may always be pending, because on a slow disk larger commits raise the throughput.
-    /// </summary>
+    /// <summary>The lowest limit of pending calls, even during overload. On a slow disk, more pending calls make larger commits, which raise the throughput.</summary>
     private const int WaitingMin = 256;
 
+    /// <summary>The longest time to wait for a reply before a retry; see <see cref="PauseMs"/>.</summary>
     private const int PauseMsMax = 2_000;
 
     private readonly Lock _lock = new();
@@ -58,7 +60,7 @@ internal sealed class LoadLimit
             if (nowMs - _intervalStartMs < IntervalMs)
                 return;
             _slowIntervals = 2 * _slowReplies > _replies ? _slowIntervals + 1 : 0;
-            // Limiting makes replies fast again, so it continues for as long as calls are being rejected.
+            // Rejecting calls makes the replies fast again, which would hide the overload. So the limit also stays in force for as long as calls are being rejected.
             var isOverloaded = _slowIntervals >= 2 || (_hasRejected && _replies > 0);
             _waitingMax = isOverloaded
                 ? (int)Math.Max(WaitingMin, _replies * IntervalMs / (nowMs - _intervalStartMs))

@@ -10,6 +10,7 @@ namespace ActorCluster.Entities;
 /// <param name="message">The message that each attempt sends.</param>
 internal abstract class PendingCall(long number, string target, object message)
 {
+    // The delay before a retry starts at the first value, and grows by half with each attempt, up to the second.
     private const int PauseFirstMs = 250;
     private const int PauseMsMax = 1_000;
 
@@ -26,12 +27,13 @@ internal abstract class PendingCall(long number, string target, object message)
     /// </summary>
     public long RetryAtMs { get; private set; } = long.MaxValue;
 
+    /// <summary>When the call times out, in the time of <see cref="EntityCalls.NowMs"/>.</summary>
     public required long GiveUpAtMs { get; init; }
 
-    /// <summary>The shard region of the target; null if no region has such keys.</summary>
+    /// <summary>The shard region of the target; null if the target's key belongs to no region.</summary>
     public EntityRegion? Region { get; init; }
 
-    /// <summary>The failure of the last attempt.</summary>
+    /// <summary>The last failure that an attempt got as its reply; null for none.</summary>
     public EntityFailure? LastFailure { get; set; }
 
     /// <summary>When the call began, as a <see cref="Stopwatch" /> timestamp.</summary>

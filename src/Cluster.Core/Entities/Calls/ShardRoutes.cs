@@ -14,6 +14,7 @@ namespace ActorCluster.Entities;
 /// </param>
 internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion, string)?> shardOf)
 {
+    // The first and the longest delay before an unanswered LocateEntity is sent again.
     private const int AskAgainMs = 50;
     private const int AskAgainMsMax = 400;
 
@@ -97,8 +98,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// outside a batch.
     /// </summary>
     /// <remarks>
-    /// The <see cref="LocateEntity"/> goes by way of the previous node, so that it follows the calls which that node is
-    /// forwarding.
+    /// The <see cref="LocateEntity"/> is sent to the node that hosted the shard before. That node forwards it after the calls that it is still forwarding, so later calls on the new route do not overtake them.
     /// </remarks>
     public void OnReplyFrom(string key, PeerNode? from, long nowMs)
     {
@@ -186,7 +186,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
 
     private void Dispatch(PendingCall call, PeerNode? home, long nowMs)
     {
-        // A batch is hardly ever lost, unless its node stops, which is detected. So the retry can wait longer.
+        // A batch is hardly ever lost unless its recipient stops, and that is detected separately. So a call that travels in a batch can wait longer before it is retried.
         call.RecordAttempt(nowMs, home is null ? 0 : PauseMs);
         call.Via = home;
         call.IsHeld = false;
@@ -200,6 +200,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
 
         public List<PendingCall> Held { get; set; } = [];
 
+        /// <summary>The earliest time at which the next <see cref="LocateEntity"/> is sent.</summary>
         public long AskAtMs { get; set; }
 
         public int PauseMs { get; set; }

@@ -14,7 +14,7 @@ public sealed class Decision
     internal string? Rejection { get; }
 
     /// <summary>Rejects a command. Nothing is stored.</summary>
-    /// <param name="reason">The caller gets it as <see cref="EntityReply.Rejection"/>; 1 to 1,000 characters.</param>
+    /// <param name="reason">The reason, of 1 to 1,000 UTF-16 code units. The caller gets it as <see cref="EntityReply.Rejection"/>.</param>
     /// <exception cref="ArgumentException">The reason is empty or too long.</exception>
     public static Decision Reject(string reason)
     {

@@ -75,10 +75,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public byte[] InitialJson { get; }
 
-    /// <summary>
-    /// The version of snapshots. It also changes with the state's properties, since an older snapshot would lack the
-    /// value of a new one.
-    /// </summary>
+    /// <summary>The version that is stored with snapshots: the rules' own version and a hash of the state's JSON schema. The hash invalidates older snapshots when the state gains a property, because they would lack its value.</summary>
     public string StateVersion { get; }
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
@@ -107,7 +104,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         Events.Read(stored)
         ?? Upgrade(stored)
         ?? throw new InvalidDataException(
-            $"No event is named '{stored.Name}'. Update this node, or read that name in Upgrade."
+            $"No event is named '{stored.Name}'. Update this node, or handle that name in the rules' Upgrade method."
         );
 
     private TEvent? Upgrade(NamedJson stored)

@@ -13,7 +13,7 @@ namespace ActorCluster.Entities;
 /// <summary>The shard region and the timers of one of the application's kinds of entity.</summary>
 internal sealed class EntityKindFeature : RegionFeature
 {
-    /// <summary>All nodes must use the same number, for the whole lifetime of a cluster.</summary>
+    /// <summary>The number of shards. It must be the same on all nodes, for the whole lifetime of a cluster.</summary>
     private const int Shards = 64;
 
     private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message =>
@@ -99,10 +99,7 @@ internal sealed class EntityKindFeature : RegionFeature
         return region;
     }
 
-    /// <summary>
-    /// Returns whether this node polls the timers. The role's leader does, as nodes of 0.3.0 expect, unless it is
-    /// draining.
-    /// </summary>
+    /// <summary>Returns whether this node polls the timers. Normally the Akka.Cluster leader of the kind's role does, which is also the rule that nodes of release 0.3.0 follow. If that leader is draining or is a front end, another member with the role is chosen.</summary>
     private bool PollsHere(Cluster cluster)
     {
         var leader = cluster.State.RoleLeader(Plan!.Role);

@@ -1,14 +1,23 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// The size limits of the application's entities. Each message must fit into <see cref="FrameBudget.Bytes"/>.
+/// The size limits of the application's entities. They ensure that each command, event and state fits into one message between nodes (<see cref="FrameBudget.Bytes"/>).
 /// </summary>
 internal static class EntityLimits
 {
+    /// <summary>The maximum length of an entity id or a user id, in UTF-16 code units.</summary>
     public const int NameCharacters = 128;
+
+    /// <summary>The maximum length of a rejection reason or an error text, in UTF-16 code units.</summary>
     public const int TextCharacters = 1_000;
+
+    /// <summary>The maximum size of the JSON of one command or one event.</summary>
     public const int MessageBytes = 32 * 1024;
+
+    /// <summary>The maximum size of the JSON of an entity's state.</summary>
     public const int StateBytes = 100 * 1024;
+
+    /// <summary>The maximum number of events that one command may produce.</summary>
     public const int EventsPerCommand = 100;
 
     /// <summary>Validates an entity id or a user id.</summary>

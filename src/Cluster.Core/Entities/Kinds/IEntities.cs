@@ -2,10 +2,9 @@ using Akka.Persistence.Query;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The entities of one kind, from any node that has called <c>WithEntities</c> for it. Thread-safe.</summary>
+/// <summary>Sends commands to the entities of one kind, and reads their states and events. It is available on every node that has called <c>WithEntities</c> for that kind. Thread-safe.</summary>
 /// <remarks>
-/// An id has 1 to 128 characters and no control characters; it is compared exactly. Every entity exists, in the initial
-/// state. Calls are retried through a failover for <c>Cluster:Limits:AskTimeout</c>.
+/// An id has 1 to 128 UTF-16 code units and no control characters; it is compared exactly. Entities need not be created: an id without events is in the initial state. Calls are retried, also during a failover, until <c>Cluster:Limits:AskTimeout</c> has passed.
 /// </remarks>
 public interface IEntities<TState, TCommand, TEvent>
     where TState : notnull
@@ -15,10 +14,9 @@ public interface IEntities<TState, TCommand, TEvent>
     /// <summary>Sends a command, and returns when its events are committed or it is rejected.</summary>
     /// <param name="id">The entity's id.</param>
     /// <param name="command">The command.</param>
-    /// <param name="user">For <see cref="CommandContext.User"/>; it is stored with the events.</param>
+    /// <param name="user">The user whom the rules see as <see cref="CommandContext.User"/>, and who is stored with the events; null for none.</param>
     /// <param name="once">
-    /// An idempotency key. For a day, and among the entity's last 60,000 events, a call with the same key returns the
-    /// first reply that had events, and has no effect.
+    /// An idempotency key; null for none. Once a command with this key has produced events, a further call with the same key returns that command's reply and has no effect. The key is remembered for a day, and only among the entity's last 60,000 events.
     /// </param>
     /// <param name="cancel">Stops the wait; the command may still take effect.</param>
     /// <exception cref="ArgumentException">
@@ -64,7 +62,7 @@ public interface IEntities<TState, TCommand, TEvent>
 /// <param name="Seq">
 /// The sequence number of the command's last event; without events, that of the entity's newest one.
 /// </param>
-/// <param name="Rejection">The reason that the rules gave; null if they accepted it.</param>
+/// <param name="Rejection">The reason for which the rules rejected the command; null if they accepted it.</param>
 public sealed record EntityReply(long Seq, string? Rejection = null);
 
 /// <summary>An entity's state.</summary>

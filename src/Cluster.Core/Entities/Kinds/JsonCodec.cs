@@ -71,7 +71,7 @@ internal sealed class JsonCodec<T>
         return (new NamedJson(name, json), (T)readBack);
     }
 
-    /// <summary>Compares by JSON, since a class or a list has no value equality.</summary>
+    /// <summary>Returns whether two values have the same type and JSON. <c>Equals</c> would compare classes and lists by reference.</summary>
     public bool AreSame(T one, T other) =>
         one.GetType() == other.GetType()
         && JsonSerializer.Serialize(one, one.GetType(), _options)

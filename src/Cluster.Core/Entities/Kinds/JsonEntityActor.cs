@@ -11,9 +11,7 @@ namespace ActorCluster.Entities;
 internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup, IJsonMemory memory, TimerTable timers)
     : EntityActor(key, EntityKind.PersistenceIdOf(key), setup, memory)
 {
-    /// <summary>
-    /// A timer's command may set another timer that is already due, as a repeating timer does after an outage.
-    /// </summary>
+    /// <summary>The maximum number of timers that fire while the actor handles one message. A limit is needed because a timer's command may set another timer that is already due, as a repeating timer does after an outage.</summary>
     private const int TimersPerTurn = 1_000;
 
     private const long Unknown = -1;
@@ -88,10 +86,7 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
 
     private bool IsDue(long nowUnixMs) => _memory.TimerDue is > 0 and var due && due <= nowUnixMs;
 
-    /// <summary>
-    /// Fires the due timers. Returns the error if one failed; otherwise null. Commands are still handled after a
-    /// failure, since one of them may fix it.
-    /// </summary>
+    /// <summary>Fires the due timers. Returns the error if a timer's command failed; otherwise null. The actor still handles callers' commands after such a failure, because one of them may change the state that causes it.</summary>
     private string? FireDueTimers(long nowUnixMs)
     {
         for (var i = 0; i < TimersPerTurn && IsDue(nowUnixMs); i++)
@@ -105,9 +100,7 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         return null;
     }
 
-    /// <summary>
-    /// Queues a turn's events for writing. The last one also updates the timer's row, if the timer has changed.
-    /// </summary>
+    /// <summary>Queues the events of a command or a timer for writing. If the timer has changed, the last event also updates the timer's row.</summary>
     private void WriteTurn(JsonTurn turn)
     {
         if (turn.Cause is not null && !_hasLoggedFailure)
@@ -115,14 +108,15 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             _hasLoggedFailure = true; // Log only once: each caller gets the error, and a client could flood the log.
             Log.Warning(
                 turn.Cause,
-                "{0} could not carry out a command, and has stored nothing of it: {1}",
+                "{0} failed to execute a command, and stored none of its events: {1}",
                 Description,
                 turn.Result.Error
             );
         }
 
         if (turn.Events.Count == 0 && _memory.TimerDue != _rowDue)
-            _rowDue = Unknown; // The poller may delete the row.
+            // The timer has fired without an event, so the poller may delete or reschedule its row.
+            _rowDue = Unknown;
         for (var i = 0; i < turn.Events.Count; i++)
         {
             var stored = turn.Events[i];

@@ -9,7 +9,7 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(host, static _ => { })
 {
-    /// <summary>A page of large events stays within a few megabytes.</summary>
+    /// <summary>The maximum number of events in one read, so that a page of large events stays within a few megabytes.</summary>
     private const int PageMax = 100;
 
     private readonly EntityHost _host = host;

@@ -33,8 +33,7 @@ internal interface IJsonMemory : IEntityMemory
 }
 
 /// <summary>
-/// Runs the application's rules for one entity. A command changes it only if all its events and the new state can be
-/// stored.
+/// Holds one entity's state and runs the application's rules on it. A command changes the state only if all its events and the new state can be serialized within their limits.
 /// </summary>
 internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, string id)
     : IJsonMemory
@@ -45,10 +44,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>This many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
     private const int BytesPerEntry = 32;
 
-    /// <summary>
-    /// An idempotency key is kept for this many events. That is below the capacity of <see cref="CommandWindow"/>,
-    /// which would otherwise drop the longest idle key.
-    /// </summary>
+    /// <summary>An idempotency key is kept for at least this many events. The number is below the capacity of <see cref="CommandWindow"/>, so that old keys are trimmed before a full window would evict the longest idle client.</summary>
     private const int KeyKeptForEvents = 60_000;
 
     private const int TrimEveryEvents = 1_024;
@@ -63,6 +59,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     /// <summary>The due time of the current timer if it has fired; otherwise 0.</summary>
     private long _timerFired;
+
+    /// <summary>The time of the newest event, in milliseconds since 1970; 0 if no event was applied since the snapshot.</summary>
     private long _headAt;
 
     public long Head { get; private set; }
@@ -191,8 +189,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                 ? _timer!.Command
                 : kind.Commands.Read(call.Command)
                     ?? throw new InvalidDataException(
-                        $"The node that hosts it knows no command '{call.Command.Name}'. "
-                            + "It works once all nodes are updated."
+                        $"The node that hosts the entity does not know the command '{call.Command.Name}'. "
+                            + "Retry once all nodes are updated."
                     );
             var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
             var decision = kind.Rules.Decide(_state, command, context)

@@ -49,16 +49,13 @@ internal sealed record JsonResult(long Seq) : ISized
     /// <inheritdoc cref="Decision{TEvent}.Rejection" />
     public string? Rejection { get; init; }
 
-    /// <summary>
-    /// The error that kept the command, or during a query the timer, from being decided; null for none. Nothing was
-    /// stored for it.
-    /// </summary>
+    /// <summary>The error that made the command fail or, in the reply to a query, that made a due timer or the serialization of the state fail; null for none. The failed command or timer has stored no event.</summary>
     public string? Error { get; init; }
 
     /// <summary>The state as JSON, if a query asked for it; otherwise null.</summary>
     public byte[]? State { get; init; }
 
-    /// <summary>For a query: the time of the newest event; 0 if it is not in memory.</summary>
+    /// <summary>For a query: the time of the newest event, in milliseconds since 1970; 0 if the entity does not have it in memory.</summary>
     public long HeadAt { get; init; }
 
     /// <inheritdoc cref="IJsonMemory.TimerDue" />
@@ -76,7 +73,7 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
     /// <inheritdoc cref="JsonCall.Fingerprint" />
     public uint Fingerprint { get; init; }
 
-    /// <summary>The time of the state's timer, if that has fired; else 0.</summary>
+    /// <summary>If the timer of the state after this event has already fired: its due time, in milliseconds since 1970. Otherwise 0. It keeps the timer from firing again after a recovery.</summary>
     public long TimerFired { get; init; }
 
     public override JsonItem ToItem(long seq) => new(seq, AtUnixMs, Content, User);

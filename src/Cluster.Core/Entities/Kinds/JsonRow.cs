@@ -43,7 +43,7 @@ internal static class JsonRow
     public static JsonEvent Read(string manifest, byte[] bytes)
     {
         if (manifest != Manifest)
-            throw new InvalidDataException($"'{manifest}' is of a newer release; update this node.");
+            throw new InvalidDataException($"'{manifest}' was written by a newer release; update this node.");
         try
         {
             using var document = JsonDocument.Parse(bytes, s_readOptions);
@@ -77,5 +77,5 @@ internal static class JsonRow
                 new ClientId(UInt128.Parse(client, NumberStyles.HexNumber, CultureInfo.InvariantCulture)),
                 long.Parse(sequence, CultureInfo.InvariantCulture)
             )
-            : throw new FormatException("Its key has no number.");
+            : throw new FormatException("Its key does not have the form client:number.");
 }

@@ -112,6 +112,6 @@ internal static class JsonWire
     private static JsonSnapshot From(Proto.Snapshot wire) =>
         new(wire.Version, wire.State.ToByteArray(), wire.TimerFired, [.. wire.Clients.Select(ClientWire.From)]);
 
-    /// <summary>The bytes never change, so they need no copy.</summary>
+    /// <summary>Wraps the bytes without copying them, which is safe because they are never modified.</summary>
     private static ByteString Wrap(byte[] json) => UnsafeByteOperations.UnsafeWrap(json);
 }

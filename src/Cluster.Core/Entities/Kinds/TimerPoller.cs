@@ -6,8 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Wakes the entities of one kind whose timers are due. Two nodes may do so at once, since the entity fires each timer
-/// once.
+/// Wakes the entities of one kind whose timers are due, by sending each a query. Two nodes may poll at the same time without harm, because the entity itself fires each timer only once.
 /// </summary>
 internal sealed partial class TimerPoller(
     string kind,
@@ -40,7 +39,7 @@ internal sealed partial class TimerPoller(
 
     public async Task<NextStep> StepAsync()
     {
-        // Do this before the query, which may still return the row of a wake-up that completes meanwhile.
+        // Forget completed wake-ups before the query, not after it. The query may still return the row of a wake-up that completes meanwhile, and that entity should not be woken again.
         foreach (var (id, waking) in _waking)
         {
             if (waking.IsCompleted)
@@ -88,7 +87,7 @@ internal sealed partial class TimerPoller(
         }
     }
 
-    /// <summary>Wakes an entity, and returns when to do that again; 0 for never.</summary>
+    /// <summary>Wakes an entity. Returns when to wake it next, in milliseconds since 1970; 0 for never.</summary>
     private async Task<long> NextDueAsync(string key)
     {
         string reason;

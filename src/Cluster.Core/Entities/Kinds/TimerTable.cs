@@ -7,8 +7,7 @@ namespace ActorCluster.Entities;
 /// no harm.
 /// </summary>
 /// <remarks>
-/// <c>seq</c> is the event that was committed with the row; <c>due</c> is in milliseconds since 1970, by the nodes'
-/// clocks.
+/// <c>seq</c> is the sequence number of the event that was committed with the row. <c>due</c> is in milliseconds since 1970, by the nodes' clocks.
 /// </remarks>
 internal sealed class TimerTable(StoreAddress store)
 {
@@ -43,7 +42,7 @@ internal sealed class TimerTable(StoreAddress store)
                 ("seq", seq)
             );
 
-    /// <summary>Adds a row or makes it earlier, unless a later event has written it.</summary>
+    /// <summary>Returns the statement that adds a timer's row, or moves its due time earlier. It changes nothing if an event after <paramref name="seq"/> has written the row.</summary>
     public StoreStatement Ensure(string id, string kind, long seq, long due) =>
         new(
             $"""

@@ -14,7 +14,7 @@ internal interface IEntityMessage : IWire, IDeadLetterSuppression
     string Key { get; }
 }
 
-/// <summary>A command or a query, which gets an <see cref="CallReply"/>.</summary>
+/// <summary>A command or a query, which gets a <see cref="CallReply"/>.</summary>
 /// <param name="Key">The entity's key.</param>
 /// <param name="Number">Identifies the request on the caller's node. The reply has the same number.</param>
 internal abstract record EntityRequest(string Key, long Number) : IEntityMessage
@@ -62,6 +62,7 @@ internal abstract record EntityCall(string Key, long Number, CommandId Id, long 
 /// </summary>
 internal sealed record EntityCallBundle(IReadOnlyList<EntityCall> Calls) : IEntityMessage, ISized
 {
+    /// <summary>The maximum number of calls in one bundle.</summary>
     public const int CallsMax = 64;
 
     public string Key => Calls[0].Key;

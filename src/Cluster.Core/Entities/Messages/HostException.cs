@@ -38,9 +38,7 @@ internal enum HostFailure
     /// <summary>A different command had the same id. The call had no effect.</summary>
     IdUsed,
 
-    /// <summary>
-    /// The host has not started the node. The call had no effect. Only the application's own code can call that early.
-    /// </summary>
+    /// <summary>The .NET host has not started the node yet. The call had no effect. Only the application's own code can make a call that early.</summary>
     NotStarted,
 }
 
@@ -60,9 +58,7 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
     /// <summary>Whether a file store has failed for one object only, and works otherwise.</summary>
     public bool IsOfOneObject { get; private init; }
 
-    /// <summary>
-    /// The message for clients. It omits the paths, keys and commands that are meant for the operator.
-    /// </summary>
+    /// <summary>The message for clients. For a failed file store, it omits the paths, object keys and CLI commands that are meant for the operator.</summary>
     public string ForClients =>
         FileStore is null
             ? Message
@@ -118,7 +114,7 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
     public bool MayHaveTakenEffect =>
         Kind is not (HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted);
 
-    /// <summary>Whether the same command may be sent again.</summary>
+    /// <summary>Whether the failure is transient, so that the same command may be sent again.</summary>
     public bool IsRetryable =>
         Kind
             is HostFailure.Busy

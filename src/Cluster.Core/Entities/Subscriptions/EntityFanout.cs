@@ -10,10 +10,17 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     : IEntityListener
     where TItem : EntityItem
 {
+    /// <summary>The maximum number of missing events that one read of the journal fetches.</summary>
     private const int FillItems = 1000;
+
+    /// <summary>The subscription is renewed after this many calls of <see cref="Tick"/>.</summary>
     private const int RenewTicks = 8;
+
+    // The pause between two rounds of waking subscribers grows with the number of new events, up to a maximum.
     private const int PauseMsPerEvent = 8;
     private const int PauseMsMax = 40;
+
+    // The first and the longest delay before a read of missing events that returned none is retried.
     private const int RetryAfterMs = 100;
     private const int RetryAfterMsMax = 1_000;
 
@@ -43,7 +50,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     /// <summary>Whether the fanout has more than one subscriber.</summary>
     public bool HasSeveralSubscribers => _groupsCopy is [_, _, ..] or [{ IsSingle: false }];
 
-    /// <summary>Changes whenever items that were read before must not be shown any more.</summary>
+    /// <summary>A counter that changes whenever items that were read before must be read again, as after a user's erasure.</summary>
     public virtual int Revision => 0;
 
     public virtual bool ReportsUsers => false;
@@ -207,10 +214,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         _ = Task.Run(FillAsync);
     }
 
-    /// <summary>
-    /// Wakes the subscribers until no new events are left. If a busy entity has many subscribers, it pauses between
-    /// rounds to collect more events, because a frame costs more than its content.
-    /// </summary>
+    /// <summary>Wakes the subscribers until no new events are left. If a busy entity has many subscribers, this method pauses between rounds. Each subscriber then sends more events in one frame to its client, which is cheaper than several small frames.</summary>
     private async Task WakeSubscribersAsync()
     {
         while (true)

@@ -8,9 +8,7 @@ namespace ActorCluster.Entities;
 /// supplies the time. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Batches are numbered, which reveals a lost notification. So renewals are only a fallback, and become rarer as the
-/// number of entities grows. They wait in a queue, so that after a failover the entities without calls do not delay the
-/// others.
+/// A lost notification is normally detected by a gap in the numbers of batches. So renewals are only a fallback, and become rarer as the number of entities grows. Renewals wait in a queue and are sent at a limited rate. Otherwise, after a failover, they would make all entities recover at once, and delay those that have pending calls.
 /// </remarks>
 /// <param name="routes">Sends the subscription requests.</param>
 /// <param name="passivateAfter">The idle time after which an entity stops.</param>
@@ -18,7 +16,10 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
 {
     public static readonly TimeSpan RenewAfterMax = TimeSpan.FromSeconds(20);
 
+    /// <summary>The renewal interval grows by this much for each subscribed entity, up to <see cref="RenewAfterMax"/>.</summary>
     private const int RenewMsPerEntity = 50;
+
+    /// <summary>If a subscription is not acknowledged within this time, its entity's shard is located again.</summary>
     private const int UnansweredAfterMs = 900;
 
     /// <summary>Fanouts request a renewal every 2 s, so a renewal may be sent that much later than it is due.</summary>
@@ -231,10 +232,12 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         /// <summary>The entity's node if it replies in batches; otherwise null.</summary>
         public PeerNode? Peer { get; set; }
 
+        /// <summary>When the subscription was last requested or renewed.</summary>
         public long AskedAtMs { get; set; }
 
         public bool IsAcknowledged { get; set; }
 
+        /// <summary>Whether a renewal is waiting in the queue.</summary>
         public bool IsDue { get; set; }
     }
 }

@@ -12,16 +12,19 @@ namespace ActorCluster.Entities;
 internal class EventWindow<TItem>
     where TItem : EntityItem
 {
+    /// <summary>The maximum number of events in a window.</summary>
     protected const int WindowMax = 1024;
+
+    /// <summary><see cref="Shrink"/> keeps at least this many events.</summary>
     private const int WindowMin = 32;
+
+    /// <summary>The number of events that <see cref="Shrink"/> divides among the windows of all entities.</summary>
     private const int ItemsOfAllEntities = 64 * WindowMax;
 
     private long _head;
     private long _lastAtShrink;
 
-    /// <summary>
-    /// The sequence number of the newest event. Before the first event, it is the one at which the subscription began.
-    /// </summary>
+    /// <summary>The sequence number of the newest event in the window. Until an event arrives, it is that of the entity's newest event when the subscription began.</summary>
     public long Last { get; private set; }
 
     /// <summary>
@@ -72,9 +75,7 @@ internal class EventWindow<TItem>
             Items.RemoveRange(0, Items.Count - WindowMax + (WindowMax / 8));
     }
 
-    /// <summary>
-    /// Copies the events after a cursor. Returns false if the window is not live yet, or begins later.
-    /// </summary>
+    /// <summary>Copies the events after a cursor. Returns false if the subscription is not acknowledged yet, or the cursor is older than <see cref="Before"/>.</summary>
     public bool TryRead(long after, List<TItem> into, int max)
     {
         if (!IsLive || after < Before)

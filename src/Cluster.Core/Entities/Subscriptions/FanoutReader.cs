@@ -17,7 +17,11 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
     where TItem : EntityItem
 {
     private const int PageItems = 100;
+
+    /// <summary>The delay before the journal is read again while the database is unavailable.</summary>
     private const int ReadAgainAfterMs = 500;
+
+    /// <summary>The delay before <see cref="RewindAsync"/> retries after a failure.</summary>
     private const int AskAgainAfterMs = 250;
 
     private readonly SemaphoreSlim _changed = new(0, 1);
@@ -95,7 +99,7 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
                 if (fanout.IsOutdated)
                     yield break;
                 if (fanout.Revision != revision)
-                    break; // The caller may take long for each item, so the rest is read again.
+                    break; // The remaining items became outdated while the caller handled one, so read them again.
                 yield return item;
                 Cursor = item.Seq;
                 _lastEventUnixMs = item.AtUnixMs;
@@ -120,7 +124,7 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
             }
             catch (HostException failure) when (failure.IsRetryable)
             {
-                // The stream waits for the database, as it does at any other time.
+                // Retry until the entity and the database are available again.
             }
         }
     }

@@ -9,13 +9,10 @@ internal interface IEntityListener
     /// </summary>
     bool ReportsUsers => false;
 
-    /// <summary>The users who have a connection through this listener, if <see cref="ReportsUsers"/> is set.</summary>
+    /// <summary>The users who have a connection through this listener, and whom the entity removes when that connection closes. It is empty unless <see cref="ReportsUsers"/> is set.</summary>
     IReadOnlyCollection<string> Attending => [];
 
-    /// <summary>
-    /// Like <see cref="Attending"/>, for connections that keep their user present, but do not remove the user when they
-    /// close.
-    /// </summary>
+    /// <summary>The users who have a connection through this listener that keeps them present while it is open, but whose closing does not remove them. It is empty unless <see cref="ReportsUsers"/> is set.</summary>
     IReadOnlyCollection<string> Watching => [];
 
     /// <summary>

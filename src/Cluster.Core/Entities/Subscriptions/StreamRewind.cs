@@ -3,12 +3,11 @@ namespace ActorCluster.Entities;
 /// <summary>The range of an entity's events that a reader may read.</summary>
 /// <param name="First">The sequence number of the first event.</param>
 /// <param name="Head">The sequence number of the newest event.</param>
-/// <param name="HeadAt">The time of the newest event; 0 if it is not known.</param>
+/// <param name="HeadAt">The time of the newest event, in milliseconds since 1970; 0 if it is not known.</param>
 internal readonly record struct StreamBounds(long First, long Head, long HeadAt);
 
 /// <summary>
-/// Finds how much of what a reader has seen is still an entity's history. A restore or a failover of the database can
-/// replace its newest events.
+/// Finds the point up to which the events that a reader has seen still exist. A restore or a failover of the database can lose an entity's newest events, and new events then reuse their sequence numbers.
 /// </summary>
 /// <remarks>
 /// An event is recognized by its time: an event that later reused its sequence number has a later time.
@@ -21,7 +20,7 @@ internal static class StreamRewind
     /// </summary>
     /// <param name="after">The reader's cursor.</param>
     /// <param name="at">The time of the event that the reader saw at its cursor; 0 if it saw none.</param>
-    /// <param name="bounds">The entity's bounds, requested after the reader arrived.</param>
+    /// <param name="bounds">The entity's current bounds. They must not be older than the reader's request.</param>
     /// <param name="timeOf">Reads the time of an event; null for an event that is no longer stored.</param>
     public static async Task<long> FindAsync(long after, long at, StreamBounds bounds, Func<long, Task<long?>> timeOf)
     {
@@ -32,7 +31,7 @@ internal static class StreamRewind
         if (after <= bounds.Head && (await timeOf(after).ConfigureAwait(false) ?? at) == at)
             return after;
 
-        // A binary search for the newest event that is not later than the reader's.
+        // Binary search for the newest event whose time is not later than that of the reader's last event.
         var shared = bounds.First - 1;
         for (var last = Math.Min(after - 1, bounds.Head); shared < last; )
         {

@@ -7,9 +7,7 @@ namespace ActorCluster.Entities;
 /// <remarks>Subscribers are added and removed under the fanout's lock.</remarks>
 internal sealed class SubscriberGroup(IEntityListener fanout) : IThreadPoolWorkItem
 {
-    /// <summary>
-    /// The maximum size. Other work waits for all sends of a group, which take a few microseconds each.
-    /// </summary>
+    /// <summary>The maximum number of subscribers in a group. It is small because a group occupies its thread until all its subscribers have sent their frames, which takes a few microseconds each.</summary>
     private const int Size = 32;
 
     private volatile IFanoutSubscriber[] _subscribers = [];

@@ -56,7 +56,7 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
         );
     }
 
-    /// <summary>Akka calls this just before it deletes the snapshot of a failed save.</summary>
+    /// <summary>Remembers a failed save. Akka calls this method just before it deletes that save's snapshot, so that the deletion can be recognized and skipped.</summary>
     protected override bool ReceivePluginInternal(object message)
     {
         if (message is SaveSnapshotFailure failure)

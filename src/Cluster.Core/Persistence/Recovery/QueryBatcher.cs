@@ -15,11 +15,13 @@ internal sealed class QueryBatcher<T>(
     Func<QueryKey, long>? rowsOf = null
 )
 {
+    /// <summary>The maximum number of keys in one query.</summary>
     public const int KeysMax = 256;
 
     /// <summary>A batch accepts no further key once its keys can select this many rows.</summary>
     public const int RowsMax = 5_000;
 
+    /// <summary>The maximum number of queries that run at the same time.</summary>
     private const int QueriesMax = 2;
 
     private readonly Lock _lock = new();
@@ -33,7 +35,7 @@ internal sealed class QueryBatcher<T>(
         var lookup = new Lookup(key, cancel);
         lock (_lock)
         {
-            DropCancelled(); // While the database hangs, callers time out and ask again.
+            DropCancelled(); // While the database hangs, callers time out and retry, which would fill the queue.
             _waiting.Enqueue(lookup);
             // A second query starts only for a full batch.
             if (_running == QueriesMax || (_running > 0 && _waiting.Count < KeysMax))
@@ -52,12 +54,10 @@ internal sealed class QueryBatcher<T>(
     /// </summary>
     private static bool MayBeCausedByOneKey(Exception cause) =>
         StoreErrors.DescribePermanent(cause) is not null
-        || cause is DbException { SqlState: ['2', '2', ..] }
+        || cause is DbException { SqlState: ['2', '2', ..] } // SQLSTATE class 22: data exception
         || !StoreErrors.IsDatabaseFailure(cause);
 
-    /// <summary>
-    /// The callers continue on another thread, so that the next query does not wait for their deserializers.
-    /// </summary>
+    /// <summary>Completes the lookups on another thread, so that the next query does not wait while their callers deserialize the results.</summary>
     private static void Complete(List<Lookup> batch, Action<Lookup, int> complete) =>
         ThreadPool.UnsafeQueueUserWorkItem(
             _ =>

@@ -3,12 +3,11 @@ using ActorCluster.Storage;
 namespace ActorCluster.Persistence;
 
 /// <summary>
-/// The migration that points each tag at its own event. On SQLite, build 54aa57a points an event's second and later
-/// tags at other rows of the journal.
+/// The migration that points each tag at its own event. On SQLite, release 0.2.0 stored an event's second and later tags with the position of another row of the journal.
 /// </summary>
 internal static class TagRepair
 {
-    /// <remarks>It runs on PostgreSQL too, whose data may have been copied from such a file.</remarks>
+    /// <remarks>The repair runs on PostgreSQL too, whose data may have been copied from an affected SQLite file.</remarks>
     public static IEnumerable<string> Statements(StoreAddress store)
     {
         var tags = store.Table(JournalSchema.Tags);
@@ -20,7 +19,7 @@ internal static class TagRepair
         if (store.IsPostgres)
             yield break;
 
-        // The trigger corrects the tags that a node of that build writes during a rolling update.
+        // The trigger corrects the tags that a node of release 0.2.0 still writes during a rolling update.
         var ownOfNew = OrderingOf("NEW");
         yield return $"""
             CREATE TRIGGER IF NOT EXISTS {tags}_own_event BEFORE INSERT ON {tags} WHEN NEW.ordering_id <> {ownOfNew}

@@ -9,7 +9,7 @@ internal interface IStoreWriter : IDisposable
 {
     /// <summary>Creates the writer for PostgreSQL or SQLite.</summary>
     /// <param name="store">The database.</param>
-    /// <param name="lanes">How many commits may run at a time, if the database allows several.</param>
+    /// <param name="lanes">The number of connections that commit concurrently on PostgreSQL. SQLite always uses one.</param>
     static IStoreWriter For(StoreAddress store, int lanes = PostgresWriter.DefaultLanes) =>
         store.IsPostgres ? new PostgresWriter(store, lanes) : new SqliteWriter(store);
 

@@ -12,7 +12,7 @@ internal abstract class StoreWork(CancellationToken cancel)
 {
     private readonly TaskCompletionSource _done = new();
 
-    /// <summary>A second cancellation token with the same effect; see <see cref="IMayBeAbandoned"/>.</summary>
+    /// <summary>A second token that cancels work which has not begun; see <see cref="IMayBeAbandoned"/>.</summary>
     public CancellationToken Abandoned { get; init; }
 
     public bool IsCancelled => cancel.IsCancellationRequested || Abandoned.IsCancellationRequested;
@@ -97,8 +97,7 @@ internal sealed class EventsWork(
 internal sealed class StatementWork : StoreWork
 {
     /// <param name="statements">
-    /// One SQL statement each. This is checked here, because PostgreSQL's batches reject more only when the commit
-    /// happens to be shared.
+    /// The statements, each with a single SQL command. PostgreSQL rejects several commands in one statement only when it runs in a batch, which depends on whether the commit happens to be shared. Checking here makes that mistake fail every time.
     /// </param>
     /// <param name="cancel">Cancelled when the caller stops waiting.</param>
     public StatementWork(IReadOnlyList<StoreStatement> statements, CancellationToken cancel)

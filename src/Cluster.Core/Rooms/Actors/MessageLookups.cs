@@ -10,6 +10,7 @@ namespace ActorCluster.Rooms;
 /// <remarks>It belongs to the room's actor, and may be used only while that actor handles a message.</remarks>
 internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef actor)
 {
+    /// <summary>The maximum number of commands in the queue.</summary>
     public const int WaitingMax = 1_000;
 
     private readonly Queue<(RoomCall Call, IActorRef Caller)> _waiting = new();

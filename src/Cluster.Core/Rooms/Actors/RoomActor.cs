@@ -77,8 +77,7 @@ internal abstract class RoomActor : EntityActor
         _committedMembers = _memory.Members;
         _retentionAppliedAt = SnapshotSeq;
 
-        // Most rooms save their snapshot when they stop, so the row limit is applied at the next start. The age limit
-        // is left to RoomExpiry, which saves a query here.
+        // The retention normally runs after a snapshot is saved. But most rooms save their snapshot only when they stop, so apply the row limit now, at the next start. A room below that limit needs no query here, because RoomExpiry applies the age limit.
         if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows)
             ApplyRetention(SnapshotSeq);
     }
@@ -238,7 +237,7 @@ internal abstract class RoomActor : EntityActor
         return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;
     }
 
-    /// <summary>The retention runs at most once for each <see cref="SnapshotRule.TailMax"/> events.</summary>
+    /// <summary>Returns whether the retention should run after this snapshot. It runs at most once for every <see cref="SnapshotRule.TailMax"/> events.</summary>
     private bool IsRetentionDue(long snapshot) =>
         snapshot / SnapshotRule.TailMax > _retentionAppliedAt / SnapshotRule.TailMax;
 

@@ -19,9 +19,7 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <summary>The cluster members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
 
-    /// <summary>
-    /// Maps room names of the classic engine to keys, for names that have the same normal form as another.
-    /// </summary>
+    /// <summary>Maps room names of the classic engine (the implementation before Akka.NET) to room keys. It covers the names that collide with another name after normalization.</summary>
     IReadOnlyDictionary<string, string> ClassicNames { get; }
 
     /// <summary>
@@ -42,10 +40,7 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <remarks>The command's order in the room is fixed by this call, not by when it is awaited.</remarks>
     Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after);
 
-    /// <summary>
-    /// Like <see cref="ExecuteAsync"/>, for a client's command. With <paramref name="inline"/>, continuations run on
-    /// the thread that delivers the reply, and must only queue it.
-    /// </summary>
+    /// <summary>Like <see cref="ExecuteAsync"/>, for a client's command. With <paramref name="inline"/>, the task's continuations run on the thread that delivers the reply, and must do no more than queue the reply.</summary>
     Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) =>
         ExecuteAsync(room, command, id, after);
 

@@ -40,7 +40,7 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
 
     private Rejection? ValidateDataAllowed(RoomKind kind) =>
         RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
-            ? Rejection.Invalid("data", $"A {plain.Noun} has no type or data; its messages may.")
+            ? Rejection.Invalid("data", $"A {plain.Noun} cannot have a type or data; only its messages can.")
             : null;
 }
 

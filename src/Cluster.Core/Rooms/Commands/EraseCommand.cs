@@ -5,7 +5,7 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Rooms;
 
 /// <summary>
-/// The rights that a user id has gained in a room since its user was erased. The numbers are sent between nodes.
+/// The rights that a user id has gained in a room since its user was erased. They belong to a new user who was given the same id. The numbers are sent between nodes.
 /// </summary>
 [Flags]
 internal enum GainedRights
@@ -17,7 +17,11 @@ internal enum GainedRights
 
     /// <summary>The id was invited or admitted.</summary>
     Invitation = 2,
+
+    /// <summary>The id has blocked the other user of the conversation.</summary>
     Block = 4,
+
+    /// <summary>The id has become a host of the conference.</summary>
     Host = 8,
 }
 
@@ -28,7 +32,7 @@ internal enum GainedRights
 /// <remarks>Only the erasure of a user's data sends it.</remarks>
 internal sealed record EraseCommand(string User) : RoomCommand(User)
 {
-    /// <summary>For an erasure that is completed late: the room's last event before it. Otherwise 0.</summary>
+    /// <summary>If the user's content was erased earlier and only the rights are removed now: the sequence number of the room's last event before that erasure. Otherwise 0.</summary>
     public long UpTo { get; init; }
 
     /// <summary>
@@ -40,10 +44,7 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
 
     public bool Keeps(GainedRights any) => (Kept & any) != 0;
 
-    /// <summary>
-    /// Returns whether a membership belongs to a later user of the id. It may have begun after <see cref="Kept"/> was
-    /// read from the journal.
-    /// </summary>
+    /// <summary>Returns whether a membership that began at event <paramref name="since"/> belongs to a later user of the id. <see cref="Kept"/> alone cannot tell, because the membership may have begun after that value was computed from the journal.</summary>
     public bool KeepsMembership(long since) => Keeps(GainedRights.Membership) || (UpTo > 0 && since > UpTo);
 }
 

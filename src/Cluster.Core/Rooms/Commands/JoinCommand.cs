@@ -13,12 +13,10 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// </summary>
     public bool IsAttended { get; init; }
 
-    /// <summary>
-    /// Identifies one of a user's clients, because a conference admits one of them at a time; 0 for none.
-    /// </summary>
+    /// <summary>Identifies one of the user's clients; 0 for none. A conference admits only one client of each user at a time.</summary>
     public ulong Device { get; init; }
 
-    /// <summary>The generation of the guest link that the user followed; null for a user of the application.</summary>
+    /// <summary>For a conference guest: the generation number in their link, by which the conference recognizes a revoked link. It is null for a signed-in user of the application.</summary>
     public long? GuestLink { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("join");

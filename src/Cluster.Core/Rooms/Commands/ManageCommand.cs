@@ -11,7 +11,7 @@ namespace ActorCluster.Rooms;
 /// <param name="Text">The new title or topic, for <see cref="RoomAct.Title"/> and <see cref="RoomAct.Topic"/>.</param>
 internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "", string Text = "") : RoomCommand(User)
 {
-    /// <summary>Whether an invitation replaces the user's current one, which is hidden from them.</summary>
+    /// <summary>Whether an invitation is stored although the user is already invited. It is set if the existing invitation is hidden from the user, because they have blocked its sender.</summary>
     public bool Renews { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("manage", Text, Whom, (long)Act);
@@ -32,7 +32,10 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
         if (ConcernsTheRoom(Act) || ChatNames.IsUser(Whom))
             return null;
         var act = $"{Act}".ToLowerInvariant();
-        return Rejection.Invalid("whom", $"do: {act} needs whom, a name of 1 to {ChatNames.CharactersMax} characters.");
+        return Rejection.Invalid(
+            "whom",
+            $"The act '{act}' needs a user name of 1 to {ChatNames.CharactersMax} characters in 'whom'."
+        );
     }
 }
 
@@ -90,5 +93,5 @@ internal sealed class ManageCodec : IRoomCodec
     private static RoomAct ActOf(int act) =>
         Enum.IsDefined((RoomAct)act)
             ? (RoomAct)act
-            : throw new InvalidDataException($"A room knows no act {act}; update this node.");
+            : throw new InvalidDataException($"This release does not know the room action {act}; update this node.");
 }

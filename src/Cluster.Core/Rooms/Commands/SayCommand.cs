@@ -82,7 +82,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
         return !areValid
             ? Rejection.Invalid(
                 "files",
-                $"say: files has the ids of {RoomFile.PerMessageMax} files at most, none twice."
+                $"files must list the ids of at most {RoomFile.PerMessageMax} files, without duplicates."
             )
             : null;
     }

@@ -17,7 +17,7 @@ internal sealed class MentionNames
         }
     }
 
-    /// <summary>The length of the longest folded name.</summary>
+    /// <summary>The length of the longest folded name (see <see cref="Fold(string)"/>), in UTF-16 code units.</summary>
     public int Longest { get; private set; }
 
     /// <summary>

@@ -32,10 +32,7 @@ internal static partial class MentionParser
         return [.. users.Distinct().Take(UsersMax)];
     }
 
-    /// <summary>
-    /// Returns all users whose name matches, even if a longer name wins. No other user can be mentioned with any subset
-    /// of the names.
-    /// </summary>
+    /// <summary>Returns all users whose name matches, even where a longer name wins. <see cref="UsersIn"/> returns no user outside this result, even if it is given only a subset of <paramref name="names"/>.</summary>
     public static IEnumerable<string> CandidatesIn(string text, MentionNames names) =>
         Matches(text, names).SelectMany(match => match.Users);
 

@@ -6,9 +6,7 @@ namespace ActorCluster.Rooms;
 
 /// <summary>Finds the mentions in messages by matching them against the members of their rooms. Thread-safe.</summary>
 /// <remarks>
-/// The names of a large room are cached for a few seconds. The cache only selects candidates, who are then read again
-/// together with the users who have joined since. So only a member's new display name can be missed, and only for that
-/// time.
+/// The names of a large room's members are cached for a few seconds. The cache only selects candidates, who are then read again from the database together with the users who have joined since. So a stale cache can only miss a mention by a display name that a member has just changed to.
 /// </remarks>
 internal sealed class MentionResolver(StoreAddress store, StoreReader reader, TimeProvider time)
 {
@@ -148,7 +146,7 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         }
     }
 
-    /// <summary>Evicts expired names from the cache. They may include those of a user who was erased since.</summary>
+    /// <summary>Evicts expired entries from the cache, so that the names of an erased user do not stay in memory.</summary>
     public void DropOutdatedNames()
     {
         lock (_largeRooms)
@@ -166,5 +164,6 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     /// <summary>A member as of the room's event <paramref name="Head"/>.</summary>
     private sealed record Member(string Room, string User, string Name, long Since, long Head);
 
+    /// <summary>The cached names of a room's members, as of the room's event <paramref name="Head"/>. <paramref name="ReadAt"/> is the timestamp of the read.</summary>
     private sealed record LargeRoom(MentionNames Names, int Members, long Head, long ReadAt);
 }

@@ -39,6 +39,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
+    /// <summary>The SQL parameter <c>@oldest</c>: the time, in ticks, before which events have expired.</summary>
     public (string, object) Oldest => ("oldest", oldest());
 
     /// <summary>
@@ -62,8 +63,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// <param name="isRelevant">Selects the messages by their text.</param>
     public Task<MentionChanges> ChangesAsync(long position, IEnumerable<EventSpan> spans, Func<string, bool> isRelevant)
     {
-        // Search backwards from the span's end, which is near. "+ 0" keeps the database from using the index of
-        // positions.
+        // Find the span's last event up to the position. The search runs backwards from the span's end, because only few events usually follow the position. "+ 0" keeps the database from using the index of positions.
         var start = $"""
             coalesce((
                 SELECT sequence_number FROM {_journal}

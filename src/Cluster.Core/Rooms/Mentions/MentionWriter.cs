@@ -9,15 +9,16 @@ namespace ActorCluster.Rooms;
 /// only waste work.
 /// </summary>
 /// <remarks>
-/// It reads after the commit, so it also covers messages that older releases write, and no message waits for it.
+/// It reads messages after they are committed. So posting a message never waits for its mentions, and messages that nodes of older releases write are covered too.
 /// </remarks>
 /// <param name="journal">The journal to read.</param>
 /// <param name="write">Commits statements, together with the events of rooms.</param>
 internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> write)
 {
+    /// <summary>The maximum number of journal positions that one step covers.</summary>
     public const int PositionsPerStep = 5_000;
 
-    /// <summary>Bounds how long rooms wait for a commit that they share with a step.</summary>
+    /// <summary>The maximum number of mentions that one step stores. It bounds how long rooms wait for a commit that they share with the step.</summary>
     private const int MentionsPerCommit = 2_000;
 
     private const int RowsPerCleanUp = 2_000;
@@ -32,8 +33,7 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<bool> StepAsync(CancellationToken stop)
     {
-        // Only the ends of the range are looked up. A temporary row cannot be an end, because SQLite reuses its
-        // position.
+        // This query finds only the first and last row of the next range. Neither may be a row of a warm-up or probe, because such a row is soon deleted, and SQLite then reuses its position.
         var table = _store.Table(JournalSchema.Journal);
         var isPermanent = $"{_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1";
         var last = $"""

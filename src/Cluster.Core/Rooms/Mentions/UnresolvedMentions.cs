@@ -6,9 +6,9 @@ namespace ActorCluster.Rooms;
 
 /// <summary>The changes to one user's mentions that are in the journal, but not yet in the table of mentions.</summary>
 /// <param name="Position">The table is complete up to this position of the journal.</param>
-/// <param name="Found">The messages that mention the user by a later event.</param>
-/// <param name="Changed">The positions of the messages whose stored mentions a later event has outdated.</param>
-/// <param name="IsPartial">Whether the time ran out, so that only the newest of the later events were read.</param>
+/// <param name="Found">The messages that mention the user, and were posted or edited after that position.</param>
+/// <param name="Changed">The positions of the messages that were edited or deleted after that position, so that their stored mentions are outdated.</param>
+/// <param name="IsPartial">Whether the time limit was reached, so that only the newest events after that position were read.</param>
 internal sealed record MentionTail(long Position, List<JournalMessage> Found, List<long> Changed, bool IsPartial)
 {
     /// <summary>
@@ -24,9 +24,7 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A long backlog, as after an upgrade, is read in slices, the newest events first. The first slice is the window of
-/// <see cref="UnreadCounts"/>, in which 0.2.1 counts mentions. The others take turns with those of other reads, so that
-/// many users at once do not overload the database.
+/// A long backlog, as after an upgrade, is read in slices, the newest events first. The first slice covers the same events as <see cref="UnreadCounts"/>. Release 0.2.1 counted mentions only there, so those mentions are always found. Of the further slices, only one runs at a time across all queries, so that many users at once do not overload the database.
 /// </remarks>
 internal sealed class UnresolvedMentions(
     StoreAddress store,
@@ -96,7 +94,7 @@ internal sealed class UnresolvedMentions(
 
         return new MentionTail(position, [.. found.Values], [.. changed], IsPartial: rest.Count > 0);
 
-        // Reads the given number of newest events from each of the first spans.
+        // Reads the newest lengths[i] events of each remaining span i, and keeps the older events for a later slice.
         async Task ReadSliceAsync(List<long> lengths)
         {
             var slice = rest.Zip(lengths, (span, length) => span with { After = span.Last - length }).ToList();

@@ -109,7 +109,7 @@ internal sealed class UserMentions
         var tail = await TailAsync(user, [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))])
             .ConfigureAwait(false);
 
-        // The concatenation keeps the database from reading whole rooms and sorting them.
+        // Concatenating '' to m.room keeps the database from using the index by room, with which it would read all mentions of each room and sort them.
         var stored = await _reader
             .ReadAsync(
                 new(
@@ -129,7 +129,7 @@ internal sealed class UserMentions
             )
             .ConfigureAwait(false);
 
-        // Older stored mentions were not read, so the page must end above them.
+        // If the query reached its limit, older stored mentions were not read. The page must then not go below the last position that was read, or it would skip them.
         var floor = stored.Count > limit ? stored[^1].Position : 0;
         var found = stored
             .Select(row => row.Message)

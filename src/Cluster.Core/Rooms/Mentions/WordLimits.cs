@@ -82,6 +82,7 @@ internal static class WordLimits
                 or UnicodeCategory.SpacingCombiningMark
                 or UnicodeCategory.EnclosingMark;
 
+    /// <summary>Returns whether a character is a letter or digit of a script that separates words by spaces.</summary>
     private static bool IsOfSpacedWord(Rune rune) => Rune.IsLetterOrDigit(rune) && !IsUnspaced(rune);
 
     private static bool IsKatakana(Rune rune) => rune.Value is (>= 0x30A1 and <= 0x30FA) or 0x30FC;

@@ -9,14 +9,16 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal static class CustomData
 {
-    /// <summary>
-    /// All members must announce this, because an older node would drop these fields when it forwards or rewrites a
-    /// message.
-    /// </summary>
+    /// <summary>The capability that all cluster members must announce before a type or data is accepted. An older node would drop these fields when it forwards or rewrites a message.</summary>
     public const string Capability = "actorcluster:data";
 
+    /// <summary>The maximum size of a value's compact JSON, in UTF-8.</summary>
     public const int BytesMax = 8 * 1024;
+
+    /// <summary>The maximum nesting depth of a value.</summary>
     public const int DepthMax = 16;
+
+    /// <summary>The maximum length of a type, in UTF-16 code units.</summary>
     public const int TypeCharactersMax = 64;
 
     public static Rejection TooDeep { get; } =
@@ -59,7 +61,7 @@ internal static class CustomData
     {
         ArgumentNullException.ThrowIfNull(type);
         if (type.Length > TypeCharactersMax)
-            return Rejection.Invalid("type", $"type has at most {TypeCharactersMax} characters.");
+            return Rejection.Invalid("type", $"type must not be longer than {TypeCharactersMax} UTF-16 code units.");
         return (type.Length == 0 ? null : Rejection.UnlessLine(type, "type"))
             ?? (data.Length == 0 ? null : ValidateValue(data));
     }
@@ -70,7 +72,7 @@ internal static class CustomData
         if (bytes.Length > BytesMax)
             return new(
                 "DataTooLarge",
-                $"data has {bytes.Length} bytes, and may have {BytesMax}; send a reference instead."
+                $"data has {bytes.Length} bytes, but the limit is {BytesMax}; send a reference instead."
             )
             {
                 Parameter = "data",

@@ -17,10 +17,7 @@ internal sealed record MembershipStatus(long JoinedSeq, long Head, int Members, 
     /// </summary>
     public long HeadAt { get; init; }
 
-    /// <summary>
-    /// Returns the time of an event if it is the newest; otherwise 0. A client with an older cursor gets events at
-    /// once, and learns their times from them.
-    /// </summary>
+    /// <summary>Returns <see cref="HeadAt"/> if <paramref name="seq"/> is the newest event; otherwise 0. A client whose cursor is older does not need the time here, because it receives the following events, with their times, at once.</summary>
     public long TimeOf(long seq) => seq == Head ? HeadAt : 0;
 
     /// <inheritdoc cref="IRoomRules.ReadsAfterEnd" />

@@ -15,7 +15,7 @@ internal sealed record Rejection(string Code, string Message)
     /// <summary>Whether that argument is a number or an enumeration value outside its range.</summary>
     public bool IsOutOfRange { get; init; }
 
-    /// <summary>The same request may succeed after this many milliseconds; null if it is final.</summary>
+    /// <summary>The same request may succeed after this many milliseconds; null if the rejection is final.</summary>
     public int? RetryAfterMs { get; init; }
 
     /// <inheritdoc cref="ChatRooms.RoomReply.Starts" />
@@ -51,7 +51,7 @@ internal sealed record Rejection(string Code, string Message)
         if (UnlessText(cursor, parameter) is { } invalid)
             return invalid;
         return cursor.Contains('\0', StringComparison.Ordinal)
-            ? Invalid(parameter, $"{parameter} has U+0000; give what the last page ended with.")
+            ? Invalid(parameter, $"{parameter} contains U+0000; pass the cursor that the previous page returned.")
             : null;
     }
 
@@ -62,7 +62,7 @@ internal sealed record Rejection(string Code, string Message)
         return ChatNames.HasUnpairedSurrogate(text)
             ? Invalid(
                 parameter,
-                $"The {parameter} has half a surrogate pair, which is no character; split text only between characters."
+                $"The {parameter} has half a surrogate pair; split a text only between whole characters."
             )
             : null;
     }

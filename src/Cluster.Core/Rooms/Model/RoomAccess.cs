@@ -11,8 +11,7 @@ namespace ActorCluster.Rooms;
 /// </param>
 /// <param name="From">The first event that the user may read.</param>
 /// <param name="Head">
-/// The room's newest event when the access was determined. Only a stream may deliver later events, because it sees the
-/// membership end.
+/// The room's newest event when the access was determined. Only a live subscription may deliver later events, because it also receives the event that ends the membership, and stops there.
 /// </param>
 internal readonly record struct RoomAccess(long Since, long From, long Head)
 {
@@ -29,11 +28,10 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
         );
 
     /// <summary>
-    /// Returns the access to messages from an entry in the user's list of rooms. It grants none to a conference,
-    /// because the entry lacks the time of admission.
+    /// Returns the access that an entry in the user's list of rooms grants. It grants none to a conference, because the entry does not record from which event on the user was admitted.
     /// </summary>
     /// <remarks>
-    /// A conversation has messages from before the membership only if an earlier user of the id was erased.
+    /// In a conversation, reading starts at the membership. Normally no message precedes it; if one does, it was written before an earlier user of the same id was erased, and must stay hidden.
     /// </remarks>
     public static RoomAccess Of(OwnRoom own) =>
         RoomKey.KindOf(own.Room) switch
@@ -61,9 +59,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     /// <summary>Returns the first event that a member of a chat room may read.</summary>
     public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;
 
-    /// <summary>
-    /// Both users of a conversation may upload before it exists, since its first message may carry a file.
-    /// </summary>
+    /// <summary>Returns whether a user may upload files to a room. Members may, and so may both users of a conversation that does not exist yet, because its first message may carry a file.</summary>
     public static bool MayUpload(string room, string user, MembershipStatus status) =>
         status.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
 

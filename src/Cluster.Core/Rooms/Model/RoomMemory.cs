@@ -27,8 +27,7 @@ internal readonly record struct RoomTurn(
 /// number. It depends on no actor, clock or database.
 /// </summary>
 /// <remarks>
-/// Not thread-safe. It runs ahead of the journal, so the actor must not send a reply until the events up to the
-/// <see cref="Head"/> of that decision are committed.
+/// Not thread-safe. Events are applied here before they are committed to the journal. So the actor must not send a reply until the events up to the <see cref="Head"/> of that decision are committed.
 /// </remarks>
 /// <param name="rules">The room's rules, in their initial state.</param>
 internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
@@ -146,12 +145,10 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { AllEvents = all };
     }
 
-    /// <summary>
-    /// Returns whether a command is a retry of the executed one with the same id. Without a stored fingerprint, the two
-    /// cannot be compared. A connection never reuses a number, so its message then counts as a retry, while a command
-    /// with an idempotency key does not. The classic engine stored no fingerprints of joins and leaves; those count as
-    /// retries if their effect still holds.
-    /// </summary>
+    /// <summary>Returns whether a command is a retry of the executed command with the same id, normally by comparing their fingerprints.</summary>
+    /// <remarks>
+    /// The stored fingerprint is missing if the message was edited or deleted since, or if the classic engine (the implementation before Akka.NET) executed the command. A command with an idempotency key then does not count as a retry, because its caller may have reused the key. A connection never reuses a command number, so its message counts as a retry, and so does its join or leave if the effect still holds.
+    /// </remarks>
     private bool IsRetry(RoomCommand command, ExecutedCommand executed)
     {
         if (executed.Fingerprint != 0)
@@ -170,8 +167,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     private static string DescribeReusedId(RoomCommand command, ExecutedCommand executed)
     {
         if (!command.HasIdempotencyKey)
-            return $"Command {executed.Sequence} was another one. This client shares its token with a second one; "
-                + "reconnect without the token.";
+            return $"Command number {executed.Sequence} was already used for another command. "
+                + "This client shares its token with a second one; reconnect without the token.";
         if (executed.Fingerprint != 0)
             return "This idempotency key was used for another request. Give each request a key of its own.";
         return $"This idempotency key was used for item {executed.Seq}, which has been edited or deleted since. "

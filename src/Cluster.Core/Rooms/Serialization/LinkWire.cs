@@ -8,9 +8,7 @@ namespace ActorCluster.Rooms;
 /// Converts the messages between nodes and entities to and from those of <c>rooms.proto</c>. They are never stored.
 /// </summary>
 /// <remarks>
-/// The released format has fields of rooms in its envelopes, so this class cannot move to the layer of entities. The
-/// format also has its own names: <c>RoomMail</c> is a batch, <c>RoomNews</c> holds events, <c>RoomQuestion</c> is a
-/// query, <c>RoomListen</c> a subscription, and a "standing" a membership status.
+/// This class serves all entities, but it cannot move to their layer, because the released format has fields for rooms in its envelopes. The format also has its own names: <c>RoomMail</c> is a batch, <c>RoomNews</c> holds events, <c>RoomQuestion</c> is a query, <c>RoomAnswers</c> holds replies, <c>RoomListen</c> is a subscription, <c>RoomListening</c> its acknowledgement, and a "standing" a membership status.
 /// </remarks>
 internal static class LinkWire
 {
@@ -88,8 +86,7 @@ internal static class LinkWire
             }
             catch (InvalidDataException)
             {
-                // A skipped call is retried. A gap in a room's events is read from the journal, which reports the
-                // cause.
+                // A skipped call is retried by its caller. Skipped events leave a gap that the subscriber fills from the journal, and that read reports the error.
             }
         }
         return new EntityBatch(wire.Number, items);

@@ -11,7 +11,7 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
 
     private readonly string _table = store.Table(RoomSchema.DisplayNames);
 
-    /// <summary>Reduces a name to one line of at most 100 characters.</summary>
+    /// <summary>Reduces a name to one line of at most 100 Unicode code points.</summary>
     public static string Clean(string name)
     {
         var line = name.EnumerateRunes()

@@ -5,11 +5,11 @@ namespace ActorCluster.Rooms;
 
 /// <summary>Reads and writes the rooms' tables directly, without involving a room's actor. Thread-safe.</summary>
 /// <remarks>
-/// Unless a method documents an exception for it, a result of null or false means that the database is unavailable.
+/// A result of null or false means that the database is unavailable, unless the method documents that it throws in that case.
 /// </remarks>
 internal interface IRoomStore
 {
-    /// <summary>The time of the oldest event that may be read, in milliseconds since 1970.</summary>
+    /// <summary>The time before which events have expired and are not read, in milliseconds since 1970; 0 if events never expire.</summary>
     long OldestUnixMs => 0;
 
     /// <summary>Returns the committed events after a sequence number, in order and without a gap.</summary>
@@ -24,7 +24,7 @@ internal interface IRoomStore
     /// <summary>Returns the stored draft of a user's open message; an empty list if there is none.</summary>
     Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user);
 
-    /// <summary>Returns a user's rooms like <see cref="OwnRooms.ListAsync"/>, with exact unread counts.</summary>
+    /// <summary>Returns a user's rooms like <see cref="OwnRooms.ListAsync"/>, with the unread counts corrected by <see cref="UnreadCounts"/>.</summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part);
 
     /// <summary>
@@ -56,10 +56,7 @@ internal interface IRoomStore
     /// </summary>
     Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room);
 
-    /// <summary>
-    /// Hides a conversation from the user's list once their leave has its reply, or shows it again once their join has.
-    /// Calls take effect in order.
-    /// </summary>
+    /// <summary>Waits for the reply to a leave or join of a conversation. After a leave it hides the conversation from the user's list, and after a join it shows the conversation again. Calls take effect in the order in which they were made.</summary>
     Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> reply);
 
     /// <summary>Returns a chat room's description; an empty list if the room does not exist.</summary>

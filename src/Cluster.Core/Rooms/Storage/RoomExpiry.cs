@@ -9,8 +9,7 @@ namespace ActorCluster.Rooms;
 /// nodes may do so at once.
 /// </summary>
 /// <remarks>
-/// Old events also define a room's members, roles and numbering. So one pass saves a snapshot, and a later pass deletes
-/// the events that it covers. By then, a room that was recovering meanwhile has read all that it needed.
+/// A room's members, roles and sequence numbers are rebuilt from its events, so the events cannot simply be deleted. One pass saves a snapshot, and a later pass deletes the events that the snapshot covers. The delay lets a room that began to recover from an older snapshot finish reading them.
 /// </remarks>
 /// <param name="journal">Performs the writes, in commits that are shared with the rooms.</param>
 /// <param name="age">The maximum age of the events that are kept.</param>

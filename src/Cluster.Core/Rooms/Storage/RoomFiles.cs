@@ -24,9 +24,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     private const int AttachConnectionsMax = 2;
 
-    /// <summary>
-    /// A file cannot be attached this shortly before its removal, because another node may be about to remove it.
-    /// </summary>
+    /// <summary>A file cannot be attached during this last part of <see cref="UnattachedLifetime"/>, because another node may be about to remove it.</summary>
     private static readonly TimeSpan s_removalMargin = TimeSpan.FromHours(1);
 
     /// <summary>A separate reader, so that messages do not wait for downloads.</summary>
@@ -177,7 +175,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     /// </summary>
     public async Task DropAsync(IReadOnlyList<RoomFile> files)
     {
-        // The rows that an erasure has withdrawn stay until it has deleted their contents.
+        // Skip the rows that an erasure has withdrawn (message = -1). They must stay until the erasure has deleted their contents.
         foreach (var file in files)
             await DropAsync(file.Id, "message >= 0").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -289,5 +287,6 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     private static RoomFile FileOf(DbDataReader row) =>
         new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3));
 
+    /// <summary>Returns the time that lies <paramref name="ago"/> in the past, in milliseconds since 1970.</summary>
     private static long UnixMs(TimeSpan ago) => (DateTimeOffset.UtcNow - ago).ToUnixTimeMilliseconds();
 }

@@ -20,7 +20,7 @@ internal sealed record AppendCommand(string User, long MessageSeq, Piece Piece) 
     public override RoomEffects Effects => RoomEffects.Speak;
 }
 
-/// <summary>Ends an open message with its text so far. The user is empty if the room itself ends the message.</summary>
+/// <summary>Ends a message that is being streamed, with its text so far. <c>How</c> is its final state. The user is empty if the room itself ends the message.</summary>
 internal sealed record EndStreamCommand(string User, long MessageSeq, StreamState How) : ChangeCommand(User, MessageSeq)
 {
     /// <summary>If the writer sends the command: the version of its last piece.</summary>
@@ -29,9 +29,7 @@ internal sealed record EndStreamCommand(string User, long MessageSeq, StreamStat
     /// <summary>The text so far, which the room's actor looks up.</summary>
     public Draft Draft { get; init; } = Draft.Empty;
 
-    /// <summary>
-    /// The author of the message that the open message replies to, which the actor also looks up; null for none.
-    /// </summary>
+    /// <summary>The author of the message that the streamed message replies to; null for none. This user may stop the stream, so the room's actor looks them up for a stop command.</summary>
     public string? Asker { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("end", How.ToString(), number: MessageSeq);

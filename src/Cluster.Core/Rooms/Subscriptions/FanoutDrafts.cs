@@ -15,6 +15,8 @@ internal sealed class FanoutDrafts
 {
     private volatile ImmutableDictionary<long, FanoutDraft> _all = ImmutableDictionary<long, FanoutDraft>.Empty;
     private HashSet<long>? _requested;
+
+    /// <summary>The sequence number of the last event that ended a streamed message, or at which the subscription began.</summary>
     private long _lastEnd;
 
     /// <summary>The drafts, by the sequence numbers of their messages.</summary>
@@ -39,10 +41,7 @@ internal sealed class FanoutDrafts
         return true;
     }
 
-    /// <summary>
-    /// Clears the drafts when the subscription begins. The fanout gets only later events, so it cannot know whether the
-    /// messages of earlier signals have ended.
-    /// </summary>
+    /// <summary>Clears the drafts when the subscription begins at event <paramref name="head"/>. The fanout gets only later events, so it cannot know whether a message whose draft arrived before has already ended.</summary>
     public void BeginAfter(long head)
     {
         _all = _all.Clear();

@@ -46,10 +46,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     /// <summary>Drops the events up to the last one that matches, so that readers get them from the journal.</summary>
     public void DropThrough(Predicate<RoomItem> matches) => Items.RemoveRange(0, 1 + Items.FindLastIndex(matches));
 
-    /// <summary>
-    /// Copies a page as of a head that the room's actor has reported. Returns false if part of it must be read from the
-    /// journal.
-    /// </summary>
+    /// <summary>Copies a page of events. Returns false if part of it must be read from the journal: the window begins after the cursor, or ends before the page is full and before <paramref name="head"/>, the newest event that the room's actor has reported.</summary>
     public bool TryPage(long after, List<RoomItem> into, int max, long head) =>
         TryRead(after, into, max) && (into.Count == max || Last >= head);
 
@@ -78,7 +75,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
 
     protected override void OnAppended(RoomItem item)
     {
-        // Rows of the classic engine do not record the number of members.
+        // Rows that were taken over from the classic engine (the implementation before Akka.NET) do not record the number of members.
         Members = item.MembersAfter ?? Members + MemberCountDelta(item);
         item.MembersAfter = Members;
         ApplyChange(item);
@@ -98,7 +95,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
         }
         if (changed is ReactedEvent)
             return;
-        // Remove the previous content from the previous edit too, even if the message is older than the window.
+        // The cached event of the message's previous edit also holds the replaced text. Remove it there too, even if the message itself is older than the window.
         for (var seq = change.Seq - 1; seq > Math.Max(Before, changed.MessageSeq); seq--)
         {
             if (At(seq) is not { Event: EditedEvent edited } previousEdit || edited.MessageSeq != changed.MessageSeq)

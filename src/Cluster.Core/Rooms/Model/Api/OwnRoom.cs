@@ -1,7 +1,7 @@
 namespace ActorCluster.ChatRooms;
 
 /// <summary>An entry in a user's list of rooms.</summary>
-/// <param name="Room">Its name, as all calls take it.</param>
+/// <param name="Room">The room's name, in the form that can be passed to other calls.</param>
 /// <param name="Since">The sequence number of the user's join; 0 if they are only invited.</param>
 /// <param name="Role">The user's role in the room.</param>
 public sealed record OwnRoom(string Room, long Since, RoomRole Role)
@@ -18,7 +18,7 @@ public sealed record OwnRoom(string Room, long Since, RoomRole Role)
     /// <summary>The sequence number up to which the user has read.</summary>
     public long Read { get; init; }
 
-    /// <summary>The number of messages after the user's read position, without their own and deleted ones.</summary>
+    /// <summary>The number of messages after the user's read position. Their own and deleted messages are left out, except in the older part of a very long backlog.</summary>
     public long Unread { get; init; }
 
     /// <summary>How many of the unread messages mention the user by <c>@id</c> or <c>@display name</c>.</summary>

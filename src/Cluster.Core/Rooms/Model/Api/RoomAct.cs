@@ -24,7 +24,7 @@ public enum RoomAct
     /// <summary>An owner gives a member the plain member role.</summary>
     Member,
 
-    /// <summary>An owner makes a member a guest.</summary>
+    /// <summary>An owner gives a member the role <see cref="RoomRole.Guest"/>.</summary>
     Guest,
 
     /// <summary>A moderator sets the room's display title.</summary>

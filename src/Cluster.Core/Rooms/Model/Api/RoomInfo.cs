@@ -4,7 +4,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.ChatRooms;
 
 /// <summary>The description of a chat room.</summary>
-/// <param name="Room">Its name, as all calls take it.</param>
+/// <param name="Room">The room's name, in the form that can be passed to other calls.</param>
 public sealed record RoomInfo(string Room)
 {
     /// <summary>The display title; if it is empty, the room's name is used.</summary>

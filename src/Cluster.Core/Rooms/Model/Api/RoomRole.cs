@@ -3,7 +3,7 @@ namespace ActorCluster.ChatRooms;
 /// <summary>A user's role in a room, from the fewest rights to the most.</summary>
 public enum RoomRole
 {
-    /// <summary>May read and post messages.</summary>
+    /// <summary>May read and post messages. This role is unrelated to guests who join a conference by a link.</summary>
     Guest,
 
     /// <summary>May also invite other users.</summary>

@@ -16,9 +16,7 @@ internal static class ChatNames
     /// </summary>
     public const int EmojiMax = 16;
 
-    /// <summary>
-    /// The maximum length of a name in UTF-8 bytes, because a database index holds two names in one entry.
-    /// </summary>
+    /// <summary>The maximum length of a name in UTF-8 bytes. The size of a database index entry is limited, and one entry may hold two names.</summary>
     private const int BytesMax = 256;
 
     /// <summary>
@@ -59,10 +57,7 @@ internal static class ChatNames
     public static string? TryNormalize(string name) =>
         FindError(name, "") is null && NameForm.Normalize(name) is { Length: > 0 } form ? form : null;
 
-    /// <summary>
-    /// Converts a room name of the classic engine, which accepted any name. If several names have the same normal form,
-    /// all but the first get their <paramref name="number"/> as a suffix.
-    /// </summary>
+    /// <summary>Converts a room name of the classic engine (the implementation before Akka.NET), which accepted any name. If several names have the same normal form, all but the first get their <paramref name="number"/> as a suffix.</summary>
     public static string FromClassicName(string room, int number)
     {
         if (NameForm.Normalize(room) is not { Length: > 0 } form)
@@ -92,7 +87,7 @@ internal static class ChatNames
         ArgumentNullException.ThrowIfNull(text);
         return HasUnpairedSurrogate(text)
             ? throw new ArgumentException(
-                "The text has half a surrogate pair, which is no character; split text only between characters.",
+                "The text has half a surrogate pair; split a text only between whole characters.",
                 nameof(text)
             )
             : text;
@@ -135,13 +130,13 @@ internal static class ChatNames
         if (name.Any(char.IsControl))
             return $"{noun} name '{name}' has a control character; give one without.";
         if (HasUnpairedSurrogate(name))
-            return $"{noun} name '{name}' has half a surrogate pair, which is no character; give one without.";
+            return $"{noun} name '{name}' has half a surrogate pair; give a name of whole characters.";
         if (name.Length <= CharactersMax)
             return null;
         if (name.Length > BytesMax || Encoding.UTF8.GetByteCount(name) > BytesMax)
         {
             var beginning = new StringInfo(name).SubstringByTextElements(0, 10);
-            return $"{noun} name '{beginning}…' has {name.Length} characters, of which some are long; "
+            return $"{noun} name '{beginning}…' has {name.Length} characters (UTF-16 code units) and is too long; "
                 + $"give 1 to {CharactersMax}, and {BytesMax} bytes at most.";
         }
         return new StringInfo(name).LengthInTextElements is > CharactersMax and var length

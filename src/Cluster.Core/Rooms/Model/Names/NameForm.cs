@@ -9,8 +9,7 @@ namespace ActorCluster.Rooms;
 /// and no invisible characters.
 /// </summary>
 /// <remarks>
-/// .NET's own normalization changes nothing in a program with invariant globalization, and names must mean the same on
-/// every node.
+/// It uses the NFC implementation of ENSNormalize. .NET's own normalization changes nothing in a program with invariant globalization, so the same name could otherwise get different forms on different nodes.
 /// </remarks>
 internal static class NameForm
 {

@@ -27,7 +27,7 @@ internal static class RoomKey
     /// <summary>Returns a key without its prefix character.</summary>
     public static string NameOf(string key) => KindOf(key) == RoomKind.Public ? key : key[1..];
 
-    /// <summary>Returns both users of a conversation, or the single user of a note to oneself.</summary>
+    /// <summary>Returns both users of a conversation, or one user for a conversation with oneself.</summary>
     public static IReadOnlyList<string> UsersOf(string directKey) =>
         [.. directKey[1..].Split(UserSeparator).Distinct(StringComparer.Ordinal)];
 
@@ -35,7 +35,7 @@ internal static class RoomKey
     public static bool IsConversationOf(string key, string user) =>
         KindOf(key) == RoomKind.Direct && UsersOf(key).Contains(user);
 
-    /// <summary>Returns the other user of a conversation, or the same user for a note to oneself.</summary>
+    /// <summary>Returns the other user of a conversation, or the same user for a conversation with oneself.</summary>
     public static string OtherOf(string directKey, string user) =>
         UsersOf(directKey).FirstOrDefault(one => one != user) ?? user;
 

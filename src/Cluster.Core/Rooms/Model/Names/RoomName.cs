@@ -9,16 +9,14 @@ namespace ActorCluster.ChatRooms;
 public static class RoomName
 {
     /// <summary>Returns the name of a room for invited users.</summary>
-    /// <param name="id">
-    /// 1 to 64 characters. Use random ones, because anyone who guesses the id could ask to join.
-    /// </param>
+    /// <param name="id">The room's id, of 1 to 64 user-perceived characters. Use a random id, because anyone who guesses it could try to join.</param>
     /// <exception cref="ArgumentException">The value is invalid.</exception>
     public static string Private(string id) =>
         RoomKey.Private(
             ChatNames.TryNormalize(id)
                 ?? throw new ArgumentException(
                     $"'{id}' cannot be the id of a private room; "
-                        + $"give 1 to {ChatNames.CharactersMax} characters that can be read.",
+                        + $"give 1 to {ChatNames.CharactersMax} characters, of which at least one is visible.",
                     nameof(id)
                 )
         );
@@ -35,10 +33,7 @@ public static class RoomName
         return RoomKey.KindOf(room);
     }
 
-    /// <summary>
-    /// Returns the ids of both users of a direct conversation, or the one id of a note to oneself. Other rooms have
-    /// none.
-    /// </summary>
+    /// <summary>Returns the ids of both users of a direct conversation, or one id for a conversation with oneself. For other rooms the list is empty.</summary>
     public static IReadOnlyList<string> UsersOf(string room) =>
         KindOf(room) == RoomKind.Direct ? RoomKey.UsersOf(room) : [];
 
