@@ -36,6 +36,7 @@ internal sealed partial class AnswerJob(
             );
         var seq = long.Parse(seqText, CultureInfo.InvariantCulture);
         var context = await ReadContextAsync(assistant, room, seq, stop).ConfigureAwait(false);
+        // IsOff means that the message was deleted.
         if (context is not [.., { IsOff: false } question] || question.Seq != seq)
             return "The question was deleted, or its author or the assistant can no longer read it.";
 
@@ -53,7 +54,9 @@ internal sealed partial class AnswerJob(
             };
             var answer = await rooms.StreamAsync(room, user, pieces, options, stop).ConfigureAwait(false);
             if (answer.Refusal == RoomRefusal.TooManyOpen)
-                throw new InvalidOperationException("The room has too many open messages.");
+                throw new InvalidOperationException(
+                    "The room has too many streamed messages that have not ended, so the answer cannot begin."
+                );
             return answer.Refusal == RoomRefusal.None ? $"{answer.State}" : $"{answer.State}: {answer.Refusal}";
         }
         catch (ModelException failure)
@@ -67,7 +70,7 @@ internal sealed partial class AnswerJob(
     [LoggerMessage(2601, LogLevel.Warning, "The answer of assistant {User} in job {Job} is interrupted. {Reason}")]
     private static partial void Interrupted(ILogger log, Exception? cause, string user, Guid job, string reason);
 
-    /// <summary>Returns the messages up to the question that both its author and the assistant may read.</summary>
+    /// <summary>Returns the messages up to the question that both the question's author and the assistant may read, oldest first.</summary>
     private async Task<List<RoomEntry>> ReadContextAsync(
         Assistant assistant,
         string room,

@@ -12,7 +12,7 @@ public static class AssistantExtensions
     /// message. Call it on every node.
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithChatRooms</c>.</param>
-    /// <param name="user">The assistant's user id. No real user must be able to sign in with it.</param>
+    /// <param name="user">The assistant's user id. Make sure that no real user can sign in with it.</param>
     /// <param name="configure">Sets the assistant's options.</param>
     /// <exception cref="ClusterStartException">The id or an option is invalid.</exception>
     public static AkkaConfigurationBuilder WithAssistant(
@@ -30,11 +30,12 @@ public static class AssistantExtensions
         if (!ChatNames.IsUser(user))
             errors.Add("give a user id of 1 to 64 characters.");
         else if (all.ContainsKey(user))
-            errors.Add("there are two with that id.");
+            errors.Add("another assistant already has that id.");
         if (errors.Count > 0)
             throw new ClusterStartException(string.Join('\n', errors.Select(error => $"Assistant '{user}': {error}")));
 
         all.Add(user, new Assistant(user, options));
+        // All assistants share one feed handler and one kind of job, so only the first one registers them.
         return all.Count > 1
             ? akka
             : akka.WithFeedHandler<QuestionFinder>("assistants").WithJob<AnswerJob>(AnswerJob.Kind);

@@ -56,8 +56,7 @@ internal sealed partial class QuestionFinder(
     private static partial void RateLimited(ILogger log, string user, long seq);
 
     /// <summary>
-    /// Returns whether an entry is a plain message from a user. Streamed messages are excluded, so that assistants
-    /// never answer each other, even across applications.
+    /// Returns whether an entry is a plain message from a user that was not deleted. Assistants always stream their answers, so excluding streamed messages keeps them from answering each other, even across applications.
     /// </summary>
     private bool MayBeQuestion(RoomEntry entry) =>
         entry is { Kind: RoomEntryKind.Said, IsOff: false, IsSystem: false, Stream: StreamState.None, Text.Length: > 0 }

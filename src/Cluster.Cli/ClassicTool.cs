@@ -5,8 +5,7 @@ using System.Runtime.InteropServices;
 namespace ActorCluster.Cli;
 
 /// <summary>
-/// Runs the classic engine's tool, which is installed in the folder <c>former</c> next to this tool. It runs as a
-/// separate process, so that its verbs and flags keep working unchanged.
+/// Runs the command-line tool of the classic engine, which preceded the engine on Akka.NET. That tool is installed in the folder <c>former</c> next to this one. It runs as a separate process, so that its verbs and flags keep working unchanged.
 /// </summary>
 internal static class ClassicTool
 {
@@ -25,7 +24,7 @@ internal static class ClassicTool
         ("simulate", "simulates seeded faults in virtual time."),
     ];
 
-    /// <summary>Returns whether the command line is for the classic tool.</summary>
+    /// <summary>Returns whether the command line is for the classic tool. Both tools have a verb <c>move</c>, but only the classic one takes <c>--from</c>.</summary>
     public static bool Handles(string[] args) =>
         args.Contains(Flag.Name)
         || args.FirstOrDefault(arg => arg != Output.Json.Name) switch
@@ -38,6 +37,7 @@ internal static class ClassicTool
     public static async Task<int> RunAsync(string[] args)
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "former", "ActorCluster.Cli.dll");
+        // The runtime is in ROOT/shared/Microsoft.NETCore.App/VERSION, and the dotnet executable in ROOT.
         var dotnet = Path.GetFullPath(
             Path.Combine(
                 RuntimeEnvironment.GetRuntimeDirectory(),

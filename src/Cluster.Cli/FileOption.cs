@@ -66,7 +66,8 @@ internal static class FileOption
         catch (ClassicStoreException)
         {
             throw new RejectionException(
-                $"no node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database."
+                $"no node of the Akka.NET engine has used {StoreLocation.Describe(store)}. "
+                    + "Specify the cluster's database."
             );
         }
     }

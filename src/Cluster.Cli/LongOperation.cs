@@ -26,7 +26,7 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// The time that the operation gets to clean up after a signal. It must be safe to kill it at any moment anyway.
+    /// The time that the operation gets to clean up after a signal. The process then exits even if the operation is still running, so each operation must be safe to kill at any moment.
     /// </summary>
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(3);
 
@@ -36,8 +36,7 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     public Func<bool> HasBegun { get; init; } = static () => true;
 
     /// <summary>
-    /// Creates a tally that prints further problems to standard error, because the final report lists only the first
-    /// few.
+    /// Creates progress counters that print problems to standard error as they occur, except for the first few, which the final report lists.
     /// </summary>
     public static FileProgress CreateVerboseTally(ParseResult parseResult) =>
         new()
@@ -59,6 +58,7 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     {
         var verb = parseResult.CommandResult.Command.Name;
         var signalled = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
+        // By convention, the exit code after a signal is 128 plus the signal's number.
         using var interrupt = OnSignal(PosixSignal.SIGINT, 130);
         using var terminate = OnSignal(PosixSignal.SIGTERM, 143);
         using var stop = new CancellationTokenSource();
@@ -86,7 +86,7 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
         catch (Exception cause) when (IsFailure(cause) && HasBegun())
         {
             var next = StoreErrors.DamageIn(cause) is null
-                ? $"Remove that cause. {nextStep}"
+                ? $"Fix the cause of that error. {nextStep}"
                 : "The database is damaged. Run check, and restore a backup.";
             throw new UnfinishedException(
                 $"{verb}: {StoreErrors.DescribeWithCauses(cause).TrimEnd('.')}. It stopped while {Progress}. {next}"

@@ -37,8 +37,7 @@ internal sealed class NodeClient(ParseResult parseResult)
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The timeout for slow requests. A switch waits for a hook, whose timeout can be ten minutes. An erasure or an
-    /// export may first have to search the journal for the user.
+    /// The timeout for slow requests. Switching a controller to another node waits for an operator's hook, whose timeout can be ten minutes. Erasing or exporting a user may first have to search the journal for that user.
     /// </summary>
     private static readonly TimeSpan SlowRequestTimeout = TimeSpan.FromMinutes(13);
 
@@ -162,7 +161,7 @@ internal sealed class NodeClient(ParseResult parseResult)
             catch (Exception cause) when (cause is IOException or TimeoutException)
             {
                 throw new UnfinishedException(
-                    "the node or its proxy has broken off, so no file is written. "
+                    "the node or its proxy has broken off the download, so no file is written. "
                         + "See their logs, and run it again with the node's own "
                         + $"--url. {cause.GetBaseException().Message}"
                 );
@@ -261,8 +260,8 @@ internal sealed class NodeClient(ParseResult parseResult)
             )
                 throw new HttpRequestException($"its proxy has got no answer from a node ({(int)response.StatusCode})");
             var notANode =
-                $"{node} answers {(int)response.StatusCode}, and not as a node does. "
-                + "Its program must call MapClusterCentre.";
+                $"{node} answers {(int)response.StatusCode}, and the response is not from a node's admin API. "
+                + "The node's program must call MapClusterCentre.";
             throw new RejectionException($"{json?["reason"] ?? notANode}");
         }
         catch (Exception cause) when (cause is HttpRequestException or OperationCanceledException)
@@ -270,7 +269,9 @@ internal sealed class NodeClient(ParseResult parseResult)
             var reason = timeoutSource.IsCancellationRequested
                 ? $"no response arrived within {timeout.TotalSeconds:0} s"
                 : cause.GetBaseException().Message.TrimEnd('.');
-            var advice = body is null ? "Specify a running node with --url." : "It may have been done.";
+            var advice = body is null
+                ? "Specify a running node with --url."
+                : "The node may have carried out the request anyway.";
             throw new RejectionException($"{node} does not answer: {reason}. {advice}");
         }
     }

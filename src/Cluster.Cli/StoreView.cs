@@ -7,8 +7,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Cli;
 
 /// <summary>
-/// A database that is open for reading, with the names of its tables. A database that is used only for downing or only
-/// for leases has few of the tables.
+/// A database that is open for reading, with the names of its tables. Callers must expect tables to be missing: an application that uses the library only to down unreachable nodes, or only for leases, creates just a few of them.
 /// </summary>
 internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnlySet<string> Tables)
 {

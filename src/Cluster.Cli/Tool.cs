@@ -75,7 +75,7 @@ internal static class Tool
         catch (IOException cause)
         {
             var message =
-                $"reading or writing failed, perhaps of the output: {cause.Message.TrimEnd('.')}. "
+                $"an I/O error occurred, possibly while writing the output: {cause.Message.TrimEnd('.')}. "
                 + "The work may be unfinished.";
             return await ReportErrorAsync(error, message, 1).ConfigureAwait(false);
         }

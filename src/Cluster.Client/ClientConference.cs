@@ -101,7 +101,7 @@ public sealed class ClientConference
     /// <param name="act">The action, such as <c>mute</c>. docs/client-protocol.md lists them.</param>
     /// <param name="whom">The target user; null for the calling user, or if the action applies to everyone.</param>
     /// <param name="media">For <c>send</c>: which of audio, camera and screen the user sends from now on.</param>
-    /// <param name="cancel">Stops only the wait.</param>
+    /// <param name="cancel">Stops the wait; the action may still take effect.</param>
     /// <returns>The action's sequence number, or 0 if nothing changed.</returns>
     /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotHost"/>.</exception>
     public async Task<long> DoAsync(
@@ -122,7 +122,7 @@ public sealed class ClientConference
     }
 
     /// <summary>
-    /// Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive as items.
+    /// Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive through <see cref="ItemsReceived"/>.
     /// </summary>
     public Task<ConferenceState> StateAsync(CancellationToken cancel = default) =>
         _sender.SendForResultAsync<ConferenceState>(CommandKind.State, _room, default, cancel);

@@ -6,8 +6,7 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// A client for the cluster's chat, conferences and entities. It fails over between nodes automatically. Across
-/// fail-overs no acknowledged command is lost, no command takes effect twice, and each room's items arrive in order and
-/// once each.
+/// fail-overs no acknowledged command is lost, no command takes effect twice, and each room's items arrive in order and once each. An item is one entry in a room's stream, such as a message, an edit or a join.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -24,6 +23,9 @@ namespace ActorCluster.Client;
 /// A public room is addressed by its plain name, of 1 to 64 characters. <see cref="RoomAddress"/> builds and parses the
 /// addresses of the other kinds of rooms.
 /// </para>
+/// <para>
+/// The names of rooms, conferences and users are measured in user-perceived characters (grapheme clusters). All other limits in characters, such as that of a message's text, count UTF-16 code units.
+/// </para>
 /// </remarks>
 public sealed class ClusterClient : IAsyncDisposable
 {
@@ -39,7 +41,7 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <summary>Creates a client without connecting it.</summary>
     /// <param name="options">The options. They are validated here, and all errors are reported at once.</param>
-    /// <exception cref="ArgumentException">An option is out of its range; the message names each.</exception>
+    /// <exception cref="ArgumentException">Options are invalid. The message names each of them.</exception>
     public ClusterClient(ClusterClientOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -113,7 +115,7 @@ public sealed class ClusterClient : IAsyncDisposable
     }
 
     /// <summary>
-    /// Raised when the result of <see cref="RoomsAsync"/> has changed. Always ask again after a reconnect.
+    /// Raised when the result of <see cref="RoomsAsync"/> has changed. Also call that method after each reconnect, because changes during the disconnection are not reported.
     /// </summary>
     public event Action? RoomsChanged
     {
@@ -191,7 +193,7 @@ public sealed class ClusterClient : IAsyncDisposable
     public Task ConnectAsync(CancellationToken cancel = default) => _driver.ConnectAsync(cancel);
 
     /// <summary>Returns the object for a conference. The same name always returns the same object.</summary>
-    /// <param name="name">1 to 64 characters, no control characters; compared byte by byte.</param>
+    /// <param name="name">1 to 64 characters, no control characters. The server normalizes the name, but this method returns a separate object for each spelling.</param>
     public ClientConference Conference(string name)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
@@ -280,9 +282,7 @@ public sealed class ClusterClient : IAsyncDisposable
         _commands.SetDataAsync(room, type, data, cancel);
 
     /// <summary>
-    /// Makes the user a member of a room and subscribes to it, starting at the user's first join. A public room that
-    /// does not exist is created. Joining again is harmless, but a restarted program then receives everything since
-    /// that first join; <see cref="JoinNewestAsync"/> avoids this.
+    /// Makes the user a member of a room and subscribes to it. The stream starts at the item with which the user became a member. A public room that does not exist is created. Joining again is harmless, but a restarted program then receives all items since that original join; <see cref="JoinNewestAsync"/> avoids this.
     /// </summary>
     /// <param name="room">The room.</param>
     /// <param name="cancel">Stops only the wait.</param>
@@ -296,7 +296,7 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Works like <see cref="JoinAsync"/>, but the stream begins with the room's most recent items.</summary>
     /// <param name="room">The room.</param>
     /// <param name="newest">
-    /// The maximum number of earlier items, 0 to 500. Use 0 if you show many rooms and read the history of one.
+    /// The maximum number of earlier items, 0 to 500. Use 0 to receive only new items, for example if you join many rooms and load the history only for the room on screen.
     /// </param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The user's join, and where the stream begins.</returns>
@@ -394,7 +394,7 @@ public sealed class ClusterClient : IAsyncDisposable
         CancellationToken cancel = default
     ) => _commands.EditWithDataAsync(room, seq, text, data, cancel);
 
-    /// <summary>Replaces the text of one of the user's messages, in earlier history pages too.</summary>
+    /// <summary>Replaces the text of one of the user's messages. From then on, the history shows the new text in the original message too.</summary>
     /// <param name="room">The room.</param>
     /// <param name="seq">The sequence number of the message.</param>
     /// <param name="text">0 to 8,000 characters.</param>
@@ -589,8 +589,7 @@ public sealed class ClusterClient : IAsyncDisposable
     ) => _queries.HistoryBeforeAsync(room, before, limit, cancel);
 
     /// <summary>
-    /// Reads up to 100 of the newest messages before an item, without the other items. Servers before 0.3.0 return all
-    /// items.
+    /// Reads up to 100 of the newest messages before an item, without the other items, such as joins. Servers older than release 0.3.0 do not filter, and return items of all kinds.
     /// </summary>
     /// <inheritdoc cref="HistoryBeforeAsync" path="/*[not(self::summary)]" />
     public Task<HistoryPage> MessagesBeforeAsync(
@@ -759,12 +758,12 @@ public sealed class ClusterClient : IAsyncDisposable
     public Task TypingAsync(string room, CancellationToken cancel = default) => _activity.TypingAsync(room, cancel);
 
     /// <summary>
-    /// Limits <see cref="Typing"/> to one room, which spares the server work. Repeat it after a reconnect.
+    /// Limits the <see cref="Typing"/> event to one room, so that the server need not send the notifications of the other rooms. Call it again after a reconnect.
     /// </summary>
     /// <param name="room">The room on screen; null for none.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">
-    /// <see cref="ErrorCodes.BadCommand"/> from a server before 0.3.0.
+    /// <see cref="ErrorCodes.BadCommand"/> from a server older than release 0.3.0, which lacks this command.
     /// </exception>
     public Task FocusAsync(string? room, CancellationToken cancel = default) => _activity.FocusAsync(room, cancel);
 
@@ -797,7 +796,7 @@ public sealed class ClusterClient : IAsyncDisposable
         CancellationToken cancel = default
     ) => _activity.WatchUsersAsync(users, cancel);
 
-    // The dispatcher and the driver are constructed before the objects that handle their callbacks.
+    // The constructor needs these callbacks for the dispatcher and the driver before it has created _files and _sender. These methods read the fields only when they are called.
     private void OnConnected(string node) => _files.OnConnected(node);
 
     private Task<TimeSpan?> RenewTokenAsync(string token, CancellationToken cancel) =>

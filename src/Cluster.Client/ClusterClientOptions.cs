@@ -21,7 +21,7 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// The path that the server passed to <c>MapClusterGateway</c>, <c>/ws</c> by default. It is appended to each
-    /// host's path. A host keeps its query; hosts that the server names get the first query in <see cref="Hosts"/>.
+    /// host's path. An address in <see cref="Hosts"/> keeps its query string. An address that the server lists without a query string gets the first one that occurs in <see cref="Hosts"/>.
     /// </summary>
     public string Path { get; init; } = "/ws";
 
@@ -37,8 +37,7 @@ public sealed record ClusterClientOptions
     public Func<CancellationToken, ValueTask<string>>? AccessToken { get; init; }
 
     /// <summary>
-    /// Called before each connection attempt, for headers, cookies, certificates or a proxy. The keep-alive is set
-    /// already.
+    /// Called before each connection attempt, to set headers, cookies, certificates or a proxy. The client has already set the keep-alive options from <see cref="SilenceLimit"/>.
     /// </summary>
     public Action<ClientWebSocketOptions>? ConfigureSocket { get; init; }
 
@@ -51,7 +50,7 @@ public sealed record ClusterClientOptions
     /// <summary>
     /// The time that one host has to accept the WebSocket, and again to reply to the <c>hello</c> frame, before the
     /// next host is tried. Above zero and at most 1 day; 2 s by default. It doubles after each round over all hosts, up
-    /// to 30 s, because some links are slow.
+    /// to 30 s, so that a slow network can still connect.
     /// </summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
@@ -96,7 +95,7 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// Whether reading on another device raises <see cref="ClusterClient.ReadElsewhere"/> immediately, instead of
-    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default. Servers before 0.3.0 ignore it.
+    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default. Servers older than release 0.3.0 ignore this option.
     /// </summary>
     public bool Reads { get; init; }
 

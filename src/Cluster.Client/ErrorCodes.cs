@@ -17,18 +17,17 @@ public static class ErrorCodes
     /// <summary>The room cannot be created because it already exists.</summary>
     public const string RoomExists = "RoomExists";
 
-    /// <summary>A text has more than 8,000 characters.</summary>
+    /// <summary>A text is too long. A message may have 8,000 UTF-16 code units, a title 100 and a topic 1,000.</summary>
     public const string TextTooLong = "TextTooLong";
 
-    /// <summary>A room's name is not 1 to 64 characters without control characters.</summary>
+    /// <summary>A room's name is empty, has more than 64 user-perceived characters, or contains a control character.</summary>
     public const string BadRoomName = "BadRoomName";
 
     /// <summary>A command is unknown or lacks a field.</summary>
     public const string BadCommand = "BadCommand";
 
     /// <summary>
-    /// A command's id is below the window in which the server recognises retries. This attempt had no effect, but an
-    /// earlier one may have.
+    /// The command's id is so old that the server can no longer tell whether the command is a retry. This attempt had no effect, but an earlier one may have.
     /// </summary>
     public const string TooOld = "TooOld";
 
@@ -101,10 +100,10 @@ public static class ErrorCodes
     /// <summary>A file has no content.</summary>
     public const string FileEmpty = "FileEmpty";
 
-    /// <summary>A file transfer was incomplete several times.</summary>
+    /// <summary>Several attempts to transfer a file ended before the whole content had arrived.</summary>
     public const string FileCutOff = "FileCutOff";
 
-    /// <summary>The server's copy of a file differs from what was uploaded, until its operator repairs it.</summary>
+    /// <summary>The server's copy of a file differs from the upload. The file cannot be downloaded until the operator repairs it.</summary>
     public const string FileDamaged = "FileDamaged";
 
     /// <summary>
@@ -118,7 +117,7 @@ public static class ErrorCodes
     /// <summary>The node has reached its connection limit.</summary>
     public const string Full = "Full";
 
-    /// <summary>Another client uses this client's token. The client recovers automatically.</summary>
+    /// <summary>Another client has resumed this client's session, and has already used the command's id. This client then starts a new session automatically.</summary>
     public const string IdUsed = "IdUsed";
 
     /// <summary>Conferences: the conference has ended.</summary>
@@ -151,10 +150,10 @@ public static class ErrorCodes
     /// <summary>A streamed message cannot be edited before it has ended.</summary>
     public const string StillOpen = "StillOpen";
 
-    /// <summary>A piece of a streamed message does not follow the last one.</summary>
+    /// <summary>A piece of a streamed message is out of order: it does not continue the text that the server has.</summary>
     public const string WrongPiece = "WrongPiece";
 
-    /// <summary>The room has 256 open messages, or 200 of this user.</summary>
+    /// <summary>Too many streamed messages have not ended yet: 256 in the room, or 200 from this user.</summary>
     public const string TooManyOpen = "TooManyOpen";
 
     /// <summary>The sign-in has expired.</summary>
@@ -218,7 +217,7 @@ public static class ErrorCodes
     /// <summary>The kind of entity has no command of that name.</summary>
     public const string UnknownCommand = "UnknownCommand";
 
-    /// <summary>The data does not fit the entity's command.</summary>
+    /// <summary>The data cannot be deserialized as the entity's command.</summary>
     public const string BadData = "BadData";
 
     /// <summary>The connection has reached its limit of 100 entity subscriptions.</summary>

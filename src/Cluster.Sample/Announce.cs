@@ -9,7 +9,7 @@ namespace ActorCluster.Sample;
 /// </summary>
 internal sealed class Announce(IChatRooms rooms) : IJob
 {
-    /// <summary>No account can have this name.</summary>
+    /// <summary>The user who posts the message. No user can register this name, because it contains '@'.</summary>
     private const string Author = "announce@server";
 
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)

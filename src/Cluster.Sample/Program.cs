@@ -82,8 +82,7 @@ static WebApplication Build(string[] args)
             .ConfigureLoggers(loggers =>
             {
                 loggers.AddLoggerFactory().ClearLoggers().AddLogger<AkkaLog>();
-                // Akka's warnings describe conditions that recover automatically, and the node itself logs once that it
-                // was downed.
+                // Log only Akka's errors. Its warnings describe conditions that recover automatically, and ActorCluster itself logs when a node is downed.
                 loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel;
             })
     );

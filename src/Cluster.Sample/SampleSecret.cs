@@ -5,8 +5,7 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// The default cluster secret for nodes that share one data folder. It is created at the first start, in a file that
-/// only its owner can read.
+/// The default cluster secret for nodes that share one data folder. It is created at the first start, in a file in that folder. On Linux and macOS only the file's owner can read it. On Windows it inherits the folder's permissions.
 /// </summary>
 internal static class SampleSecret
 {
@@ -18,7 +17,7 @@ internal static class SampleSecret
     /// </summary>
     public static string ReadOrCreate(string data)
     {
-        // This value is never used. The node rejects a missing data folder, and should report only that error.
+        // Without a data folder, return a dummy secret. The node then fails to start with only the error about the folder, and no second one about a missing secret.
         if (string.IsNullOrWhiteSpace(data))
             return Guid.NewGuid().ToString("n");
         var path = Path.Combine(data, "secret");

@@ -15,6 +15,8 @@ namespace ActorCluster.Sample;
 internal sealed class SampleTelemetry
 {
     private const string EndpointKey = "OTEL_EXPORTER_OTLP_ENDPOINT";
+
+    // The setting with the bearer token that /metrics requires. Without it, /metrics is off.
     private const string SecretKey = "Metrics:Secret";
     private const int SecretCharactersMin = 16;
 

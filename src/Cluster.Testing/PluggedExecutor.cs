@@ -4,8 +4,7 @@ using Akka.Dispatch;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// An Akka executor that runs actors on the thread pool, but holds them while the <see cref="NodeFaultSwitches"/> has
-/// frozen their node. Akka creates it from <see cref="Settings"/>.
+/// An Akka executor that runs actors on the thread pool, but postpones their work while a test has frozen their node with <see cref="NodeFaultSwitches"/>. The HOCON in <see cref="Settings"/> makes it the default dispatcher's executor.
 /// </summary>
 internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)

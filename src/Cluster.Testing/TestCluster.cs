@@ -12,8 +12,7 @@ using Xunit.Abstractions;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// Runs real nodes with rooms and presence in the test process, linked over loopback and on their own SQLite file.
-/// Timings are the same as in production.
+/// Runs real nodes with rooms and presence in the test process. They are linked over loopback, and share a temporary SQLite file. Timings are the same as in production.
 /// </summary>
 /// <param name="output">Receives the nodes' log at the end.</param>
 public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
@@ -48,6 +47,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 
     internal string Folder => _folder.FullName;
 
+    /// <summary>Changes each node's timeouts and intervals.</summary>
     internal Func<NodeTimes, NodeTimes> Times { get; init; } = times => times;
 
     internal IEnumerable<TestNode> Nodes => _nodes;
@@ -129,7 +129,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 
     /// <summary>Starts a node, without waiting for it.</summary>
     /// <param name="name">
-    /// The node's name. The name of a crashed or stopped node restarts that node, without its network partitions.
+    /// The node's name. Passing the name of a crashed or stopped node restarts that node. The network partitions that were set for it no longer apply.
     /// </param>
     /// <param name="store">
     /// A PostgreSQL connection string or the path of a SQLite file; <see cref="Store"/> by default.
@@ -171,7 +171,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     public Task NotedAsync(string text) =>
         UntilAsync($"a node logs '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
 
-    /// <summary>Ends all nodes and removes their files.</summary>
+    /// <summary>Crashes all nodes, writes <see cref="Notes"/> to the test's output, and removes the nodes' files.</summary>
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);

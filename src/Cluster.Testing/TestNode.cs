@@ -19,8 +19,7 @@ using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// A node of a <see cref="TestCluster"/> across all its incarnations. When it is downed it rejoins, as in production.
-/// Network partitions remain in effect after that.
+/// A node of a <see cref="TestCluster"/> across all its incarnations. An incarnation is one run of the node, with its own host and actor system. When the node is downed, it rejoins as a new incarnation, as in production. Network partitions remain in effect after that.
 /// </summary>
 public sealed class TestNode
 {
@@ -30,6 +29,8 @@ public sealed class TestNode
     private readonly ConcurrentDictionary<TestNode, bool> _dropsTrafficTo = [];
     private volatile IHost? _host;
     private volatile ClusterNode? _node;
+
+    // The last incarnation whose host has finished starting. It differs from _node while a new one is starting.
     private volatile ClusterNode? _started;
     private volatile ActorSystem? _system;
     private volatile bool _isEnding;
@@ -82,7 +83,7 @@ public sealed class TestNode
     internal NodeState Node => Features.State;
 
     private InvalidOperationException NotStartedError =>
-        new($"{Name} has not begun: await {nameof(ServesWithAsync)} first.");
+        new($"{Name} has not started yet: await {nameof(ServesWithAsync)} first.");
 
     /// <summary>Returns a service of the current incarnation.</summary>
     public T Get<T>()
@@ -107,7 +108,8 @@ public sealed class TestNode
         await TestCluster.UntilAsync(expected, DescribeState, found => found == expected).ConfigureAwait(false);
         if (Ended.IsCompleted)
             throw new InvalidOperationException(
-                $"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_startError ?? _node?.State.End?.Reason}"
+                $"{Name} has ended with exit code {await Ended.ConfigureAwait(false)}: "
+                    + $"{_startError ?? _node?.State.End?.Reason}"
             );
 
         string DescribeState()
@@ -243,7 +245,7 @@ public sealed class TestNode
         return ThrottleAllAsync();
     }
 
-    /// <summary>Applies the partitions on all nodes concurrently, as a broken cable would.</summary>
+    /// <summary>Applies the partitions on all nodes concurrently, because a real partition affects both sides at once.</summary>
     private Task ThrottleAllAsync() => Task.WhenAll(_cluster.Nodes.Select(node => node.ThrottleAsync()));
 
     private async Task ThrottleAsync()
@@ -258,7 +260,7 @@ public sealed class TestNode
                     var address = new Address("akka", system.Name, "127.0.0.1", peer.Port);
                     var sends = Reaches(peer);
                     var receives = peer.Reaches(this);
-                    // Links that are opened later use only the last command, so the blackhole must come last.
+                    // Akka's throttle adapter applies only the last command for an address to connections that are opened later. So the blackhole, which drops the traffic, must be set last.
                     if (sends || receives)
                         await remote
                             .Transport.ManagementCommand(
@@ -302,7 +304,7 @@ public sealed class TestNode
                 (system, _) =>
                 {
                     _system = system;
-                    // The other nodes keep their partitions by port, so they must be updated if a port is reused.
+                    // The other nodes' throttle adapters remember partitions by address. If this node reuses an earlier node's port, it would inherit that node's partitions, so update all nodes.
                     return _cluster.Nodes.Any(earlier => earlier != this && earlier.Port == Port)
                         ? ThrottleAllAsync()
                         : ThrottleAsync();
@@ -320,6 +322,7 @@ public sealed class TestNode
                 throw;
             }
             _cluster.With(akka);
+            // "trttl" is Akka.Remote's throttle adapter, with which ThrottleAsync drops traffic.
             akka.AddSetup(_faults)
                 .AddHocon(
                     PluggedExecutor.Settings

@@ -8,9 +8,7 @@ namespace ActorCluster.Testing;
 /// a restart. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A port that the operating system chose and that was then released can be given to any socket, including an outgoing
-/// one. These ports are below the ephemeral ranges of Linux, macOS and Windows. Each process reserves a block of them
-/// for its lifetime, by binding the block's first port for UDP.
+/// Letting the operating system choose a port and then releasing it is not safe, because the system can give that port to any other socket, including an outgoing one. This class uses ports below the ephemeral ranges of Linux, macOS and Windows instead. Each process reserves a block of them for its lifetime, by binding the block's first port for UDP.
 /// </remarks>
 internal static class TestPorts
 {

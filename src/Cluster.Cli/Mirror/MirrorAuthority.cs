@@ -38,8 +38,7 @@ internal sealed class MirrorAuthority : IDisposable
         Issue(address, $"{address}", [s_serverAuth, s_clientAuth]);
 
     /// <summary>
-    /// Issues the HTTPS certificate for browsers. It is not a client certificate, so the node cannot use it to control
-    /// etcd or Patroni.
+    /// Issues the HTTPS certificate that the nodes present to browsers. It is not valid for client authentication, so a node cannot use it to control etcd or Patroni.
     /// </summary>
     public (string Certificate, string Key) IssueForSite(IPAddress address, string site) =>
         Issue(address, site, [s_serverAuth]);

@@ -4,8 +4,7 @@ using System.Text.RegularExpressions;
 namespace ActorCluster.Cli.Mirror;
 
 /// <summary>
-/// Generates the files for each host of a mirror: the embedded templates, filled with the host's values, and its
-/// certificates. The witness gets no passwords.
+/// Generates the files for each host of a mirror (see <see cref="MirrorPlan"/>): the embedded templates, filled with the host's values, and its certificates. The witness gets no passwords.
 /// </summary>
 /// <param name="plan">The hosts and addresses.</param>
 /// <param name="authority">Issues the hosts' certificates.</param>
@@ -30,11 +29,12 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
 
     private readonly (string Certificate, string Key) _web = authority.IssueForSite(plan.Address, plan.Site);
 
+    // The values of the templates' @name@ placeholders that are the same on all hosts.
     private readonly Dictionary<string, string> _shared = new()
     {
         ["address"] = $"{plan.Address}",
         ["site"] = plan.Site,
-        // keepalived's virtual router id, which must differ between the mirrors in one network.
+        // keepalived's virtual router id, which must differ between the mirrors in one network. It is the last byte of the virtual IP address, and must not be 0.
         ["router"] = $"{Math.Max(1, (int)plan.Address.GetAddressBytes()[^1])}",
         ["servers"] = string.Join(',', plan.Servers.Select(host => host.Address)),
         ["members"] = string.Join(',', plan.Hosts.Select(host => $"{host.Name}=https://{host.Address}:2380")),

@@ -36,7 +36,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
             .ToList();
         if (serverHosts.Count != 2)
             throw new RejectionException(
-                $"--servers names {serverHosts.Count}; a mirror has two: --servers 10.0.0.1,10.0.0.2"
+                $"--servers names {serverHosts.Count} servers, but a mirror has two: --servers 10.0.0.1,10.0.0.2"
             );
         var virtualAddress = ParseAddress("--address", address);
         var plan = new MirrorPlan(

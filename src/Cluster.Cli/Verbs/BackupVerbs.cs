@@ -13,8 +13,8 @@ internal static class BackupVerbs
 {
     private const string StaleStandbyNote =
         "The backup is of a standby that had replayed no commit lately, "
-        + "so its data may be much older than its time, and it displaces "
-        + "no other backup. If nodes ran then, check the replication.";
+        + "so its data may be much older than the backup's timestamp, and no older backup is deleted for it. "
+        + "If nodes were running at that time, check the replication.";
 
     private static readonly Argument<string> BackupsFolder = new("FOLDER")
     {
@@ -83,7 +83,7 @@ internal static class BackupVerbs
         List<SparedBackup> spared = [];
         List<string> retirementNotes = [];
         const string NextStep =
-            "The backups to keep are intact. Run it again; that also deletes what is left of the others.";
+            "The backups to keep are intact. Run it again, which also deletes the remains of the other backups.";
         await new LongOperation(parseResult, tally, NextStep) { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
@@ -91,15 +91,17 @@ internal static class BackupVerbs
                 backup = await new NewBackup(store, backups) { Files = files, Progress = tally }
                     .MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
+                // If the folder had no backups although the database records earlier ones there, warn that they have vanished.
                 if (wasEmpty && backups.All.Count() == 1 && backup.Manifest.Rows.ContainsKey(BackupFolder.Table))
                 {
                     await using var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
                     vanishedNote = await folder.VanishedWarningAsync(db, isForNode: false).ConfigureAwait(false);
                 }
 
+                // These warnings name file stores that this database must not change. If there are any, no older backup is deleted, and the exit code is 1.
                 if (backup.Manifest.Files is not null)
                     retirementNotes = await new FileInventory(files!).RetirementWarningsAsync().ConfigureAwait(false);
-                tally.Begin($"deleting the backups before {backup.Folder}, which is made");
+                tally.Begin($"deleting the backups before {backup.Folder}, which is complete");
                 if (parseResult.GetValue(Keep) is { } count && !backup.Manifest.IsStale && retirementNotes.Count == 0)
                     spared = await BackupPruning.PruneAsync(backups, count, backup, store).ConfigureAwait(false);
             })
@@ -217,7 +219,7 @@ internal static class BackupVerbs
         {
             var advice =
                 restore.Progress.Skipped == 0
-                    ? "With the restored database, check --contents finds damaged ones. "
+                    ? "To find damaged files, run check --contents on the restored database. "
                         + "To delete what was uploaded after the backup, run: actorcluster files prune"
                     : "If files were moved after the backup, run put-back with their new store too, "
                         + "or restore a later backup";
@@ -236,7 +238,7 @@ internal static class BackupVerbs
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
             await error
                 .WriteLineAsync(
-                    "the original's folder or prefix is not touched, and no erasure reaches it: "
+                    "the original cluster's folder or S3 prefix is unchanged, and erasures will not delete from it: "
                         + "delete it once no node has it in its settings and no file is missing. "
                         + "If the nodes keep it for new files, run files adopt and files prune instead"
                 )
@@ -247,8 +249,8 @@ internal static class BackupVerbs
         {
             var advice =
                 $"the application's store '{store}' keeps its old objects, "
-                + "and nothing finds those from after the backup. "
-                + "Start the nodes with an empty one, and delete the old one once no file is missing. "
+                + "and those that were uploaded after the backup cannot be found and deleted. "
+                + "Start the nodes with an empty one, and delete the old store once no file is missing. "
                 + "Then run: actorcluster files adopt. "
                 + $"If the nodes no longer have such a store, then also run: actorcluster files forget {store}";
             await error.WriteLineAsync(Output.Sanitize(advice)).ConfigureAwait(false);
@@ -297,6 +299,7 @@ internal static class BackupVerbs
             json["notAudited"] = auditError;
         if (outcome.Tally.Skipped > 0)
             json["problems"] = Output.List(outcome.Tally.Problems);
+        // If the database has lost events, look for an older backup that still has them.
         var older =
             backup.Manifest.LostEvents == 0
                 ? null
@@ -327,7 +330,7 @@ internal static class BackupVerbs
                 if (auditError is not null)
                     printer.Line($"not in the audit log: {auditError}");
                 if (leftOut.Count > 0)
-                    printer.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
+                    printer.Line($"left out, since they are not the cluster's tables: {string.Join(", ", leftOut)}");
                 foreach (var note in notes)
                     printer.Line(note);
                 printer.Problems(outcome.Tally);
@@ -359,7 +362,7 @@ internal static class BackupVerbs
     /// <summary>The information that a verb reports in addition to the backup's manifest.</summary>
     private sealed record Outcome(FileProgress Tally)
     {
-        /// <summary>The tables that were not restored, because they do not belong to this engine.</summary>
+        /// <summary>The tables in the backup that were not restored, because they are not the cluster's own.</summary>
         public IReadOnlyList<string> LeftOut { get; init; } = [];
 
         public IReadOnlyList<string> Notes { get; init; } = [];

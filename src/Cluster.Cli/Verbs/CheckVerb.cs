@@ -91,7 +91,7 @@ internal static class CheckVerb
         using var files = FileOption.Open(parseResult, store);
         var tally = LongOperation.CreateVerboseTally(parseResult);
         List<Finding> findings = [];
-        await new LongOperation(parseResult, tally, "It has changed nothing.") { HasBegun = () => false }
+        await new LongOperation(parseResult, tally, "The check has changed nothing.") { HasBegun = () => false }
             .RunAsync(async cancel =>
                 findings = await new FileInventory(files)
                     .CheckAsync(parseResult.GetValue(s_contents), tally, cancel)

@@ -11,6 +11,8 @@ namespace ActorCluster.Cli.Verbs;
 internal static class DrainVerb
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    // How long --wait keeps waiting after the time in --within has passed.
     private static readonly TimeSpan ExtraWaitTime = TimeSpan.FromMinutes(10);
 
     public static Command Create()
@@ -22,7 +24,8 @@ internal static class DrainVerb
         };
         var wait = new Option<bool>("--wait")
         {
-            Description = "Returns when the node is empty; exits with 1 if it is not, 10 minutes after --within.",
+            Description =
+                "Waits until the node is empty; exits with 1 if it still has work 10 minutes after --within ends.",
         };
         var verb = new Command("drain", "Moves a node's work to the other nodes.") { node, within, wait };
         verb.SetAction(
@@ -69,7 +72,7 @@ internal static class DrainVerb
             if ((bool?)load["drains"] != true)
                 return Outcome(false, $"{name} is not being drained any more, and has {remaining}.");
             if (Stopwatch.GetElapsedTime(startedAt) > limit)
-                return Outcome(false, $"{name} still has {remaining}; the drain goes on.");
+                return Outcome(false, $"{name} still has {remaining}; the drain continues.");
         }
     }
 

@@ -15,7 +15,7 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class ExplainVerb
 {
-    /// <summary>The maximum number of nodes if the reachability of the database or a witness is varied too.</summary>
+    /// <summary>The maximum number of nodes with <c>--stores</c> or <c>--witness</c>. These options multiply the number of cases, by also varying which nodes can reach the database or a witness.</summary>
     private const int VariedNodesMax = 6;
 
     private static readonly Option<int> Nodes = new("--nodes")
@@ -25,33 +25,40 @@ internal static class ExplainVerb
     };
     private static readonly Option<string> Resolver = new("--resolver", "--strategy")
     {
-        Description = "As Cluster:Downing:Strategy.",
+        Description = "The split-brain resolver, as in Cluster:Downing:Strategy.",
         DefaultValueFactory = _ => new DowningOptions().Strategy,
     };
     private static readonly Option<string> Minority = new("--minority")
     {
-        Description = "late or stop.",
+        Description = "For keep-majority: with late, the smaller side continues if no other does; with stop, never.",
         DefaultValueFactory = _ => new DowningOptions().Minority,
     };
     private static readonly Option<int?> Quorum = new("--quorum")
     {
-        Description = "As Cluster:Downing:QuorumSize; more than half by default.",
+        Description = "The nodes that a side needs, as in Cluster:Downing:QuorumSize; more than half by default.",
     };
     private static readonly Option<string> Referee = new("--referee")
     {
-        Description = "As Cluster:Downing:Referee; n1 by default.",
+        Description = "The node whose side survives, as in Cluster:Downing:Referee; n1 by default.",
     };
     private static readonly Option<string> Witness = new("--witness")
     {
         Description =
-            "url, tcp, file, store, an address, or none: also varies which nodes reach it. No witness is contacted.",
+            "The witness: url, tcp, file, store, an address, or none. Also varies which nodes reach it. "
+            + "No witness is contacted.",
     };
-    private static readonly Option<bool> Strict = new("--strict") { Description = "As Cluster:Downing:Strict." };
+    private static readonly Option<bool> Strict = new("--strict")
+    {
+        Description = "The losing side stops even if no other side continues, as with Cluster:Downing:Strict.",
+    };
     private static readonly Option<bool> Stores = new("--stores")
     {
         Description = "Also vary which nodes reach the database; by default, all do.",
     };
-    private static readonly Option<string> Html = new("--html") { Description = "Write a page to this file instead." };
+    private static readonly Option<string> Html = new("--html")
+    {
+        Description = "Write the result to this file as an HTML page, instead of printing it.",
+    };
 
     public static Command Create()
     {
@@ -125,6 +132,7 @@ internal static class ExplainVerb
 
     private static DowningOptions BuildOptions(ParseResult parseResult, int nodes)
     {
+        // No witness is contacted, so a kind of witness is replaced by a dummy URL that passes the validation.
         var witnesses = CommaList
             .Split(parseResult.GetValue(Witness) ?? "")
             .Where(w => w != "none")

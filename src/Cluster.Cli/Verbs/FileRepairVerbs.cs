@@ -14,24 +14,24 @@ internal static class FileRepairVerbs
 {
     private static readonly Option<bool> s_despiteEarlier = new("--despite-earlier-use")
     {
-        Description = "Prunes although the store had objects before this database used it.",
+        Description = "Prunes even if the file store already had objects before this database began to use it.",
     };
     private static readonly Option<bool> s_despiteLost = new("--despite-lost-files")
     {
-        Description = "Prunes although files are lost.",
+        Description = "Prunes even if files are lost, although an unknown object may be the only copy of one.",
     };
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description =
-            "Also replaces this file from before 0.4.0, which differs from its backup; "
-            + $"or {FilePutBack.All}. May be repeated.",
+            "Also replaces a file that differs from its backup but has no hash, "
+            + $"because it was stored before release 0.4.0. Give its id, or {FilePutBack.All}. May be repeated.",
         HelpName = "ID",
     };
     private static readonly Option<string[]> s_take = new("--take")
     {
         Description =
-            "Uses the unknown object KEY as the content of the lost file ID from before 0.4.0, "
-            + "if their lengths match. May be repeated.",
+            "Uses the unknown object KEY as the content of the lost file ID, if their lengths match. "
+            + "For files stored before release 0.4.0, which have no hash. May be repeated.",
         HelpName = "ID=KEY",
     };
     private static readonly Argument<string?> s_backups = new("FOLDER")
@@ -75,7 +75,7 @@ internal static class FileRepairVerbs
                         : null
             ),
             WithFileAction(
-                new("prune", "Deletes the objects that the database does not know.")
+                new("prune", "Deletes the objects in the file stores that the database does not know.")
                 {
                     Yes,
                     s_despiteLost,
@@ -113,7 +113,7 @@ internal static class FileRepairVerbs
             ["bytes"] = tally.Bytes,
             ["lost"] = tally.Skipped,
         };
-        return ReportRepair(parseResult, tally, json, "put back", "files are not put back.");
+        return ReportRepair(parseResult, tally, json, "put back", "files could not be put back.");
     }
 
     /// <summary>Parses the <c>--take</c> values into object keys by file id.</summary>
@@ -184,12 +184,15 @@ internal static class FileRepairVerbs
         {
             throw new RejectionException(
                 $"{giveUp.Count:N0} files would no longer be reported as lost. "
-                    + "No sound copy is deleted, and put-back can still bring them back. Confirm with --yes."
+                    + "No intact copy is deleted, and put-back can still bring them back. Confirm with --yes."
             );
         }
 
         if (tally.Files > 0)
-            tally.Note("Make a new backup: earlier ones, and a node's warning about them, still count the loss.");
+            tally.Note(
+                "Make a new backup: earlier backups, and the nodes' warnings about them, "
+                    + "still report these files as missing."
+            );
         return ReportRepair(parseResult, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
     }
 
@@ -222,6 +225,7 @@ internal static class FileRepairVerbs
         }
 
         var json = new JsonObject { ["pruned"] = tally.Files, ["left"] = tally.Skipped };
-        return ReportRepair(parseResult, tally, json, isConfirmed ? "pruned" : "to prune", "objects are left.");
+        var doneLabel = isConfirmed ? "pruned" : "to prune";
+        return ReportRepair(parseResult, tally, json, doneLabel, "objects were not deleted.");
     }
 }

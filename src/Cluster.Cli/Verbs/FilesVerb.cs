@@ -88,7 +88,7 @@ internal static class FilesVerb
     {
         if (!parseResult.GetValue(Yes))
             throw new RejectionException(
-                "this cluster would delete files that the other one may still need. Confirm with --yes."
+                "this cluster would delete files that the original cluster may still need. Confirm with --yes."
             );
         await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
         var (errors, hasFailed) = await contents.Stores.RecordAdoptionAsync().ConfigureAwait(false);
@@ -105,7 +105,7 @@ internal static class FilesVerb
     private static async Task<int> ForgetAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         var name = parseResult.GetRequiredValue(s_store).Trim();
-        // A store that has a marker but no files can be forgotten too.
+        // A store that the cluster has used, as its marker shows, can be forgotten even if it has no files.
         var markedNames = await contents.Stores.ReadMarkedNamesAsync().ConfigureAwait(false);
         var marked = markedNames.Select(store => new FileStoreUsage(store, 0, 0, 0, 0));
         var use = (await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false))
@@ -165,6 +165,7 @@ internal static class FilesVerb
             await externalStore.EnsureWritableAsync().ConfigureAwait(false);
         }
 
+        // A node without this capability runs release 0.3.0 or older.
         if (await FindNodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } olderNode)
         {
             await NoteAsync(
@@ -188,6 +189,7 @@ internal static class FilesVerb
             ["bytes"] = tally.Bytes,
             ["unread"] = tally.Skipped,
         };
+        // Of the files that are still outside the target, those that the move did not skip were uploaded during the move.
         var addedElsewhere =
             await elsewhere
                 .LongCountAsync(file => file is not { IsGivenUp: true, Store: DatabaseFileStore.StoreName }, cancel)
@@ -217,6 +219,7 @@ internal static class FilesVerb
 
     private static async Task<string?> FindNodeWithoutAsync(StoreView store, string capability)
     {
+        // ac_life has one row for each incarnation of a node. The state 'Out' means that it is no longer a member, and the column roles includes its capabilities.
         var members = await store.RowsAsync("id, name, roles", "ac_life", "WHERE state <> 'Out'").ConfigureAwait(false);
         foreach (var member in members)
         {

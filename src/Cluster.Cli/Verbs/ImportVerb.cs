@@ -9,7 +9,7 @@ using ActorCluster.Membership;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>import</c>. It shows the settings that a node would derive from other products' configuration files.
+/// The verb <c>import</c>. It shows the settings that a node would derive from the configuration files of the products CAMServer and Lobster (docs/import.md).
 /// </summary>
 internal static class ImportVerb
 {
@@ -69,7 +69,7 @@ internal static class ImportVerb
                     );
                     if (imported.HasSeveralMachines)
                         printer.Line(
-                            "These are several machines: each also needs Cluster:Store:Postgres, "
+                            "The files describe several machines: each also needs Cluster:Store:Postgres, "
                                 + "and the same Cluster:Secret."
                         );
                     warnings.ForEach(printer.Line);

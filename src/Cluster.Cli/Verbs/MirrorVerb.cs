@@ -25,19 +25,19 @@ internal static class MirrorVerb
 
     private static readonly Option<string> s_witness = new("--witness")
     {
-        Description = "The third machine.",
+        Description = "The third machine, as ADDRESS or NAME=ADDRESS. It breaks ties between the servers.",
         Required = true,
     };
 
     private static readonly Option<string> s_address = new("--address")
     {
-        Description = "A free address in the servers' network, to which clients connect.",
+        Description = "A free IP address in the servers' network, to which clients connect.",
         Required = true,
     };
 
     private static readonly Option<string> s_site = new("--site")
     {
-        Description = "The DNS name of that address, if it has one.",
+        Description = "The DNS name of --address, if it has one.",
     };
     private static readonly Option<string> s_secret = new("--secret-file")
     {

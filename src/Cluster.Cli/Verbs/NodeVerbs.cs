@@ -14,14 +14,18 @@ internal static class NodeVerbs
     public static IEnumerable<Command> Create() =>
         new[]
         {
-            ViewVerb("nodes", "Shows nodes with mode, health and load; controllers; moves."),
+            ViewVerb("nodes", "Shows each node's mode, health and load, the controllers, and the moves between nodes."),
             ViewVerb(
                 "usage",
                 "Shows each node's version, clients, messages, latency, CPU, memory and disk; "
                     + "the databases; the last backup."
             ),
             Tasks(),
-            ViewVerb("rooms", "Shows where rooms are, since when, where they were, and why.", PagingParameters()),
+            ViewVerb(
+                "rooms",
+                "Shows on which node each room runs, since when, where it ran before, and why it moved.",
+                PagingParameters()
+            ),
             ViewVerb(
                 "conferences",
                 "Shows where the audio and video of conferences are and were, with their servers, relays and links.",
@@ -40,15 +44,15 @@ internal static class NodeVerbs
             ),
             ActionVerb(
                 "switch",
-                "Moves a controller.",
+                "Moves a controller to another node.",
                 Operand("controller", isRequired: false),
                 To(),
                 Flag("--term", "The controller's term to end. Default: the current term.")
             ),
             ActionVerb(
                 "move",
-                "Moves a room with its shard, or a conference. "
-                    + "With --from STORE --to STORE: a database of the classic engine.",
+                "Moves a room with its shard, or a conference, to another node. "
+                    + "With --from STORE --to STORE it moves a database of the classic engine instead.",
                 Operand("room", isRequired: false),
                 Flag("--shard", "The shard to move, instead of a room."),
                 Flag("--conference", "The conference to move, instead of a room."),

@@ -22,7 +22,7 @@ internal static class SettingsVerb
         };
         var reset = new Command(
             "reset",
-            "Removes an operator's value, or otherwise the value that a node has supplied."
+            "Removes the value that an operator has set or, if there is none, the value that a node has supplied."
         )
         {
             keys,

@@ -20,6 +20,7 @@ internal static class StatusVerb
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
+        // ac_life has one row for each incarnation of a node. Its column place numbers the joins and downings in order.
         const string MemberColumns = """
             name, place AS inc,
             CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status,
@@ -29,7 +30,7 @@ internal static class StatusVerb
         var runningIncarnations = new HashSet<long>();
         foreach (var member in members.Select(m => m!.AsObject()))
         {
-            // If all nodes have ended, none is left to update the rows, so check whether the node is still running.
+            // If all nodes have crashed, none is left to mark their rows as down, so check whether this node is really running.
             if (
                 (string?)member["status"] != "down"
                 && !await Membership
@@ -45,6 +46,7 @@ internal static class StatusVerb
             member.Remove("id");
         }
 
+        // The column life is the id of the holder's incarnation, and token is the fencing token of its term.
         var controllers = await store
             .RowsAsync("name, node AS holder, token AS term, life", "ac_controller", "ORDER BY name")
             .ConfigureAwait(false);

@@ -43,10 +43,10 @@ internal static class UserVerb
                         if (missing == 0)
                             return;
                         printer.Line(
-                            $"It lacks {missing:N0} lost, damaged or unreadable files. "
+                            $"The export lacks {missing:N0} lost, damaged or unreadable files. "
                                 + "To see why, run: actorcluster check --contents"
                         );
-                        printer.Line("That does not list the files that were given up.");
+                        printer.Line("That check does not list the files that were given up with files give-up.");
                     });
                 return missing == 0 ? 0 : 1;
             }
@@ -105,7 +105,7 @@ internal static class UserVerb
 
             var deleted = $"{erasure["messages"]}" is var count and not "0"
                 ? $"{count} messages were deleted."
-                : "It had no messages.";
+                : "The user had no messages.";
             return new JsonObject
             {
                 ["done"] = true,
@@ -116,7 +116,7 @@ internal static class UserVerb
 
     private static async Task<string> DescribeProgressAsync(NodeClient client, JsonNode erasure)
     {
-        var progress = $"erasing: {(double?)erasure["progress"] * 100:0} %. It goes on without this command.";
+        var progress = $"erasing: {(double?)erasure["progress"] * 100:0} %. It continues if you stop this command.";
         try
         {
             var failing = (await client.GetViewAsync("tasks", []).ConfigureAwait(false))["tasks"]

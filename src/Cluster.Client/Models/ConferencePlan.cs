@@ -15,7 +15,7 @@ public sealed record ConferencePlan
     /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool Lobby { get; init; }
 
-    /// <summary>Whether only hosts and those whom they bring on stage can send.</summary>
+    /// <summary>Whether only hosts, and the participants whom they bring on stage, can send audio and video.</summary>
     public bool Webinar { get; init; }
 
     /// <summary>

@@ -18,10 +18,10 @@ public sealed record ConferenceState
     /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool Lobby { get; init; }
 
-    /// <summary>Whether only hosts and those whom they bring on stage can send.</summary>
+    /// <summary>Whether only hosts, and the participants whom they bring on stage, can send audio and video.</summary>
     public bool Webinar { get; init; }
 
-    /// <summary>In a webinar: the number of all participants, with the audience. Otherwise 0.</summary>
+    /// <summary>In a webinar: the number of all participants, including the audience. Otherwise 0.</summary>
     public int Members { get; init; }
 
     /// <summary>The media that participants may send: <c>audio</c>, <c>camera</c> and <c>screen</c>.</summary>
@@ -36,15 +36,14 @@ public sealed record ConferenceState
     /// <summary>Whether the conference has ended permanently.</summary>
     public bool Ended { get; init; }
 
-    /// <summary>Whether a host has pinned the audio and video to their current node.</summary>
+    /// <summary>Whether a host has pinned the conference's media, so that the media stay on the node that currently carries them.</summary>
     public bool Pinned { get; init; }
 
     /// <summary>The users who may admit, mute and remove others, whether or not they are present.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 
     /// <summary>
-    /// The participants, in the order in which they joined. For a webinar's audience, the list contains only this user
-    /// and the users with a raised hand.
+    /// The participants, in the order in which they joined. Of a webinar's audience, the list contains only this user and the users with a raised hand.
     /// </summary>
     public IReadOnlyList<ConferencePerson> People { get; init; } = [];
 

@@ -9,7 +9,7 @@ public sealed record OwnRoom(string Room)
     /// <summary>The display title; empty if the room has none.</summary>
     public string Title { get; init; } = "";
 
-    /// <summary>The application's type of the room; empty for none.</summary>
+    /// <summary>The type that the application has assigned to the room; empty for none.</summary>
     public string Type { get; init; } = "";
 
     /// <summary>
@@ -50,7 +50,7 @@ public sealed record OwnRoom(string Room)
 /// </param>
 public sealed record RoomMember(string User, string Role);
 
-/// <summary>A page of the user's rooms. Memberships fill the pages before invitations.</summary>
+/// <summary>A page of the user's rooms. Rooms that the user has joined are assigned to pages first, and invitations after them.</summary>
 /// <param name="Rooms">Up to 1,000, the most recently active first.</param>
 /// <param name="After">The cursor for the next page; 0 if this is the last page.</param>
 public sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long After);

@@ -9,7 +9,7 @@ public sealed class ReadPosition
     public string Room { get; init; } = "";
 
     /// <summary>
-    /// The sequence number up to which the user has read. Ignore a position that is not above the one that you know.
+    /// The sequence number up to which the user has read. If you already know this position or a later one, ignore the notification.
     /// </summary>
     public long Read { get; init; }
 

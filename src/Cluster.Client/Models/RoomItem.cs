@@ -66,7 +66,7 @@ public enum RoomItemKind
     /// </summary>
     Blocked,
 
-    /// <summary>The user was erased, and their id has lost the rights that it still had in the room.</summary>
+    /// <summary>The personal data of <see cref="RoomItem.User"/> was erased, and that user id no longer has any rights in the room.</summary>
     Erased,
 }
 
@@ -87,7 +87,7 @@ public enum RoomItemKind
 /// <param name="At">The time at which the room recorded the item, by the server's clock.</param>
 /// <param name="JoinedCount">Digests: how many joined.</param>
 /// <param name="LeftCount">Digests: how many left.</param>
-/// <param name="Members">Digests: how many members the room has after it.</param>
+/// <param name="Members">Digests: how many members the room has after these joins and leaves.</param>
 public readonly record struct RoomItem(
     long From,
     long Seq,
@@ -159,7 +159,7 @@ public readonly record struct RoomItem(
 
     /// <summary>
     /// Message, Created and Data: the application's JSON value; null for none. Edited: the message's new data; null if
-    /// it is unchanged. Items compare it by its compact JSON text.
+    /// the data is unchanged. Record equality compares the value by its compact JSON text.
     /// </summary>
     public JsonElement? Data
     {
@@ -177,8 +177,7 @@ public readonly record struct RoomItem(
 public sealed record RoomItems(string Room, IReadOnlyList<RoomItem> Items);
 
 /// <summary>
-/// The stream of a room ended without a <see cref="ClusterClient.LeaveAsync"/> of this client. The room's cursor is
-/// forgotten.
+/// The stream of a room ended although this client did not call <see cref="ClusterClient.LeaveAsync"/>. The client forgets its position in that stream.
 /// </summary>
 /// <param name="Room">The room.</param>
 /// <param name="Code">The reason as an error code, usually <see cref="ErrorCodes.NotInRoom"/>.</param>
@@ -192,11 +191,11 @@ public sealed record RoomEnded(string Room, string Code, string Message);
 /// <param name="Room">The room.</param>
 /// <param name="After">
 /// Items between the last delivered item and this sequence number were skipped;
-/// <see cref="ClusterClient.HistoryAsync"/> returns them.
+/// <see cref="ClusterClient.HistoryAsync"/> returns those that have not expired.
 /// </param>
 public sealed record RoomSkipped(string Room, long After);
 
-/// <summary>A room no longer has its newest items.</summary>
+/// <summary>The server's database has lost a room's newest items, after a restore or a database fail-over.</summary>
 /// <param name="Room">The room.</param>
 /// <param name="After">
 /// The sequence number of the last item that still exists. Edits and deletions after it are undone too, so read earlier

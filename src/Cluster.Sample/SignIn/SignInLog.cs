@@ -6,7 +6,8 @@ internal static partial class SignInLog
     [LoggerMessage(
         1,
         LogLevel.Information,
-        "There is no admin yet. Make an account at {Page} with the one-time code {Code}, and it will be one."
+        "There is no admin yet. To become one, create an account at {Page} with the one-time code {Code}, "
+            + "or sign in there with that code."
     )]
     public static partial void NoAdmin(this ILogger log, string page, string code);
 
@@ -32,7 +33,7 @@ internal static partial class SignInLog
     [LoggerMessage(
         5,
         LogLevel.Warning,
-        "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin makes no admin. "
+        "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin cannot make this user an admin. "
             + "If the provider sends it only for a certain scope, add that to SignIn:Oidc:Scopes."
     )]
     public static partial void NoAdminClaim(this ILogger log, string provider, string claim, string user);

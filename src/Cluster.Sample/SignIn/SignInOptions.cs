@@ -60,7 +60,7 @@ internal sealed class SignInOptions
     /// <summary>Applies one setting. Returns null if it is valid, and otherwise a hint on how to fix it.</summary>
     private string? Apply(string key, string value)
     {
-        // An entry of an array counts as one more value of its list.
+        // The entries of a configuration array have keys such as Oidc:Scopes:0. Remove the index, so that each entry is applied like a value of the setting itself.
         switch (key.ToUpperInvariant().TrimEnd("0123456789:".ToCharArray()))
         {
             case "ACCOUNTS":
@@ -115,7 +115,7 @@ internal sealed class SignInOptions
                     ? "give HEADER=VALUE, for example X-Forwarded-Groups=chat-admins"
                     : null;
             default:
-                return "there is no such setting; docs/sample.md lists those of sign-in";
+                return "there is no such setting; docs/sample.md lists the sign-in settings";
         }
     }
 }

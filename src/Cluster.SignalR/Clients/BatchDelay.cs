@@ -7,17 +7,21 @@ namespace ActorCluster.SignalR;
 /// <remarks>Not thread-safe, except for reading <see cref="Current"/>.</remarks>
 internal sealed class BatchDelay(TimeSpan maxDelay)
 {
-    // Rates in messages per second and core.
+    // In messages per second per CPU core. There is no delay up to QuietRate, and the maximum delay from BusyRate on.
     private const double QuietRate = 500;
     private const double BusyRate = 2_000;
 
+    // The period over which the rate is measured.
     private static readonly TimeSpan s_window = TimeSpan.FromMilliseconds(100);
+
+    // A gap between two messages that is longer than this ends a burst.
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(80);
 
     private TimeSpan _windowStart;
     private TimeSpan _lastMessageAt;
     private int _messages;
 
+    /// <summary>The delay for the most recently measured rate.</summary>
     public TimeSpan Current { get; private set; }
 
     /// <summary>

@@ -12,6 +12,8 @@ namespace ActorCluster.SignalR;
 internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider time) : IFlushable
 {
     private const int BatchBytes = 16 * 1024;
+
+    // An empty queue that has grown beyond this many slots is trimmed.
     private const int RetainedCapacity = 256;
 
     private static readonly TimeSpan s_backpressureTimeout = TimeSpan.FromMilliseconds(500);
@@ -31,6 +33,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
     private long _queued;
     private long _taken;
     private long _written;
+
+    // Whether the client has exceeded the backpressure timeout and has not caught up yet.
     private volatile bool _isLagging;
     private bool _isFlushDue;
     private bool _isWriting;
@@ -123,7 +127,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         if (!closeSent.IsCompletedSuccessfully)
             connection.Features.Get<IConnectionLifetimeFeature>()?.Abort();
-        // After an abort, SignalR adds a close message of its own that forbids reconnecting.
+        // Abort() would make SignalR send a close message of its own, which forbids reconnecting. So a client that may reconnect is closed with RequestClose() instead.
         if (allowReconnect && connection.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime)
             lifetime.RequestClose();
         else
@@ -149,7 +153,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             }
             catch (Exception)
             {
-                // The client has missed a message. SignalR handles the failures of its own writes in the same way.
+                // The client has missed a message, so abort its connection, as SignalR does when one of its own writes fails.
                 connection.Abort();
             }
             if (rented is not null)

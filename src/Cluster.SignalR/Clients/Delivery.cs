@@ -10,13 +10,14 @@ internal sealed class Delivery(ClientQueue? caller)
     private const int BackpressureThresholdBytes = 64 * 1024;
 
     private List<ClientQueue>? _toFlush;
+
+    // The recipient's queue with the smallest backlog.
     private ClientQueue? _fastest;
     private bool _isForCaller;
 
     /// <summary>Registers a recipient's queue.</summary>
     /// <returns>
-    /// True if the sender will flush this queue. It always flushes the calling client's queue, and on a quiet node all
-    /// queues.
+    /// True if the sender will flush this queue. The sender always flushes the calling client's queue. It flushes all other queues too if <paramref name="isQuiet"/> is true, which means that the node's message rate is too low for batching.
     /// </returns>
     public bool ClaimFlush(ClientQueue queue, bool isQuiet)
     {

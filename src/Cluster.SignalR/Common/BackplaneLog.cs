@@ -23,7 +23,8 @@ internal static partial class BackplaneLog
     [LoggerMessage(
         4004,
         LogLevel.Warning,
-        "Messages from node {Node} were lost. All {Count} SignalR connections of this node are closed."
+        "Messages from node {Node} were lost. All {Count} SignalR connections of this node are closed, "
+            + "so that their clients reconnect."
     )]
     public static partial void MessagesMissed(this ILogger log, Exception? cause, string node, int count);
 
@@ -37,7 +38,7 @@ internal static partial class BackplaneLog
     [LoggerMessage(
         4006,
         LogLevel.Warning,
-        "Connection {Connection} is closed: a node has sent it a message, but lacks its hub protocol '{Protocol}'. "
+        "Connection {Connection} is closed: the node that sent it a message lacks its hub protocol '{Protocol}'. "
             + "Add the same protocols on all nodes."
     )]
     public static partial void ProtocolMissing(this ILogger log, string connection, string protocol);

@@ -9,12 +9,14 @@ internal interface IFlushable
 
 /// <summary>Flushes buffered output on the thread pool, one pass at a time. Thread-safe.</summary>
 /// <remarks>
-/// A pass is queued after all other pending work, so an idle node writes immediately, and a busy node writes batches.
+/// A pass goes to the end of the thread pool's global queue. On an idle node it therefore runs immediately. On a busy node more output accumulates first, and is written as a batch.
 /// </remarks>
 /// <param name="delay">Returns the additional time to collect output before the next pass.</param>
 internal sealed class Flusher(Func<TimeSpan> delay) : IThreadPoolWorkItem
 {
     private readonly Lock _lock = new();
+
+    // Add fills _due while a pass works through _spare. Each pass swaps the two lists.
     private List<IFlushable> _due = [];
     private List<IFlushable> _spare = [];
     private bool _isScheduled;

@@ -202,8 +202,7 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
     }
 
     /// <summary>
-    /// Removes the calling connection if it was aborted. SignalR may abort a connection on two threads, and then runs
-    /// <c>OnDisconnectedAsync</c> before the abort's callbacks have finished.
+    /// Removes the calling connection if it was aborted. Normally a callback on <c>ConnectionAborted</c> removes it. But if two threads abort a connection, SignalR may run the hub's <c>OnDisconnectedAsync</c> before that callback has finished, and the hub would still find the connection in <see cref="IHubDirectory{THub}"/>.
     /// </summary>
     public void RemoveCallerIfAborted()
     {
@@ -230,8 +229,7 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
             published = _backplane.IsLeaving
                 ? throw new InvalidOperationException(Readiness.Stopped)
                 : Local.AddAsync(connection);
-        // SignalR aborts a connection before it calls the hub's OnDisconnectedAsync, so that method no longer finds the
-        // connection in the directory.
+        // Remove the connection as soon as it is aborted. SignalR aborts it before calling the hub's OnDisconnectedAsync, so that method no longer finds the connection in IHubDirectory.
         aborted.UnsafeRegister(_ => Remove(connection), null);
         await published.ConfigureAwait(false);
     }

@@ -7,6 +7,7 @@ namespace ActorCluster.SignalR;
 /// </summary>
 internal sealed class Inbox
 {
+    // A buffer up to this size is never shrunk.
     private const int RetainedBytes = 4 * Frame.DataBytesMax;
 
     private byte[] _buffer = [];

@@ -5,17 +5,18 @@ namespace ActorCluster.SignalR;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Not thread-safe. The receiver reports a gap, and the sender then resends everything that is unacknowledged.
+/// Not thread-safe. The stream is a sequence of entries, each of which is one encoded <see cref="Notice"/>. If a frame is lost, the receiver reports the gap, and the sender resends everything that is unacknowledged.
 /// </para>
 /// <para>
-/// A node routes by its copy of the peer's connections only while it holds a lease. A lease starts at the time of a
-/// ping that the peer has echoed, once everything that the peer had written before the echo is applied. Without a
-/// lease, the node sends the peer every message. A node that changes its connections therefore waits for the peer's
-/// acknowledgement, or until the peer's lease must have expired.
+/// Each node has a copy of the peer's connections, and uses it to skip the messages for which the peer has no recipient. It may trust that copy only while it holds a lease. Without a lease, it sends the peer every message.
+/// </para>
+/// <para>
+/// Every frame carries a timestamp, the ping, and echoes the last ping received. A node gets a lease when the peer has echoed one of its pings, and it has applied everything that the peer wrote before that echo. The lease lasts for <see cref="Lease"/> from the time of the ping. So when a node changes its own connections, it waits until the peer has acknowledged the change, or until the peer's lease must have expired. Either way, the peer no longer routes by an outdated copy.
 /// </para>
 /// </remarks>
 internal sealed class Link(long self, long peer)
 {
+    /// <summary>The number of sent but unacknowledged bytes at which the link stops sending data.</summary>
     public const int WindowBytes = 1 << 20;
 
     public static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
@@ -25,17 +26,28 @@ internal sealed class Link(long self, long peer)
     private readonly Outbox _out = new();
     private readonly Inbox _in = new();
     private readonly Waiters _waiters = new();
+
+    // The last ping that this node has sent, and the highest one that it has received.
     private long _ping;
     private long _peerPing;
+
+    // The value of _ping when this node last began to resend.
     private long _resentAtPing;
     private long _acknowledgedToPeer;
     private bool _hasGap;
     private bool _isFrameDue = true;
+
+    // When the last frame from the peer arrived.
     private TimeSpan _lastFrameAt = s_never;
+
+    // When this node sent the last ping that the peer has echoed.
     private TimeSpan _echoedAt = s_never;
     private TimeSpan _leaseStart = s_never;
+
+    // A lease that starts at the time From, but is granted only once the peer's stream has arrived up to End.
     private (long End, TimeSpan From)? _pendingLease;
 
+    /// <summary>The number of written bytes that the peer has not acknowledged.</summary>
     public long Backlog => _out.End - _out.Acknowledged;
 
     /// <summary>Whether written entries are dropped, which lasts until <see cref="Resume"/>.</summary>
@@ -62,13 +74,14 @@ internal sealed class Link(long self, long peer)
 
     /// <summary>
     /// Completes when the peer has applied the entry that was just written, or can no longer hold a lease from before
-    /// that entry.
+    /// that entry. A suspended link has dropped the entry, so it waits for a position that only the restarted stream reaches.
     /// </summary>
     public Task WaitUntilAppliedAsync(TimeSpan now) =>
         now - _lastFrameAt >= Lease
             ? Task.CompletedTask
             : _waiters.Add(IsSuspended ? _out.End + 1 : _out.End, _lastFrameAt + Lease);
 
+    /// <summary>Discards the backlog, and all entries that are written until <see cref="Resume"/>.</summary>
     public void Suspend()
     {
         IsSuspended = true;
@@ -134,7 +147,7 @@ internal sealed class Link(long self, long peer)
     {
         _out.Acknowledge(frame.Received);
         _waiters.Release(frame.Received);
-        // A gap that the peer saw before the last resend is already being repaired.
+        // If the echoed ping is not later than the last resend, the peer saw this gap before the resent bytes could arrive. Do not resend again.
         if (!frame.HasGap || frame.Echo <= _resentAtPing)
             return;
         _out.Rewind();
@@ -142,8 +155,7 @@ internal sealed class Link(long self, long peer)
     }
 
     /// <summary>
-    /// Renews the lease once the stream has arrived up to the end that a frame announced. A busy peer has always
-    /// written more than it has sent, so one pending renewal is kept until the stream reaches it.
+    /// Renews the lease once the peer's stream has arrived up to the end that a frame announced. A busy peer announces a later end with every frame, which the received bytes might never reach. So a pending renewal is not replaced by a later one that is still out of reach.
     /// </summary>
     private void RenewLease(Frame frame, bool isRestart)
     {

@@ -17,8 +17,10 @@ internal sealed class Outbox
     /// <summary>The position at which the current stream begins.</summary>
     public long Start { get; private set; }
 
+    /// <summary>The position up to which the receiver has acknowledged the stream.</summary>
     public long Acknowledged { get; private set; }
 
+    /// <summary>The position of the next byte to send.</summary>
     public long Sent { get; private set; }
 
     /// <summary>The position after the last written byte.</summary>
@@ -64,7 +66,7 @@ internal sealed class Outbox
         _firstSegmentAt = Acknowledged = Sent = End;
     }
 
-    /// <summary>Starts a new stream after all positions of the previous one.</summary>
+    /// <summary>Starts a new stream one position after the end of the previous one. The higher <see cref="Start"/> shows the receiver that bytes were discarded.</summary>
     public void Restart()
     {
         Start = ++End;

@@ -48,6 +48,11 @@ internal sealed class Backplane
     /// <summary>Whether an actor system has started to run this backplane.</summary>
     public bool IsAttached { get; set; }
 
+    /// <summary>Adds another node, and sends it a snapshot of this node's connections.</summary>
+    /// <param name="self">This node's Akka.Cluster uid.</param>
+    /// <param name="uid">The other node's Akka.Cluster uid.</param>
+    /// <param name="name">The other node's address, for log and error messages.</param>
+    /// <param name="send">Sends a frame to the other node.</param>
     public void AddPeer(long self, long uid, string name, Action<Frame> send)
     {
         lock (Node.Gate)
@@ -96,11 +101,13 @@ internal sealed class Backplane
             var now = Node.Now;
             if (peer.Link.Receive(frame, now))
             {
+                // The peer has dropped entries and restarted its stream, which begins with a new snapshot.
                 peer.Table.Clear();
                 OnMessagesLost(peer, cause: null);
             }
             if (peer.Link.IsSuspended && peer.Link.IsResponsive(now))
             {
+                // The peer responds again after this node has dropped its backlog, so restart the stream to it.
                 Calls.Fail(peer);
                 peer.Link.Resume();
                 Mesh.SendSnapshot(peer, Local.Table);
@@ -136,7 +143,7 @@ internal sealed class Backplane
     {
         await CloseClientsAsync().ConfigureAwait(false);
         Task acknowledged;
-        // Publishing any entry makes the peers acknowledge immediately, and this entry has no effect.
+        // Publishing makes the peers acknowledge immediately, and their acknowledgements cover all earlier messages. Cancelling a call that does not exist has no other effect.
         lock (Node.Gate)
             acknowledged = Mesh.PublishAsync(new Notice.Cancel(""));
         await acknowledged.WaitAsync(s_drainTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -176,6 +183,7 @@ internal sealed class Backplane
         try
         {
             var notice = NoticeReader.Decode(entry);
+            // If both nodes served clients before they discovered each other, neither sent its messages to the other.
             if (notice is Notice.Serving && peer.IsLatecomer)
                 OnMessagesLost(peer, cause: null);
             else if (notice is not null)

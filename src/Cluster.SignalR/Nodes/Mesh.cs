@@ -36,10 +36,11 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         FlushSoon();
     }
 
+    /// <summary>Queues a notice for one peer, without waiting for it to arrive.</summary>
     public void Post(Peer peer, Notice notice) => Write(peer, _writer.Encode(notice), node.Now);
 
     /// <summary>
-    /// Publishes a change in this node's table to all nodes. Completes when each of them routes accordingly.
+    /// Publishes a change of this node's connections to all other nodes. Completes when each of them has applied it, or has stopped routing by its copy of the connections (see <see cref="Link"/>).
     /// </summary>
     public Task PublishAsync(Notice change)
     {
@@ -94,7 +95,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
             return;
         throw new IOException(
             "The message was sent to nobody: "
-                + $"more than {node.Options.MaxNodeBacklogBytes} bytes wait for node {peer.Name}. "
+                + $"more than {node.Options.MaxNodeBacklogBytes} bytes are already queued for node {peer.Name}. "
                 + $"Await each send, or raise {nameof(ClusterBackplaneOptions.MaxNodeBacklogBytes)}."
         );
     }

@@ -61,7 +61,7 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
         else if (Payload.Find(queue.ProtocolName, invoke.Payloads) is not { } payload)
         {
             var failure =
-                $"The client uses the hub protocol '{queue.ProtocolName}', which this node lacks. "
+                $"The client uses the hub protocol '{queue.ProtocolName}', which the calling node lacks. "
                 + "Add the same protocols on all nodes.";
             Post(caller, new Notice.Reply(invoke.Call, Failure: failure));
         }

@@ -11,12 +11,12 @@ internal sealed record Peer(long Uid, string Name, Link Link, NodeTable Table, A
     /// <summary>Whether this node was already serving clients when it discovered the peer.</summary>
     public bool IsLatecomer { get; init; }
 
-    /// <summary>The part of the link's backlog that may be a snapshot, and does not count against the limit.</summary>
+    /// <summary>The number of bytes in the link's backlog that may belong to the snapshot of this node's connections. They do not count against <see cref="ClusterBackplaneOptions.MaxNodeBacklogBytes"/>.</summary>
     public long SnapshotBytes { get; set; }
 
     /// <summary>
     /// Returns whether the peer may have a connection of the target. This is always true without a lease (see
-    /// <see cref="SignalR.Link"/>), because the copy may then be incomplete.
+    /// <see cref="SignalR.Link"/>), because <see cref="Table"/> may then be outdated.
     /// </summary>
     public bool MayHave(in Target target, TimeSpan now) =>
         !Link.HasLease(now) || Table[target.Hub].Select(target, found: null);

@@ -24,6 +24,7 @@ internal sealed class Readiness(NodeContext node)
     /// </summary>
     public void SetNotReadyReason(string reason) => _notReadyReason = reason;
 
+    /// <summary>Marks the node as ready, which releases the waiting calls.</summary>
     public void Open() => _decided.TrySetResult();
 
     public void Stop()
@@ -32,6 +33,7 @@ internal sealed class Readiness(NodeContext node)
         _decided.TrySetResult();
     }
 
+    /// <summary>Waits until the node is ready, for at most <see cref="ClusterBackplaneOptions.Timeout"/>.</summary>
     /// <exception cref="InvalidOperationException">The node has not joined in time, or has left.</exception>
     public ValueTask WaitAsync(CancellationToken cancel)
     {

@@ -32,6 +32,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
 
     private long Uid => _cluster.SelfUniqueAddress.Uid;
 
+    /// <summary>The members for which no probe has shown yet whether they run a backplane.</summary>
     private IEnumerable<long> Unanswered =>
         _members.Keys.Where(uid => !_peers.Contains(uid) && !_withoutBackplane.Contains(uid));
 
@@ -55,7 +56,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 backplane.Tick();
                 Probe(++_ticks % ProbeAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : Unanswered);
                 break;
-            // The first probe has found the member's system guardian. The second one looks for its backplane.
+            // A probe has two steps. The first, whose id is the member's uid as a string, has found the member's system guardian. The second, whose id is the uid as a number, looks for its backplane.
             case ActorIdentity { MessageId: string uidText, Subject: { } guardian }:
                 Context
                     .ActorSelection(guardian.Path / Name)
@@ -73,8 +74,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 else
                     RemoveMember(member.UniqueAddress.Uid);
                 break;
-            // One gossip round raises several events, and this node's own event may precede those of members that it
-            // must wait for.
+            // One gossip round raises several events, and this node's own MemberUp may come before the events of other members. Acting on single events could make this node ready before it knows those members, so request the whole state.
             case ClusterEvent.IMemberEvent:
                 _cluster.SendCurrentClusterState(Self);
                 break;
@@ -107,8 +107,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     }
 
     /// <summary>
-    /// Probes members for a backplane. Akka.Remote itself replies "no such actor" for a node that it cannot reach, so
-    /// the first probe asks for an actor that always exists.
+    /// Probes members for a backplane. Akka.Remote replies "no such actor" for a node that it cannot reach, which would look like a node without a backplane. So the first step asks for the system guardian, which always exists.
     /// </summary>
     private void Probe(IEnumerable<long> members)
     {
@@ -119,7 +118,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     }
 
     /// <summary>
-    /// Adds a member as a peer. A node that is not yet known as a member is ignored; it sends again on its next tick.
+    /// Adds a member as a peer. A node that is not yet known as a member is ignored, because it sends another frame on its next tick.
     /// </summary>
     private void AddPeer(long uid, IActorRef actor)
     {

@@ -5,6 +5,7 @@ namespace ActorCluster.SignalR;
 /// </summary>
 internal sealed class Connection(long hub, string id, string? user, ClientQueue? queue = null)
 {
+    /// <summary>The hub's key; see <see cref="HubKey{THub}"/>.</summary>
     public long Hub { get; } = hub;
 
     public string Id { get; } = id;

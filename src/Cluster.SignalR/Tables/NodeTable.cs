@@ -23,6 +23,7 @@ internal sealed class NodeTable(Watchers watchers)
         }
     }
 
+    /// <summary>Removes all connections, and reports them to the watchers as having left.</summary>
     public void Clear()
     {
         foreach (var (hub, table) in _hubs)

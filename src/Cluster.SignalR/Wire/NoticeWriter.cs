@@ -30,6 +30,7 @@ internal enum NoticeKind : byte
 /// </remarks>
 internal sealed class NoticeWriter
 {
+    // A buffer that has grown beyond this size is replaced before the next notice.
     private const int RetainedBytes = 64 * 1024;
 
     private ArrayBufferWriter<byte> _buffer = new();

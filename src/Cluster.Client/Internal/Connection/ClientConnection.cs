@@ -23,6 +23,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
 
     private readonly ClientWebSocket _socket = new();
     private readonly Lock _gate = new();
+
+    // Enqueue adds to _queued while the send loop works through _sending. TakeQueued swaps the two lists.
     private List<byte[]> _queued = [];
     private List<byte[]> _sending = [];
     private bool _isSending;
@@ -163,8 +165,7 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     }
 
     /// <summary>
-    /// Passes the token as a subprotocol, because a browser cannot set WebSocket headers. The server then reports a
-    /// rejected sign-in in a frame.
+    /// Passes the token as a subprotocol, because a browser cannot set WebSocket headers. A browser cannot read the HTTP status of the upgrade either, so the server reports a rejected sign-in in a frame.
     /// </summary>
     private void PrepareInBrowser(string accessToken)
     {

@@ -26,10 +26,14 @@ internal sealed class ClientDriver : IAsyncDisposable
     // The effects of calls from outside the receive loop: commands, subscriptions and timers. Guarded by _gate.
     private readonly List<ClientEffect> _callerEffects = [];
     private readonly CancellationTokenSource _stopping = new();
+
+    // Completes at the server's first welcome frame, or fails if the client ends before that.
     private readonly TaskCompletionSource _welcomed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly long _started;
     private readonly CancellationToken _stop;
     private ClientConnection? _connection;
+
+    // The error that ended the client; null while the client has not ended.
     private ClusterClientException? _endError;
     private Task? _running;
     private Task? _disposing;
@@ -393,6 +397,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
     }
 
+    /// <summary>Runs every second, and aborts the connection if the session finds that the node has stopped replying.</summary>
     private void Tick(ClientConnection connection)
     {
         lock (_gate)

@@ -26,8 +26,7 @@ internal sealed class SilenceWatch : IDisposable
 
     public void Dispose() => _timer.Dispose();
 
-    // This counts checks instead of time, so that after a process pause the frames that arrived meanwhile are read
-    // before the server counts as silent.
+    // Silence is measured in checks, not in elapsed time. After a pause of this process, the elapsed time could exceed the limit although frames are waiting in the socket. Counting checks leaves time to read those frames.
     private void Check()
     {
         var reads = _connection.ReadCount;

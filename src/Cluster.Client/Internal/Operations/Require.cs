@@ -26,7 +26,10 @@ internal static class Require
         ArgumentNullException.ThrowIfNull(users);
         return users.Count is >= 1 and <= ListMax
             ? users
-            : throw new ArgumentException($"{users.Count} users; ask for 1 to {ListMax} at a time.", nameof(users));
+            : throw new ArgumentException(
+                $"The list has {users.Count} users; ask for 1 to {ListMax} at a time.",
+                nameof(users)
+            );
     }
 
     public static int PageSize(int limit) =>
@@ -35,6 +38,6 @@ internal static class Require
             : throw new ArgumentOutOfRangeException(
                 nameof(limit),
                 limit,
-                $"The limit is 1 to {ListMax}; ask several times."
+                $"The limit is 1 to {ListMax}; request several pages to get more."
             );
 }

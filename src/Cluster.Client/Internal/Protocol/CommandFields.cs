@@ -36,11 +36,21 @@ internal readonly record struct CommandFields
     /// <summary>The paging cursor of a list that is sorted by name. The page starts after it.</summary>
     public string? Behind { get; init; }
     public int? Limit { get; init; }
+
+    /// <summary>For <c>join</c>: the number of earlier items with which the room's stream begins.</summary>
     public int? Newest { get; init; }
     public IReadOnlyCollection<string>? Users { get; init; }
+
+    /// <summary>The name of an uploaded file, or of an entity's command.</summary>
     public string? Name { get; init; }
+
+    /// <summary>The size of an uploaded file.</summary>
     public long? Bytes { get; init; }
+
+    /// <summary>The id of the file to download.</summary>
     public string? File { get; init; }
+
+    /// <summary>The ids of the files to attach to a message.</summary>
     public IReadOnlyList<string>? Files { get; init; }
     public ConferencePlan? Plan { get; init; }
     public string? Type { get; init; }
@@ -48,7 +58,11 @@ internal readonly record struct CommandFields
     public string? AccessToken { get; init; }
     public string? Author { get; init; }
     public DateTimeOffset? Since { get; init; }
+
+    /// <summary>The end of a search's time range, or the time at which a guest link expires.</summary>
     public DateTimeOffset? Until { get; init; }
+
+    /// <summary>For <c>members</c>: true lists the invited users instead of the members.</summary>
     public bool Invited { get; init; }
     public bool OnlyMessages { get; init; }
 

@@ -67,6 +67,7 @@ internal static class FrameListReader
         return rooms;
     }
 
+    /// <summary>Reads the messages that a search found, each with its room.</summary>
     public static List<FoundMessage> ReadFound(ref Utf8JsonReader json)
     {
         List<FoundMessage> messages = [];
@@ -172,6 +173,7 @@ internal static class FrameListReader
         }
     }
 
+    /// <summary>Reads a page of the directory of public rooms.</summary>
     public static List<ListedRoom> ReadListedRooms(ref Utf8JsonReader json)
     {
         List<ListedRoom> rooms = [];

@@ -5,6 +5,7 @@ namespace ActorCluster.Client;
 /// <summary>Reads the items of a room from a frame; unknown fields are skipped.</summary>
 internal static class RoomItemReader
 {
+    /// <summary>Appends the items of a JSON array to a list. The reader must be on the opening bracket.</summary>
     public static void Read(ref Utf8JsonReader json, List<RoomItem> items)
     {
         while (json.Read() && json.TokenType == JsonTokenType.StartObject)

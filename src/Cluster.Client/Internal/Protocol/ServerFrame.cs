@@ -4,12 +4,12 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// Parses a frame from the server and holds its fields, which are named as in the protocol (docs/client-protocol.md).
-/// One instance is reused for all frames. A field has the same meaning in every frame, so fields are read in any order,
-/// before the <c>op</c> is known. Unknown fields are skipped.
+/// One instance is reused for all frames. A field has the same name and type in almost every kind of frame, so the fields are read in any order, without first looking for <c>op</c>, which names the kind. Unknown fields are skipped.
 /// </summary>
 internal sealed class ServerFrame
 {
-    private const long ExpiryMaxMs = 100 * 365 * 86_400_000L; // A longer time would overflow a TimeSpan.
+    // About 100 years. The server's value is clamped to this, so that it cannot overflow a TimeSpan.
+    private const long ExpiryMaxMs = 100 * 365 * 86_400_000L;
 
     /// <summary>An entity's state may be as deep as the application's serializer allows.</summary>
     private static readonly JsonReaderOptions ReaderOptions = new() { MaxDepth = 1_024 };
@@ -41,6 +41,8 @@ internal sealed class ServerFrame
     public long Id { get; private set; }
     public long Seq { get; private set; }
     public IReadOnlyList<string> Users { get; private set; } = [];
+
+    /// <summary>The room's newest sequence number.</summary>
     public long Head { get; private set; }
 
     /// <summary>In a <c>grow</c> frame: the sequence number of the streamed message.</summary>
@@ -65,12 +67,17 @@ internal sealed class ServerFrame
     /// </summary>
     public long AtUnixMs { get; private set; }
 
+    /// <inheritdoc cref="HistoryPage.Begins" />
     public long Begins { get; private set; }
+
+    /// <summary>The cursor for the next page of search results; 0 on the last page.</summary>
     public long Before { get; private set; }
     public int Members { get; private set; }
     public string Code { get; private set; } = "";
     public string Message { get; private set; } = "";
     public string Reason { get; private set; } = "";
+
+    /// <summary>Whether the rejected command, or the ended subscription, may be tried again.</summary>
     public bool Retry { get; private set; }
 
     /// <summary>The delay that the server requests before a retry; negative if the frame has none.</summary>
@@ -83,11 +90,19 @@ internal sealed class ServerFrame
 
     public string Room { get; private set; } = "";
     public string User { get; private set; } = "";
+
+    /// <summary>The id that the server has assigned to this client.</summary>
     public string Client { get; private set; } = "";
+
+    /// <summary>The token for resuming the session or, in the reply to <c>guestLink</c>, the link's token.</summary>
     public string? Token { get; private set; }
     public string Node { get; private set; } = "";
+
+    /// <summary>The URL for an upload or a download.</summary>
     public string Url { get; private set; } = "";
     public bool Resumed { get; private set; }
+
+    /// <summary>Whether a history page comes from the node's cache, because the database is unavailable.</summary>
     public bool Stale { get; private set; }
     public List<ClusterServer> Hosts { get; } = [];
     public int UnansweredLimit { get; private set; }

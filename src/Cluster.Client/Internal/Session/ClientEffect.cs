@@ -65,7 +65,7 @@ internal abstract record ClientEffect
     /// <summary>Closes the socket, and then calls <see cref="ClientSession.OnLost"/> with this reason.</summary>
     public sealed record Disconnect(string Reason) : ClientEffect;
 
-    /// <summary>Ends the client, because no host accepts it.</summary>
+    /// <summary>Ends the client, because no host accepts it or the server identifies it as a different user.</summary>
     public sealed record GiveUp(string Code, string Message) : ClientEffect;
 }
 

@@ -15,7 +15,7 @@ namespace ActorCluster.Client;
 internal sealed class ClientSession
 {
     /// <summary>
-    /// A connection that breaks sooner counts as a failed attempt, so that clients back off from a failing node.
+    /// A connection that breaks within this time counts as a failed attempt, so that clients back off from a failing node.
     /// </summary>
     private static readonly TimeSpan StableConnectionTime = TimeSpan.FromSeconds(1);
     private const int SpreadMaxMs = 60_000;
@@ -45,6 +45,8 @@ internal sealed class ClientSession
 
     // The code of an error that retrying cannot fix, or empty.
     private string _fatalCode = "";
+
+    // The code of the last bye frame, which a server sends before it closes a connection.
     private string _lastByeCode = "";
     private bool _isConnectionWelcomed;
     private bool _wasLastConnectionWelcomed;
@@ -85,6 +87,7 @@ internal sealed class ClientSession
     /// <summary>The number of successful connections after the first.</summary>
     public int FailOvers { get; private set; }
 
+    /// <summary>The size of the largest frame that the server accepts. It is 64 KiB until a welcome states it.</summary>
     public int FrameBytesMax { get; private set; } = 1 << 16;
 
     /// <summary>The lifetime that the sign-in had left at the last welcome; null if it does not expire.</summary>
@@ -103,7 +106,7 @@ internal sealed class ClientSession
     /// <summary>Returns the host to try next, with the delay and the timeout for the attempt.</summary>
     public HostAttempt NextHost()
     {
-        // Only the first attempt after a lost connection is spread.
+        // The random delay that keeps a lost node's clients from reconnecting all at once applies only to the first attempt after the loss.
         var spread = _wasLastConnectionWelcomed ? _reconnectSpread : TimeSpan.Zero;
         _wasLastConnectionWelcomed = false;
         return _hosts.Next(spread);
@@ -136,6 +139,7 @@ internal sealed class ClientSession
         Node = "";
         _commands.Close();
         _rooms.Interrupt();
+        // Once the client has been connected, it retries forever, unless the server rejects the user.
         if (ClientId.Length == 0 || _fatalCode == ErrorCodes.NoUser)
             EndIfUnrecoverable(reason, effects);
     }
@@ -389,14 +393,15 @@ internal sealed class ClientSession
             effects.Add(
                 new ClientEffect.GiveUp(
                     ErrorCodes.Expired,
-                    $"The sign-in had expired in {_connectRoundsMax} rounds; supply a current one."
+                    $"The client gave up after {_connectRoundsMax} rounds over the hosts, "
+                        + "because its sign-in has expired. Supply a current access token."
                 )
             );
         else if (_hosts.Rounds >= _connectRoundsMax)
             effects.Add(
                 new ClientEffect.GiveUp(
                     ErrorCodes.Unreachable,
-                    $"No host welcomed this client in {_connectRoundsMax} rounds; "
+                    $"No host accepted this client in {_connectRoundsMax} rounds; "
                         + $"the last one, {_hosts.Current}, failed with: {reason} "
                         + "Check the addresses in Hosts, or raise ConnectRoundsMax."
                 )
@@ -448,6 +453,7 @@ internal sealed class ClientSession
 
     private void OnError(List<ClientEffect> effects)
     {
+        // An error without an id belongs to no command: the server could not parse one of this client's frames.
         if (_frame.Id == 0)
             effects.Add(
                 new ClientEffect.ReportConnectionChange(new ConnectionChange.FrameRefused(_frame.Code, _frame.Message))
@@ -460,10 +466,10 @@ internal sealed class ClientSession
         }
         else if (_frame.Code == ErrorCodes.IdUsed)
         {
-            // The command did not take effect under this id. It is resent under the next client id.
+            // Another client has resumed this session and has used the command's id, so this command did not take effect. Dropping the resume token gets a new client id, under which the command is resent.
             command.WasSent = false;
             _resumeToken = null;
-            Disconnect("Another client has the token of this one.", effects);
+            Disconnect("Another client has resumed this client's session, so a new session is started.", effects);
         }
         else if (command.Kind == CommandKind.Ping)
         {

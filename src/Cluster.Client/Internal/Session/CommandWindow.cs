@@ -2,9 +2,11 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// The send window of a session. It tracks commands from submission to reply, assigns their ids, keeps their order and
-/// retries them. A command waits in a queue without an id until the window has room, and then stays in
-/// <c>_unanswered</c>, which is sorted by id.
+/// retries them. A command waits in a queue without an id while the window is full or closed, and then stays in <c>_unanswered</c>, which is sorted by id.
 /// </summary>
+/// <remarks>
+/// The window limits how many commands may be unanswered at once. An ordered command (<see cref="PendingCommand.IsOrdered"/>) must take effect after the earlier commands to the same room.
+/// </remarks>
 internal sealed class CommandWindow(int unansweredMax)
 {
     private const int GapFillPageSize = 500;
@@ -70,8 +72,7 @@ internal sealed class CommandWindow(int unansweredMax)
     }
 
     /// <summary>
-    /// Restarts the ids after the server has issued a new client id. Writes that may have reached a server fail,
-    /// because their outcome is unknown. Reads and unsent commands are queued again and get new ids.
+    /// Restarts the command ids after the server has issued a new client id. The server can then no longer recognise a retry, so the room and entity commands that were already sent fail with an unknown outcome. All other commands are queued again and get new ids.
     /// </summary>
     public void ResetForNewClientId(List<ClientEffect> effects)
     {
@@ -98,7 +99,7 @@ internal sealed class CommandWindow(int unansweredMax)
         return _waiting.Count < waitingMax;
     }
 
-    /// <summary>Sends a command, or queues it until the client is connected and the window has room.</summary>
+    /// <summary>Sends a command, or queues it until the client is connected and the window is not full.</summary>
     public void Submit(PendingCommand command, List<ClientEffect> effects)
     {
         if (command.Kind == CommandKind.Renew)
@@ -202,8 +203,7 @@ internal sealed class CommandWindow(int unansweredMax)
 
     /// <summary>
     /// Counts one second in which commands are unanswered and the node is silent, and sends a ping after
-    /// <see cref="PingAfterTicks"/> of them. It counts calls instead of time, so that after a process pause the frames
-    /// that arrived meanwhile are read before the node counts as silent.
+    /// <see cref="PingAfterTicks"/> such seconds. It counts calls, not elapsed time, so that a pause of this process does not make the node seem silent while its frames are waiting in the socket.
     /// </summary>
     /// <returns>False if the ping got no reply either, and the connection must be closed.</returns>
     public bool Tick(List<ClientEffect> effects)
@@ -226,7 +226,7 @@ internal sealed class CommandWindow(int unansweredMax)
     public bool IsLeaving(string room) => _unanswered.Exists(c => c.Kind == CommandKind.Leave && c.Room == room);
 
     /// <summary>
-    /// Moves queued commands into the window while it has room, and sends those whose room is not backing off.
+    /// Moves queued commands into the window until it is full, and sends them. An ordered command to a room that is backing off is sent later, when the backoff ends.
     /// </summary>
     public void Advance(List<ClientEffect> effects)
     {

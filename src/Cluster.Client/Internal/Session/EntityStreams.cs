@@ -1,8 +1,7 @@
 namespace ActorCluster.Client;
 
 /// <summary>
-/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. As with a
-/// command, the session never completes its task; that happens outside the session's lock.
+/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. Its task fails when the server ends the subscription or the client ends. The session only returns an effect for that, and the task is completed outside the session's lock.
 /// </summary>
 internal sealed class EntitySubscription(
     CommandFields address,
@@ -85,6 +84,7 @@ internal sealed class EntityStreams(CommandWindow commands)
     {
         if (Find(ok.Id) is not { } stream)
         {
+            // The application unsubscribed before this reply arrived.
             EnqueueUnfollow(ok.Id);
             return;
         }
@@ -97,7 +97,7 @@ internal sealed class EntityStreams(CommandWindow commands)
     }
 
     /// <summary>
-    /// Delivers an event. A sequence number that is not after the cursor first rewinds the subscriber.
+    /// Delivers an event. If its sequence number was already delivered, the database has lost events, so the subscriber is first told to rewind.
     /// </summary>
     public void OnEvent(ServerFrame frame, List<ClientEffect> effects)
     {

@@ -23,6 +23,8 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     private List<Uri> _hosts = Distinct(configured);
     private int _next;
     private int _attempts;
+
+    // The number of attempts that a host rejected in time. They do not increase the timeout.
     private int _answeredAttempts;
 
     /// <summary>The host tried last; null before the first attempt.</summary>
@@ -49,8 +51,7 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     }
 
     /// <summary>
-    /// Makes the next attempt use the same host, without counting the last one. The host rejected something that the
-    /// client will not send again.
+    /// Makes the next attempt use the same host, without counting the last attempt. The session calls it when the host has rejected only the resume token, which the next attempt omits.
     /// </summary>
     public void RetrySameHost()
     {

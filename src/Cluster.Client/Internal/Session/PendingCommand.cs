@@ -55,8 +55,7 @@ internal enum CommandKind
     Unfollow,
 
     /// <summary>
-    /// A history request that fills a gap in a room's stream. It needs no retry on a new connection, because the
-    /// <c>hello</c> requests the same items.
+    /// A history request that fills a gap in a room's stream. It needs no retry on a new connection, because the <c>hello</c> frame requests all items after the last delivered one.
     /// </summary>
     Fill,
 }
@@ -102,8 +101,10 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     /// </summary>
     public int Rejections { get; set; }
 
+    /// <summary>Whether the command must take effect after the earlier commands to the same room.</summary>
     public bool IsOrdered => Kind <= CommandKind.Schedule;
 
+    /// <summary>Whether the command starts the room's stream if it succeeds.</summary>
     public bool OpensRoom => Kind is CommandKind.Create or CommandKind.Join;
 
     /// <summary>Whether the caller has stopped waiting. The command is then dropped if it is still queued.</summary>

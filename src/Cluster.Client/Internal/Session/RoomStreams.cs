@@ -2,7 +2,7 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// A session's subscriptions to rooms. It fills gaps in their streams with history requests. Those requests are dropped
-/// with their connection, because the next <c>hello</c> requests the same items.
+/// with their connection, because the <c>hello</c> frame of the next connection requests all items after each room's cursor, which is the last delivered sequence number.
 /// </summary>
 internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 {
@@ -11,6 +11,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// <summary>The active subscriptions, which the <c>hello</c> frame resumes.</summary>
     public IEnumerable<RoomSubscription> Active => _rooms.Values.Where(r => r.IsActive);
 
+    /// <summary>Discards each room's buffered items and pending gap fill when the connection ends.</summary>
     public void Interrupt()
     {
         foreach (var room in _rooms.Values)
@@ -18,8 +19,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     }
 
     /// <summary>
-    /// Drops the inactive subscriptions after the server has issued a new client id. A join with an unknown outcome
-    /// subscribes to nothing. A room with an unconfirmed leave stays subscribed until the server ends its stream.
+    /// Drops the inactive subscriptions after the server has issued a new client id, because their joins will get no reply. A room whose leave got no reply stays subscribed. If that leave did take effect, the server ends the room's stream.
     /// </summary>
     public void ResetForNewClientId()
     {
@@ -48,8 +48,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 
     public void OnLeft(string name)
     {
-        // A join that was sent after the leave may already have run before a fail-over. Its items were delivered, so
-        // the cursor must be kept.
+        // If the user has already sent another join, it may have taken effect before a fail-over, and the items after it may have been delivered. Keep the cursor in that case, so that those items are not delivered twice.
         if (!commands.IsOpening(name))
             _rooms.Remove(name);
         else if (_rooms.TryGetValue(name, out var room))
@@ -72,7 +71,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
             if (!commands.IsOpening(name))
                 return; // These are late items of a room that the user has left.
 
-            // Remember the head, so that items that precede the join's reply are fetched after that reply.
+            // These items have overtaken the reply to the join. The inactive subscription records only their highest sequence number, and they are fetched again after the reply.
             room = GetOrAdd(name);
         }
         Deliver(room, room.Accept(items), effects);
@@ -111,6 +110,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
         effects.Add(new ClientEffect.Rewind(new RoomRewound(name, after)));
     }
 
+    /// <inheritdoc cref="RoomSubscription.RecordItemTime" />
     public void RecordItemTime(string name, long seq, long atUnixMs) =>
         _rooms.GetValueOrDefault(name)?.RecordItemTime(seq, atUnixMs);
 
@@ -129,7 +129,8 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
         var ready = room.AcceptHistory(items, head);
         if (ready is null)
         {
-            room.IsFillBackingOff = true; // The reply is older than the stream, so the request is repeated.
+            // The reply's head is below an item that has already arrived, so the request is repeated after a backoff.
+            room.IsFillBackingOff = true;
             commands.SetTimer(RetryPause.After(++room.FillRetries, -1), room, effects);
             return;
         }

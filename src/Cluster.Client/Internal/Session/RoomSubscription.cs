@@ -20,8 +20,7 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     public long Cursor { get; private set; }
 
     /// <summary>
-    /// The time of the item at the cursor in Unix milliseconds, by which the server recognises that item; 0 if the time
-    /// is unknown.
+    /// The time of the item at the cursor in Unix milliseconds; 0 if it is unknown. The client sends it when it reconnects. The server can then detect that its database has lost that item, even if the sequence number has been reused.
     /// </summary>
     public long CursorAt => _lastKnownItemTime.Seq == Cursor ? _lastKnownItemTime.AtUnixMs : 0;
 
@@ -171,7 +170,8 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     {
         if (item.Seq <= Cursor || item.From > Cursor + 1)
             return false;
-        ready.Add(item with { From = Cursor + 1 }); // A digest may begin before the cursor.
+        // A digest covers a range of sequence numbers, of which the first may already have been delivered.
+        ready.Add(item with { From = Cursor + 1 });
         Cursor = item.Seq;
         return true;
     }

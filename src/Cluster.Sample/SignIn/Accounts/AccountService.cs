@@ -9,6 +9,7 @@ namespace ActorCluster.Sample.SignIn;
 /// </summary>
 internal sealed class AccountService(Accounts accounts, ProfileRepository profileRepository, Throttle throttle)
 {
+    // The limits of a password's length, in UTF-16 code units.
     private const int PasswordMin = 8;
     private const int PasswordMax = 200;
 
@@ -17,7 +18,7 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
     private static readonly Rejection s_wrongCode = new(
         Status403Forbidden,
         "WrongCode",
-        "This one-time code is not valid, or was already used. A server that has no admin yet writes it to its log."
+        "This one-time code is not valid, or was already used. A server without an admin logs the valid code."
     );
 
     private static readonly Rejection s_badPassword = new(
@@ -27,8 +28,7 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
     );
 
     /// <summary>
-    /// A dummy account with a random password. It is verified if the account does not exist, so that the response takes
-    /// equally long.
+    /// A dummy account with a random password. A sign-in to an account that does not exist is verified against this one, so that the response time does not reveal which accounts exist.
     /// </summary>
     private readonly Account _dummyAccount = new("", s_hasher.HashPassword(null!, Guid.NewGuid().ToString()), false);
 

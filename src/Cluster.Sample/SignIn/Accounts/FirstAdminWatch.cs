@@ -8,7 +8,7 @@ namespace ActorCluster.Sample.SignIn;
 /// </summary>
 internal sealed class FirstAdminWatch(Accounts accounts, TimeProvider time)
 {
-    /// <summary>The maximum age of the cached result. Once the code is used, it stays invalid permanently.</summary>
+    /// <summary>How long a result is cached.</summary>
     public static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(5);
 
     private readonly Lock _lock = new();

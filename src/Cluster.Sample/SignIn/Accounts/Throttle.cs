@@ -15,6 +15,7 @@ internal sealed class Throttle(TimeProvider time)
     /// </summary>
     public const int SourceFailuresMax = 50;
 
+    /// <summary>The maximum number of counters that are kept in memory.</summary>
     public const int CountsMax = 10_000;
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 

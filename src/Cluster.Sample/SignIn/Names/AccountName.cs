@@ -6,7 +6,7 @@ namespace ActorCluster.Sample.SignIn;
 /// <summary>Validates and normalizes account names.</summary>
 internal static class AccountName
 {
-    /// <summary>The maximum length in UTF-16 code units, which is how the cluster measures user names.</summary>
+    /// <summary>The maximum length in UTF-16 code units. A name of this length never exceeds the cluster's limit for user ids.</summary>
     public const int CharactersMax = 64;
 
     /// <summary>
@@ -44,6 +44,7 @@ internal static class AccountName
     {
         if (string.IsNullOrWhiteSpace(text))
             return ("", "Give a name.");
+        // Reject a very long text before normalizing it. The limit is generous, because composing letters and marks shortens the text.
         if (text.Length > 4 * CharactersMax)
             return ("", $"The name is too long; {CharactersMax} characters are allowed.");
         var name = UnicodeComposition.Compose(string.Concat(text.Select(Width.Normalize)));
@@ -82,7 +83,7 @@ internal static class AccountName
     private static string DescribeForbidden(Rune rune)
     {
         if (rune.Value == '@')
-            return "A name cannot have '@', so a mail address cannot be one.";
+            return "A name cannot have '@', so do not use an email address.";
         if (Rune.IsPunctuation(rune) || Rune.IsSymbol(rune))
             return $"A name cannot have '{rune}'{(rune.IsAscii ? "" : $" (U+{rune.Value:X4})")}.";
         return $"A name cannot have the character U+{rune.Value:X4}.";

@@ -96,6 +96,7 @@ internal static class UnicodeComposition
             for (var i = 0; i < letters.Length; i += 2)
             {
                 s_decompositions[letters[i + 1]] = (letters[i], mark);
+                // A line with a fourth part has the word "apart", so its letters are only decomposed.
                 if (parts.Length == 3)
                     s_compositions[(letters[i], mark)] = letters[i + 1];
             }

@@ -100,8 +100,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     private IPAddress? GetClientAddress(HttpContext context)
     {
         var address = context.Connection.RemoteIpAddress;
-        // Each proxy appends its client's address. Only entries that a trusted proxy appended are used, because anyone
-        // could have written the entries to their left.
+        // Each proxy appends its client's address to X-Forwarded-For. Walk the list from the right, and stop at the first address that is not a trusted proxy's. That is the client, which could have forged the entries further left.
         var forwardedFor = context
             .Request.Headers["X-Forwarded-For"]
             .ToString()

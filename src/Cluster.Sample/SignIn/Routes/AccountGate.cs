@@ -28,8 +28,7 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
     );
 
     /// <summary>
-    /// Returns the rejection for a request that may be forged or is not confidential, or null if the request is safe. A
-    /// page of another site can send neither JSON nor this server's origin, although the browser may add the cookie.
+    /// Returns the rejection for a request that may be forged or was sent over plain HTTP, or null if the request is safe. The browser may add the cookie to a request from another site's page. But such a page can neither send the JSON content type without this server's consent, nor set this server's origin, so both are checked.
     /// </summary>
     public static Rejection? RejectIfUnsafe(HttpRequest request)
     {
@@ -99,7 +98,7 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
         {
             rejection = lease.IsAcquired
                 ? await work()
-                : new(Status503ServiceUnavailable, "Busy", "Too many people sign in at once. Try again in a moment.");
+                : new(Status503ServiceUnavailable, "Busy", "Too many users are signing in. Try again in a moment.");
         }
         catch (Exception cause)
             when (cause is DbException or IOException or CryptographicException && !context.Response.HasStarted)

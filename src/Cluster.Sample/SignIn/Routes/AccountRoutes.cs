@@ -88,7 +88,7 @@ internal sealed class AccountRoutes(
                 return;
             }
 
-            // A node that misses this notification finds the ended session in the database.
+            // Close the session's connections on all nodes. A node that misses this notification closes them when SessionWatch next polls the database.
             _ = clients.DisconnectSessionAsync(user.Identity!.Name!, session);
         }
 

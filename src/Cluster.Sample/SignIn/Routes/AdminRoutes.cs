@@ -65,6 +65,7 @@ internal sealed class AdminRoutes(
             )
                 return Rejection.NoAccount;
             var admin = context.User.Identity!.Name!;
+            // An admin without a session comes from the proxy or from ?user=, so an account of that name is not their own.
             if (name == admin && SessionCheck.GetSessionId(context.User) is not null)
                 return new(
                     Status409Conflict,
@@ -79,6 +80,7 @@ internal sealed class AdminRoutes(
             };
             if (ApplyAction(action, account, request.Password) is { } rejection)
                 return rejection;
+            // The library keeps display names to recognise mentions, so reset that of a deleted account.
             if (
                 action == "delete"
                 && account.DisplayName.Length > 0

@@ -46,6 +46,7 @@ internal sealed class OwnAccountRoutes(
     private Task EndSessionAsync(HttpContext context) =>
         gate.PostAsync(context, request => ApplyAndRespondAsync(context, (account, session) =>
             {
+                // PostgreSQL rejects NUL in a text. With a space instead, the id simply matches no session.
                 sessions.EndOwn(account.Name, request.Session?.Replace('\0', ' '), session);
                 return Task.FromResult<Rejection?>(null);
             }));

@@ -9,22 +9,23 @@ namespace ActorCluster.Sample.SignIn;
 /// <summary>Validates the session in each request's cookie against the database.</summary>
 internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> log)
 {
+    /// <summary>The type of the claim that holds the session's id.</summary>
     public const string Claim = "sid";
 
     private const int RememberedMax = 100_000;
+
+    // The key in HttpContext.Items that marks a request whose cookie could not be validated.
     private static readonly object s_uncheckedKey = new();
 
     /// <summary>
-    /// The last known validity of each session. It is used while the database is unavailable, when admins need the
-    /// control centre most.
+    /// The last known validity of each session. It is used while the database is unavailable, so that signed-in admins can still use the control centre during an outage.
     /// </summary>
     private readonly ConcurrentDictionary<string, bool> _remembered = new(StringComparer.Ordinal);
 
     public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirstValue(Claim);
 
     /// <summary>
-    /// Responds with 503 if the request's cookie could not be validated. The pages would treat any other rejection as a
-    /// sign-out.
+    /// Responds with 503 if the request's cookie could not be validated because the database is unavailable. The pages would treat any other rejection as a sign-out. The health and status routes need no user, and are exempt.
     /// </summary>
     public static Task RejectUnchecked(HttpContext context, RequestDelegate next)
     {
@@ -44,6 +45,7 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         var user = context.Principal!;
         var name = user.Identity!.Name!;
         var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
+        // The cookies of release 0.2.0 have no session id, so one is derived from the cookie's time and user.
         var isOfEarlierRelease = GetSessionId(user) is null;
         var id = GetSessionId(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
         if (isOfEarlierRelease)
@@ -76,7 +78,7 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     }
 
     /// <summary>
-    /// Ends the session of a cookie that a new sign-in replaces. No sign-out could end it afterwards.
+    /// Ends the session of a cookie that a new sign-in replaces. The browser discards that cookie, so a later sign-out would not end its session.
     /// </summary>
     public async Task EndReplacedAsync(HttpContext context)
     {

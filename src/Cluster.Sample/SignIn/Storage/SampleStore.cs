@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>
-/// The sample's own tables in the cluster's database. The node applies their migrations with its own.
+/// The sample's own tables in the cluster's database. The node applies their migrations together with the library's.
 /// </summary>
 internal sealed class SampleStore(StoreAddress store)
 {
@@ -29,6 +29,7 @@ internal sealed class SampleStore(StoreAddress store)
     private const string CreateFirstAdminTableSql =
         "CREATE TABLE IF NOT EXISTS sample_first_admin(one INTEGER PRIMARY KEY, code TEXT NOT NULL)";
 
+    /// <summary>This table holds the Data Protection keys with which all nodes encrypt cookies.</summary>
     private const string CreateKeyTableSql =
         "CREATE TABLE IF NOT EXISTS sample_key(number BIGINT PRIMARY KEY, data TEXT NOT NULL)";
 
@@ -42,8 +43,7 @@ internal sealed class SampleStore(StoreAddress store)
     public StoreReader Reader { get; } = new(store, connectionsMax: 2);
 
     /// <summary>
-    /// Opens a dedicated connection. Only one can be open at a time. The call blocks, as ASP.NET Core's repository of
-    /// cookie keys has to.
+    /// Opens a dedicated connection. Only one can be open at a time, so the call blocks until the previous one is closed, for at most <see cref="OpenTimeout"/>.
     /// </summary>
     /// <exception cref="IOException">The database is unavailable or busy.</exception>
     public SampleConnection Open()

@@ -31,8 +31,9 @@ public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbCon
         using var scope = services.CreateScope();
         var database = scope.ServiceProvider.GetRequiredService<Accounts>().Database;
         using var transaction = database.BeginTransaction();
+        // Replicas start at the same time, so a lock makes them create the tables one after another.
         if (database.IsNpgsql())
-            database.ExecuteSqlRaw("SELECT pg_advisory_xact_lock(1)"); // Replicas start at the same time.
+            database.ExecuteSqlRaw("SELECT pg_advisory_xact_lock(1)");
         var script = database.GenerateCreateScript();
         database.ExecuteSqlRaw(
             script.Replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ").Replace(" INDEX ", " INDEX IF NOT EXISTS ")
