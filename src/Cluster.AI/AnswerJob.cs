@@ -40,7 +40,7 @@ internal sealed partial class AnswerJob(
         if (context is not [.., { IsOff: false } question] || question.Seq != seq)
             return "The question was deleted, or its author or the assistant can no longer read it.";
 
-        var prompt = Prompt.Build(assistant, context, namesAuthors: RoomName.KindOf(room) != RoomKind.Direct);
+        var prompt = Prompt.Build(assistant, context, prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct);
         var pieces = new ModelAnswer(assistant.Options.Client(services), prompt, assistant.Options).StreamAsync(
             CancellationToken.None
         );
@@ -70,7 +70,10 @@ internal sealed partial class AnswerJob(
     [LoggerMessage(2601, LogLevel.Warning, "The answer of assistant {User} in job {Job} is interrupted. {Reason}")]
     private static partial void Interrupted(ILogger log, Exception? cause, string user, Guid job, string reason);
 
-    /// <summary>Returns the messages up to the question that both the question's author and the assistant may read, oldest first.</summary>
+    /// <summary>
+    /// Returns the messages up to the question that both the question's author and the assistant may read, oldest
+    /// first.
+    /// </summary>
     private async Task<List<RoomEntry>> ReadContextAsync(
         Assistant assistant,
         string room,

@@ -7,8 +7,8 @@ namespace ActorCluster.AI;
 public sealed class AssistantOptions
 {
     /// <summary>
-    /// Resolves the model's client, once for each answer, from the services of the answer's job. The default is the registered
-    /// <see cref="IChatClient"/>.
+    /// Resolves the model's client, once for each answer, from the services of the answer's job. The default is the
+    /// registered <see cref="IChatClient"/>.
     /// </summary>
     public Func<IServiceProvider, IChatClient> Client { get; set; } =
         static services => services.GetRequiredService<IChatClient>();
@@ -25,12 +25,14 @@ public sealed class AssistantOptions
     public int ContextMessages { get; set; } = 30;
 
     /// <summary>
-    /// The maximum total length of the messages that are sent to the model, in UTF-16 code units; 32,000 by default. The question is always sent.
+    /// The maximum total length of the messages that are sent to the model, in UTF-16 code units; 32,000 by default.
+    /// The question is always sent.
     /// </summary>
     public int ContextCharacters { get; set; } = 32_000;
 
     /// <summary>
-    /// The maximum number of questions that are answered per room and minute: 1 to 10,000; 20 by default. That many may also arrive at once. Further questions are ignored.
+    /// The maximum number of questions that are answered per room and minute: 1 to 10,000; 20 by default. That many may
+    /// also arrive at once. Further questions are ignored.
     /// </summary>
     public int AnswersPerMinute { get; set; } = 20;
 
@@ -40,14 +42,18 @@ public sealed class AssistantOptions
     /// </summary>
     public int Calls { get; set; } = 3;
 
-    /// <summary>How long a call waits for the model's next update before it fails: 10 ms to 90 s; 60 s by default.</summary>
+    /// <summary>
+    /// How long a call waits for the model's next update before it fails: 10 ms to 90 s; 60 s by default.
+    /// </summary>
     public TimeSpan Silence { get; set; } = TimeSpan.FromSeconds(60);
 
     /// <summary>How long one answer may take: 10 ms to 1 hour; 10 minutes by default.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// Whether an answer without a <see cref="ChatResponseUpdate.FinishReason"/> counts as interrupted. A missing finish reason is the only sign that the connection to the model ended early. True by default; turn it off for a client that never reports a finish reason.
+    /// Whether an answer without a <see cref="ChatResponseUpdate.FinishReason"/> counts as interrupted. A missing
+    /// finish reason is the only sign that the connection to the model ended early. True by default; turn it off for a
+    /// client that never reports a finish reason.
     /// </summary>
     public bool NeedsFinishReason { get; set; } = true;
 

@@ -12,10 +12,10 @@ internal static class Prompt
     /// </summary>
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>
-    /// <param name="namesAuthors">
+    /// <param name="prefixesAuthors">
     /// Whether each text is prefixed with its author's id, because several users take part.
     /// </param>
-    public static List<ModelMessage> Build(Assistant assistant, IReadOnlyList<RoomEntry> messages, bool namesAuthors)
+    public static List<ModelMessage> Build(Assistant assistant, IReadOnlyList<RoomEntry> messages, bool prefixesAuthors)
     {
         List<ModelMessage> prompt = [];
         var characters = 0;
@@ -29,7 +29,7 @@ internal static class Prompt
                 break;
             if (message.User == assistant.User)
                 prompt.Add(new(ChatRole.Assistant, message.Text));
-            else if (namesAuthors && !message.IsSystem)
+            else if (prefixesAuthors && !message.IsSystem)
                 prompt.Add(new(ChatRole.User, $"{message.User}: {message.Text}"));
             else
                 prompt.Add(new(ChatRole.User, message.Text));

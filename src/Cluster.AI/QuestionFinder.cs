@@ -56,7 +56,8 @@ internal sealed partial class QuestionFinder(
     private static partial void RateLimited(ILogger log, string user, long seq);
 
     /// <summary>
-    /// Returns whether an entry is a plain message from a user that was not deleted. Assistants always stream their answers, so excluding streamed messages keeps them from answering each other, even across applications.
+    /// Returns whether an entry is a plain message from a user that was not deleted. Assistants always stream their
+    /// answers, so excluding streamed messages keeps them from answering each other, even across applications.
     /// </summary>
     private bool MayBeQuestion(RoomEntry entry) =>
         entry is { Kind: RoomEntryKind.Said, IsOff: false, IsSystem: false, Stream: StreamState.None, Text.Length: > 0 }
@@ -69,7 +70,7 @@ internal sealed partial class QuestionFinder(
     {
         if (RoomName.KindOf(room) == RoomKind.Direct)
             return RoomName.UsersOf(room);
-        if (!MentionParser.HasSign(message.Text))
+        if (!MentionParser.HasAtSign(message.Text))
             return [];
         return await tables.Journal.Mentions.UnreadByAsync(room, message.Seq).ConfigureAwait(false);
     }

@@ -5,7 +5,9 @@ using System.Runtime.InteropServices;
 namespace ActorCluster.Cli;
 
 /// <summary>
-/// Runs the command-line tool of the classic engine, which preceded the engine on Akka.NET. That tool is installed in the folder <c>former</c> next to this one. It runs as a separate process, so that its verbs and flags keep working unchanged.
+/// Runs the command-line tool of the classic engine, which preceded the engine on Akka.NET. That tool is installed in
+/// the folder <c>former</c> next to this one. It runs as a separate process, so that its verbs and flags keep working
+/// unchanged.
 /// </summary>
 internal static class ClassicTool
 {
@@ -24,7 +26,10 @@ internal static class ClassicTool
         ("simulate", "simulates seeded faults in virtual time."),
     ];
 
-    /// <summary>Returns whether the command line is for the classic tool. Both tools have a verb <c>move</c>, but only the classic one takes <c>--from</c>.</summary>
+    /// <summary>
+    /// Returns whether the command line is for the classic tool. Both tools have a verb <c>move</c>, but only the
+    /// classic one takes <c>--from</c>.
+    /// </summary>
     public static bool Handles(string[] args) =>
         args.Contains(Flag.Name)
         || args.FirstOrDefault(arg => arg != Output.Json.Name) switch

@@ -26,7 +26,8 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// The time that the operation gets to clean up after a signal. The process then exits even if the operation is still running, so each operation must be safe to kill at any moment.
+    /// The time that the operation gets to clean up after a signal. The process then exits even if the operation is
+    /// still running, so each operation must be safe to kill at any moment.
     /// </summary>
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(3);
 
@@ -36,7 +37,8 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     public Func<bool> HasBegun { get; init; } = static () => true;
 
     /// <summary>
-    /// Creates progress counters that print problems to standard error as they occur, except for the first few, which the final report lists.
+    /// Creates progress counters that print problems to standard error as they occur, except for the first few, which
+    /// the final report lists.
     /// </summary>
     public static FileProgress CreateVerboseTally(ParseResult parseResult) =>
         new()
@@ -48,7 +50,7 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     /// Returns whether the exception is a failure of a disk, a file store or the database, as opposed to a bug.
     /// </summary>
     public static bool IsFailure(Exception cause) =>
-        cause is BackupException or HostException || StoreUnavailableException.IsCause(cause);
+        cause is BackupException or CallFailedException || StoreUnavailableException.IsCause(cause);
 
     /// <summary>Runs the operation until it ends, or until SIGINT or SIGTERM arrives.</summary>
     /// <exception cref="UnfinishedException">

@@ -37,7 +37,8 @@ internal sealed class NodeClient(ParseResult parseResult)
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The timeout for slow requests. Switching a controller to another node waits for an operator's hook, whose timeout can be ten minutes. Erasing or exporting a user may first have to search the journal for that user.
+    /// The timeout for slow requests. Switching a controller to another node waits for an operator's hook, whose
+    /// timeout can be ten minutes. Erasing or exporting a user may first have to search the journal for that user.
     /// </summary>
     private static readonly TimeSpan SlowRequestTimeout = TimeSpan.FromMinutes(13);
 

@@ -38,7 +38,8 @@ internal sealed class Output(TextWriter writer, bool isJson)
     }
 
     /// <summary>
-    /// Prints a result. Without <c>--json</c>, each list becomes a table and each other value a line, except for the field <c>node</c>, which is omitted.
+    /// Prints a result. Without <c>--json</c>, each list becomes a table and each other value a line, except for the
+    /// field <c>node</c>, which is omitted.
     /// </summary>
     public void ShowTables(JsonObject result) => Show(result, _ =>
         {

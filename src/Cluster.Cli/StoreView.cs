@@ -7,7 +7,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Cli;
 
 /// <summary>
-/// A database that is open for reading, with the names of its tables. Callers must expect tables to be missing: an application that uses the library only to down unreachable nodes, or only for leases, creates just a few of them.
+/// A database that is open for reading, with the names of its tables. Callers must expect tables to be missing: an
+/// application that uses the library only to down unreachable nodes, or only for leases, creates just a few of them.
 /// </summary>
 internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnlySet<string> Tables)
 {

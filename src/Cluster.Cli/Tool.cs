@@ -68,7 +68,8 @@ internal static class Tool
         {
             return await ReportErrorAsync(error, unfinished.Message, unfinished.ExitCode).ConfigureAwait(false);
         }
-        catch (Exception rejection) when (rejection is RejectionException or ClusterStartException or HostException)
+        catch (Exception rejection)
+            when (rejection is RejectionException or ClusterStartException or CallFailedException)
         {
             return await ReportErrorAsync(error, rejection.Message, ExitCodes.Rejected).ConfigureAwait(false);
         }

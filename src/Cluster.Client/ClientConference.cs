@@ -122,7 +122,8 @@ public sealed class ClientConference
     }
 
     /// <summary>
-    /// Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive through <see cref="ItemsReceived"/>.
+    /// Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive through
+    /// <see cref="ItemsReceived"/>.
     /// </summary>
     public Task<ConferenceState> StateAsync(CancellationToken cancel = default) =>
         _sender.SendForResultAsync<ConferenceState>(CommandKind.State, _room, default, cancel);

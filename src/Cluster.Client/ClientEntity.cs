@@ -57,7 +57,8 @@ public sealed class ClientEntity
     /// <param name="after">The sequence number of the last event that the caller has; 0 for all events.</param>
     /// <param name="onEvent">Called with each event.</param>
     /// <param name="onRewound">
-    /// Called when the server's database has lost its newest events, after a restore or a database fail-over. Discard the events after the sequence number that the callback receives.
+    /// Called when the server's database has lost its newest events, after a restore or a database fail-over. Discard
+    /// the events after the sequence number that the callback receives.
     /// </param>
     /// <param name="cancel">Ends the subscription.</param>
     /// <exception cref="CommandRefusedException">The server has denied or ended the stream.</exception>
@@ -88,7 +89,8 @@ public sealed class ClientEntity
 /// <summary>An entity's state.</summary>
 /// <param name="State">The state, serialized with the server's <c>EntityOptions.Json</c>.</param>
 /// <param name="Seq">
-/// The sequence number of the entity's newest event, or 0 if it has none. Pass it to <see cref="ClientEntity.FollowAsync"/> to receive the later changes.
+/// The sequence number of the entity's newest event, or 0 if it has none. Pass it to
+/// <see cref="ClientEntity.FollowAsync"/> to receive the later changes.
 /// </param>
 public sealed record EntityState(JsonElement State, long Seq);
 

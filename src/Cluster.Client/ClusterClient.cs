@@ -6,7 +6,8 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// A client for the cluster's chat, conferences and entities. It fails over between nodes automatically. Across
-/// fail-overs no acknowledged command is lost, no command takes effect twice, and each room's items arrive in order and once each. An item is one entry in a room's stream, such as a message, an edit or a join.
+/// fail-overs no acknowledged command is lost, no command takes effect twice, and each room's items arrive in order and
+/// once each. An item is one entry in a room's stream, such as a message, an edit or a join.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -24,7 +25,8 @@ namespace ActorCluster.Client;
 /// addresses of the other kinds of rooms.
 /// </para>
 /// <para>
-/// The names of rooms, conferences and users are measured in user-perceived characters (grapheme clusters). All other limits in characters, such as that of a message's text, count UTF-16 code units.
+/// The names of rooms, conferences and users are measured in user-perceived characters (grapheme clusters). All other
+/// limits in characters, such as that of a message's text, count UTF-16 code units.
 /// </para>
 /// </remarks>
 public sealed class ClusterClient : IAsyncDisposable
@@ -115,7 +117,8 @@ public sealed class ClusterClient : IAsyncDisposable
     }
 
     /// <summary>
-    /// Raised when the result of <see cref="RoomsAsync"/> has changed. Also call that method after each reconnect, because changes during the disconnection are not reported.
+    /// Raised when the result of <see cref="RoomsAsync"/> has changed. Also call that method after each reconnect,
+    /// because changes during the disconnection are not reported.
     /// </summary>
     public event Action? RoomsChanged
     {
@@ -193,7 +196,10 @@ public sealed class ClusterClient : IAsyncDisposable
     public Task ConnectAsync(CancellationToken cancel = default) => _driver.ConnectAsync(cancel);
 
     /// <summary>Returns the object for a conference. The same name always returns the same object.</summary>
-    /// <param name="name">1 to 64 characters, no control characters. The server normalizes the name, but this method returns a separate object for each spelling.</param>
+    /// <param name="name">
+    /// 1 to 64 characters, no control characters. The server normalizes the name, but this method returns a separate
+    /// object for each spelling.
+    /// </param>
     public ClientConference Conference(string name)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
@@ -282,7 +288,9 @@ public sealed class ClusterClient : IAsyncDisposable
         _commands.SetDataAsync(room, type, data, cancel);
 
     /// <summary>
-    /// Makes the user a member of a room and subscribes to it. The stream starts at the item with which the user became a member. A public room that does not exist is created. Joining again is harmless, but a restarted program then receives all items since that original join; <see cref="JoinNewestAsync"/> avoids this.
+    /// Makes the user a member of a room and subscribes to it. The stream starts at the item with which the user became
+    /// a member. A public room that does not exist is created. Joining again is harmless, but a restarted program then
+    /// receives all items since that original join; <see cref="JoinNewestAsync"/> avoids this.
     /// </summary>
     /// <param name="room">The room.</param>
     /// <param name="cancel">Stops only the wait.</param>
@@ -296,7 +304,8 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Works like <see cref="JoinAsync"/>, but the stream begins with the room's most recent items.</summary>
     /// <param name="room">The room.</param>
     /// <param name="newest">
-    /// The maximum number of earlier items, 0 to 500. Use 0 to receive only new items, for example if you join many rooms and load the history only for the room on screen.
+    /// The maximum number of earlier items, 0 to 500. Use 0 to receive only new items, for example if you join many
+    /// rooms and load the history only for the room on screen.
     /// </param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The user's join, and where the stream begins.</returns>
@@ -394,7 +403,10 @@ public sealed class ClusterClient : IAsyncDisposable
         CancellationToken cancel = default
     ) => _commands.EditWithDataAsync(room, seq, text, data, cancel);
 
-    /// <summary>Replaces the text of one of the user's messages. From then on, the history shows the new text in the original message too.</summary>
+    /// <summary>
+    /// Replaces the text of one of the user's messages. From then on, the history shows the new text in the original
+    /// message too.
+    /// </summary>
     /// <param name="room">The room.</param>
     /// <param name="seq">The sequence number of the message.</param>
     /// <param name="text">0 to 8,000 characters.</param>
@@ -589,7 +601,8 @@ public sealed class ClusterClient : IAsyncDisposable
     ) => _queries.HistoryBeforeAsync(room, before, limit, cancel);
 
     /// <summary>
-    /// Reads up to 100 of the newest messages before an item, without the other items, such as joins. Servers older than release 0.3.0 do not filter, and return items of all kinds.
+    /// Reads up to 100 of the newest messages before an item, without the other items, such as joins. Servers older
+    /// than release 0.3.0 do not filter, and return items of all kinds.
     /// </summary>
     /// <inheritdoc cref="HistoryBeforeAsync" path="/*[not(self::summary)]" />
     public Task<HistoryPage> MessagesBeforeAsync(
@@ -758,7 +771,8 @@ public sealed class ClusterClient : IAsyncDisposable
     public Task TypingAsync(string room, CancellationToken cancel = default) => _activity.TypingAsync(room, cancel);
 
     /// <summary>
-    /// Limits the <see cref="Typing"/> event to one room, so that the server need not send the notifications of the other rooms. Call it again after a reconnect.
+    /// Limits the <see cref="Typing"/> event to one room, so that the server need not send the notifications of the
+    /// other rooms. Call it again after a reconnect.
     /// </summary>
     /// <param name="room">The room on screen; null for none.</param>
     /// <param name="cancel">Stops only the wait.</param>
@@ -796,7 +810,8 @@ public sealed class ClusterClient : IAsyncDisposable
         CancellationToken cancel = default
     ) => _activity.WatchUsersAsync(users, cancel);
 
-    // The constructor needs these callbacks for the dispatcher and the driver before it has created _files and _sender. These methods read the fields only when they are called.
+    // The constructor needs these callbacks for the dispatcher and the driver before it has created _files and _sender.
+    // These methods read the fields only when they are called.
     private void OnConnected(string node) => _files.OnConnected(node);
 
     private Task<TimeSpan?> RenewTokenAsync(string token, CancellationToken cancel) =>

@@ -15,7 +15,9 @@ public class ClusterClientException : Exception
 }
 
 /// <summary>
-/// The server rejected a command permanently. The command had no effect, with two exceptions: after <see cref="ErrorCodes.TooOld"/> an earlier attempt may have taken effect, and after <see cref="ErrorCodes.Faulted"/> the outcome is unknown.
+/// The server rejected a command permanently. The command had no effect, with two exceptions: after
+/// <see cref="ErrorCodes.TooOld"/> an earlier attempt may have taken effect, and after <see cref="ErrorCodes.Faulted"/>
+/// the outcome is unknown.
 /// </summary>
 public sealed class CommandRefusedException : ClusterClientException
 {

@@ -21,7 +21,8 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// The path that the server passed to <c>MapClusterGateway</c>, <c>/ws</c> by default. It is appended to each
-    /// host's path. An address in <see cref="Hosts"/> keeps its query string. An address that the server lists without a query string gets the first one that occurs in <see cref="Hosts"/>.
+    /// host's path. An address in <see cref="Hosts"/> keeps its query string. An address that the server lists without
+    /// a query string gets the first one that occurs in <see cref="Hosts"/>.
     /// </summary>
     public string Path { get; init; } = "/ws";
 
@@ -37,7 +38,8 @@ public sealed record ClusterClientOptions
     public Func<CancellationToken, ValueTask<string>>? AccessToken { get; init; }
 
     /// <summary>
-    /// Called before each connection attempt, to set headers, cookies, certificates or a proxy. The client has already set the keep-alive options from <see cref="SilenceLimit"/>.
+    /// Called before each connection attempt, to set headers, cookies, certificates or a proxy. The client has already
+    /// set the keep-alive options from <see cref="SilenceLimit"/>.
     /// </summary>
     public Action<ClientWebSocketOptions>? ConfigureSocket { get; init; }
 
@@ -95,7 +97,8 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// Whether reading on another device raises <see cref="ClusterClient.ReadElsewhere"/> immediately, instead of
-    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default. Servers older than release 0.3.0 ignore this option.
+    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default. Servers older than release 0.3.0 ignore
+    /// this option.
     /// </summary>
     public bool Reads { get; init; }
 

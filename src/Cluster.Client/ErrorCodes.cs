@@ -17,17 +17,22 @@ public static class ErrorCodes
     /// <summary>The room cannot be created because it already exists.</summary>
     public const string RoomExists = "RoomExists";
 
-    /// <summary>A text is too long. A message may have 8,000 UTF-16 code units, a title 100 and a topic 1,000.</summary>
+    /// <summary>
+    /// A text is too long. A message may have 8,000 UTF-16 code units, a title 100 and a topic 1,000.
+    /// </summary>
     public const string TextTooLong = "TextTooLong";
 
-    /// <summary>A room's name is empty, has more than 64 user-perceived characters, or contains a control character.</summary>
+    /// <summary>
+    /// A room's name is empty, has more than 64 user-perceived characters, or contains a control character.
+    /// </summary>
     public const string BadRoomName = "BadRoomName";
 
     /// <summary>A command is unknown or lacks a field.</summary>
     public const string BadCommand = "BadCommand";
 
     /// <summary>
-    /// The command's id is so old that the server can no longer tell whether the command is a retry. This attempt had no effect, but an earlier one may have.
+    /// The command's id is so old that the server can no longer tell whether the command is a retry. This attempt had
+    /// no effect, but an earlier one may have.
     /// </summary>
     public const string TooOld = "TooOld";
 
@@ -103,7 +108,10 @@ public static class ErrorCodes
     /// <summary>Several attempts to transfer a file ended before the whole content had arrived.</summary>
     public const string FileCutOff = "FileCutOff";
 
-    /// <summary>The server's copy of a file differs from the upload. The file cannot be downloaded until the operator repairs it.</summary>
+    /// <summary>
+    /// The server's copy of a file differs from the upload. The file cannot be downloaded until the operator repairs
+    /// it.
+    /// </summary>
     public const string FileDamaged = "FileDamaged";
 
     /// <summary>
@@ -117,7 +125,10 @@ public static class ErrorCodes
     /// <summary>The node has reached its connection limit.</summary>
     public const string Full = "Full";
 
-    /// <summary>Another client has resumed this client's session, and has already used the command's id. This client then starts a new session automatically.</summary>
+    /// <summary>
+    /// Another client has resumed this client's session, and has already used the command's id. This client then starts
+    /// a new session automatically.
+    /// </summary>
     public const string IdUsed = "IdUsed";
 
     /// <summary>Conferences: the conference has ended.</summary>
@@ -150,7 +161,9 @@ public static class ErrorCodes
     /// <summary>A streamed message cannot be edited before it has ended.</summary>
     public const string StillOpen = "StillOpen";
 
-    /// <summary>A piece of a streamed message is out of order: it does not continue the text that the server has.</summary>
+    /// <summary>
+    /// A piece of a streamed message is out of order: it does not continue the text that the server has.
+    /// </summary>
     public const string WrongPiece = "WrongPiece";
 
     /// <summary>Too many streamed messages have not ended yet: 256 in the room, or 200 from this user.</summary>

@@ -5,7 +5,9 @@ using Akka.Hosting.Logging;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// Forwards Akka.NET's log, except for the errors of remoting connections to a node that has gone. They add nothing to the one line that reports the downed node. Dropping them needs a logger class, because Akka.Hosting's logger ignores log filters.
+/// Forwards Akka.NET's log, except for the errors of remoting connections to a node that has gone. They add nothing to
+/// the one line that reports the downed node. Dropping them needs a logger class, because Akka.Hosting's logger ignores
+/// log filters.
 /// </summary>
 internal sealed class AkkaLog : LoggerFactoryLogger
 {

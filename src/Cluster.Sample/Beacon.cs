@@ -5,7 +5,9 @@ using ActorCluster.Controller;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// A sample controller with a side effect outside the database. Ten times a second it appends a line to a file or a named pipe, with its process id and its fencing token, a number that rises each time the controller is started on a node.
+/// A sample controller with a side effect outside the database. Ten times a second it appends a line to a file or a
+/// named pipe, with its process id and its fencing token, a number that rises each time the controller is started on a
+/// node.
 /// </summary>
 /// <remarks>
 /// It runs only if the setting <see cref="Key"/> names the file. It demonstrates that a controller runs on one node at

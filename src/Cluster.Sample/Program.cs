@@ -82,7 +82,8 @@ static WebApplication Build(string[] args)
             .ConfigureLoggers(loggers =>
             {
                 loggers.AddLoggerFactory().ClearLoggers().AddLogger<AkkaLog>();
-                // Log only Akka's errors. Its warnings describe conditions that recover automatically, and ActorCluster itself logs when a node is downed.
+                // Log only Akka's errors. Its warnings describe conditions that recover automatically, and ActorCluster
+                // itself logs when a node is downed.
                 loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel;
             })
     );

@@ -5,7 +5,8 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// The default cluster secret for nodes that share one data folder. It is created at the first start, in a file in that folder. On Linux and macOS only the file's owner can read it. On Windows it inherits the folder's permissions.
+/// The default cluster secret for nodes that share one data folder. It is created at the first start, in a file in that
+/// folder. On Linux and macOS only the file's owner can read it. On Windows it inherits the folder's permissions.
 /// </summary>
 internal static class SampleSecret
 {
@@ -15,17 +16,18 @@ internal static class SampleSecret
     /// <summary>
     /// Returns the secret in the data folder, and creates it if necessary. Blocks while the disk is full.
     /// </summary>
-    public static string ReadOrCreate(string data)
+    public static string ReadOrCreate(string dataFolder)
     {
-        // Without a data folder, return a dummy secret. The node then fails to start with only the error about the folder, and no second one about a missing secret.
-        if (string.IsNullOrWhiteSpace(data))
+        // Without a data folder, return a dummy secret. The node then fails to start with only the error about the
+        // folder, and no second one about a missing secret.
+        if (string.IsNullOrWhiteSpace(dataFolder))
             return Guid.NewGuid().ToString("n");
-        var path = Path.Combine(data, "secret");
+        var path = Path.Combine(dataFolder, "secret");
         for (var hasReported = false; ; Thread.Sleep(500))
         {
             try
             {
-                Directory.CreateDirectory(data);
+                Directory.CreateDirectory(dataFolder);
                 if (!File.Exists(path))
                     Create(path);
                 return SharedFile.ReadAllText(path);
@@ -42,7 +44,7 @@ internal static class SampleSecret
             catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
             {
                 throw new ClusterStartException(
-                    $"Cluster:Data is '{data}', but {path} cannot be written or read: {cause.Message} "
+                    $"Cluster:Data is '{dataFolder}', but {path} cannot be written or read: {cause.Message} "
                         + "Give this process write access to the folder, or name another one."
                 );
             }

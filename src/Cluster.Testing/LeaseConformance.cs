@@ -17,7 +17,8 @@ public abstract class LeaseConformance : IAsyncLifetime
     protected string LeaseName { get; } = $"lease-{Guid.NewGuid():n}";
 
     /// <summary>
-    /// The configuration of each actor system. Set a <c>heartbeat-timeout</c> of only a few seconds, because some tests wait until it has passed.
+    /// The configuration of each actor system. Set a <c>heartbeat-timeout</c> of only a few seconds, because some tests
+    /// wait until it has passed.
     /// </summary>
     protected abstract Config Config { get; }
 

@@ -4,7 +4,9 @@ using Akka.Dispatch;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// An Akka executor that runs actors on the thread pool, but postpones their work while a test has frozen their node with <see cref="NodeFaultSwitches"/>. The HOCON in <see cref="Settings"/> makes it the default dispatcher's executor.
+/// An Akka executor that runs actors on the thread pool, but postpones their work while a test has frozen their node
+/// with <see cref="NodeFaultSwitches"/>. The HOCON in <see cref="Settings"/> makes it the default dispatcher's
+/// executor.
 /// </summary>
 internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)

@@ -12,7 +12,8 @@ using Xunit.Abstractions;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// Runs real nodes with rooms and presence in the test process. They are linked over loopback, and share a temporary SQLite file. Timings are the same as in production.
+/// Runs real nodes with rooms and presence in the test process. They are linked over loopback, and share a temporary
+/// SQLite file. Timings are the same as in production.
 /// </summary>
 /// <param name="output">Receives the nodes' log at the end.</param>
 public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
@@ -129,7 +130,8 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 
     /// <summary>Starts a node, without waiting for it.</summary>
     /// <param name="name">
-    /// The node's name. Passing the name of a crashed or stopped node restarts that node. The network partitions that were set for it no longer apply.
+    /// The node's name. Passing the name of a crashed or stopped node restarts that node. The network partitions that
+    /// were set for it no longer apply.
     /// </param>
     /// <param name="store">
     /// A PostgreSQL connection string or the path of a SQLite file; <see cref="Store"/> by default.
@@ -171,7 +173,9 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     public Task NotedAsync(string text) =>
         UntilAsync($"a node logs '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
 
-    /// <summary>Crashes all nodes, writes <see cref="Notes"/> to the test's output, and removes the nodes' files.</summary>
+    /// <summary>
+    /// Crashes all nodes, writes <see cref="Notes"/> to the test's output, and removes the nodes' files.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);

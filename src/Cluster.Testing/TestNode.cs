@@ -19,7 +19,9 @@ using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// A node of a <see cref="TestCluster"/> across all its incarnations. An incarnation is one run of the node, with its own host and actor system. When the node is downed, it rejoins as a new incarnation, as in production. Network partitions remain in effect after that.
+/// A node of a <see cref="TestCluster"/> across all its incarnations. An incarnation is one run of the node, with its
+/// own host and actor system. When the node is downed, it rejoins as a new incarnation, as in production. Network
+/// partitions remain in effect after that.
 /// </summary>
 public sealed class TestNode
 {
@@ -245,7 +247,9 @@ public sealed class TestNode
         return ThrottleAllAsync();
     }
 
-    /// <summary>Applies the partitions on all nodes concurrently, because a real partition affects both sides at once.</summary>
+    /// <summary>
+    /// Applies the partitions on all nodes concurrently, because a real partition affects both sides at once.
+    /// </summary>
     private Task ThrottleAllAsync() => Task.WhenAll(_cluster.Nodes.Select(node => node.ThrottleAsync()));
 
     private async Task ThrottleAsync()
@@ -260,7 +264,8 @@ public sealed class TestNode
                     var address = new Address("akka", system.Name, "127.0.0.1", peer.Port);
                     var sends = Reaches(peer);
                     var receives = peer.Reaches(this);
-                    // Akka's throttle adapter applies only the last command for an address to connections that are opened later. So the blackhole, which drops the traffic, must be set last.
+                    // Akka's throttle adapter applies only the last command for an address to connections that are
+                    // opened later. So the blackhole, which drops the traffic, must be set last.
                     if (sends || receives)
                         await remote
                             .Transport.ManagementCommand(
@@ -304,7 +309,8 @@ public sealed class TestNode
                 (system, _) =>
                 {
                     _system = system;
-                    // The other nodes' throttle adapters remember partitions by address. If this node reuses an earlier node's port, it would inherit that node's partitions, so update all nodes.
+                    // The other nodes' throttle adapters remember partitions by address. If this node reuses an earlier
+                    // node's port, it would inherit that node's partitions, so update all nodes.
                     return _cluster.Nodes.Any(earlier => earlier != this && earlier.Port == Port)
                         ? ThrottleAllAsync()
                         : ThrottleAsync();

@@ -8,7 +8,9 @@ namespace ActorCluster.Testing;
 /// a restart. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Letting the operating system choose a port and then releasing it is not safe, because the system can give that port to any other socket, including an outgoing one. This class uses ports below the ephemeral ranges of Linux, macOS and Windows instead. Each process reserves a block of them for its lifetime, by binding the block's first port for UDP.
+/// Letting the operating system choose a port and then releasing it is not safe, because the system can give that port
+/// to any other socket, including an outgoing one. This class uses ports below the ephemeral ranges of Linux, macOS and
+/// Windows instead. Each process reserves a block of them for its lifetime, by binding the block's first port for UDP.
 /// </remarks>
 internal static class TestPorts
 {

@@ -38,7 +38,8 @@ internal sealed class MirrorAuthority : IDisposable
         Issue(address, $"{address}", [s_serverAuth, s_clientAuth]);
 
     /// <summary>
-    /// Issues the HTTPS certificate that the nodes present to browsers. It is not valid for client authentication, so a node cannot use it to control etcd or Patroni.
+    /// Issues the HTTPS certificate that the nodes present to browsers. It is not valid for client authentication, so a
+    /// node cannot use it to control etcd or Patroni.
     /// </summary>
     public (string Certificate, string Key) IssueForSite(IPAddress address, string site) =>
         Issue(address, site, [s_serverAuth]);

@@ -4,7 +4,8 @@ using System.Text.RegularExpressions;
 namespace ActorCluster.Cli.Mirror;
 
 /// <summary>
-/// Generates the files for each host of a mirror (see <see cref="MirrorPlan"/>): the embedded templates, filled with the host's values, and its certificates. The witness gets no passwords.
+/// Generates the files for each host of a mirror (see <see cref="MirrorPlan"/>): the embedded templates, filled with
+/// the host's values, and its certificates. The witness gets no passwords.
 /// </summary>
 /// <param name="plan">The hosts and addresses.</param>
 /// <param name="authority">Issues the hosts' certificates.</param>
@@ -34,7 +35,8 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
     {
         ["address"] = $"{plan.Address}",
         ["site"] = plan.Site,
-        // keepalived's virtual router id, which must differ between the mirrors in one network. It is the last byte of the virtual IP address, and must not be 0.
+        // keepalived's virtual router id, which must differ between the mirrors in one network. It is the last byte of
+        // the virtual IP address, and must not be 0.
         ["router"] = $"{Math.Max(1, (int)plan.Address.GetAddressBytes()[^1])}",
         ["servers"] = string.Join(',', plan.Servers.Select(host => host.Address)),
         ["members"] = string.Join(',', plan.Hosts.Select(host => $"{host.Name}=https://{host.Address}:2380")),

@@ -91,14 +91,16 @@ internal static class BackupVerbs
                 backup = await new NewBackup(store, backups) { Files = files, Progress = tally }
                     .MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
-                // If the folder had no backups although the database records earlier ones there, warn that they have vanished.
+                // If the folder had no backups although the database records earlier ones there, warn that they have
+                // vanished.
                 if (wasEmpty && backups.All.Count() == 1 && backup.Manifest.Rows.ContainsKey(BackupFolder.Table))
                 {
                     await using var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
                     vanishedNote = await folder.VanishedWarningAsync(db, isForNode: false).ConfigureAwait(false);
                 }
 
-                // These warnings name file stores that this database must not change. If there are any, no older backup is deleted, and the exit code is 1.
+                // These warnings name file stores that this database must not change. If there are any, no older backup
+                // is deleted, and the exit code is 1.
                 if (backup.Manifest.Files is not null)
                     retirementNotes = await new FileInventory(files!).RetirementWarningsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {backup.Folder}, which is complete");
@@ -177,7 +179,7 @@ internal static class BackupVerbs
             "Start no node yet. Run restore again: it goes on where it stopped."
         )
         {
-            HasBegun = () => restore.HasBegun,
+            HasBegun = () => restore.AreTablesRestored,
         }
             .RunAsync(async cancel => leftOut = await restore.RunAsync(cancel).ConfigureAwait(false))
             .ConfigureAwait(false);
@@ -300,13 +302,13 @@ internal static class BackupVerbs
         if (outcome.Tally.Skipped > 0)
             json["problems"] = Output.List(outcome.Tally.Problems);
         // If the database has lost events, look for an older backup that still has them.
-        var older =
+        var backupWithLostEvents =
             backup.Manifest.LostEvents == 0
                 ? null
                 : new BackupDirectory(Path.Combine(backup.Folder, "..")).WithMoreEventsThan(backup);
         List<string> notes = [.. outcome.Notes];
         if (backup.Manifest.LostEvents > 0)
-            notes.Add(backup.LostEventsNote(older));
+            notes.Add(backup.LostEventsNote(backupWithLostEvents));
         if (backup.Manifest.IsStale)
             notes.Add(StaleStandbyNote);
         if (backup.Manifest.LostEvents > 0)
@@ -337,7 +339,7 @@ internal static class BackupVerbs
                 if (!outcome.IsComplete)
                     printer.Line(outcome.IncompleteAdvice);
             });
-        return outcome.IsComplete && older is null && !backup.Manifest.IsStale ? 0 : 1;
+        return outcome.IsComplete && backupWithLostEvents is null && !backup.Manifest.IsStale ? 0 : 1;
     }
 
     /// <summary>Sets a verb's action, and turns its storage failures into a one-line rejection.</summary>

@@ -15,7 +15,10 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class ExplainVerb
 {
-    /// <summary>The maximum number of nodes with <c>--stores</c> or <c>--witness</c>. These options multiply the number of cases, by also varying which nodes can reach the database or a witness.</summary>
+    /// <summary>
+    /// The maximum number of nodes with <c>--stores</c> or <c>--witness</c>. These options multiply the number of
+    /// cases, by also varying which nodes can reach the database or a witness.
+    /// </summary>
     private const int VariedNodesMax = 6;
 
     private static readonly Option<int> Nodes = new("--nodes")

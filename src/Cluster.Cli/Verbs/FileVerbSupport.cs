@@ -21,7 +21,9 @@ internal static class FileVerbSupport
     public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the change." };
 
     /// <summary>
-    /// Confirms a file store that looks like an old copy of the nodes' store. A verb that has this option rejects such a store unless the option is set. The other verbs only warn, so that scripts written for release 0.3.0, which do not pass the option, keep working.
+    /// Confirms a file store that looks like an old copy of the nodes' store. A verb that has this option rejects such
+    /// a store unless the option is set. The other verbs only warn, so that scripts written for release 0.3.0, which do
+    /// not pass the option, keep working.
     /// </summary>
     public static readonly Option<bool> SameStore = new("--same-store")
     {
@@ -80,7 +82,10 @@ internal static class FileVerbSupport
     public static Task NoteAsync(ParseResult parseResult, string text) =>
         parseResult.InvocationConfiguration.Error.WriteLineAsync(Output.Sanitize(text));
 
-    /// <summary>Prints the result of a file operation. <paramref name="doneLabel"/> precedes the number of files that were handled, and <paramref name="skippedText"/> follows the number that were skipped.</summary>
+    /// <summary>
+    /// Prints the result of a file operation. <paramref name="doneLabel"/> precedes the number of files that were
+    /// handled, and <paramref name="skippedText"/> follows the number that were skipped.
+    /// </summary>
     /// <returns>The exit code: 1 if files were skipped or their store was unreachable, and otherwise 0.</returns>
     public static int Report(
         ParseResult parseResult,

@@ -147,7 +147,7 @@ internal static class FilesVerb
             await ((GuardedFileStore)contents.Stores.Get(store)).ProbeAsync().ConfigureAwait(false);
             return null;
         }
-        catch (HostException cause)
+        catch (CallFailedException cause)
         {
             return cause.Message;
         }
@@ -189,7 +189,8 @@ internal static class FilesVerb
             ["bytes"] = tally.Bytes,
             ["unread"] = tally.Skipped,
         };
-        // Of the files that are still outside the target, those that the move did not skip were uploaded during the move.
+        // Of the files that are still outside the target, those that the move did not skip were uploaded during the
+        // move.
         var addedElsewhere =
             await elsewhere
                 .LongCountAsync(file => file is not { IsGivenUp: true, Store: DatabaseFileStore.StoreName }, cancel)
@@ -219,7 +220,8 @@ internal static class FilesVerb
 
     private static async Task<string?> FindNodeWithoutAsync(StoreView store, string capability)
     {
-        // ac_life has one row for each incarnation of a node. The state 'Out' means that it is no longer a member, and the column roles includes its capabilities.
+        // ac_life has one row for each incarnation of a node. The state 'Out' means that it is no longer a member, and
+        // the column roles includes its capabilities.
         var members = await store.RowsAsync("id, name, roles", "ac_life", "WHERE state <> 'Out'").ConfigureAwait(false);
         foreach (var member in members)
         {

@@ -9,7 +9,8 @@ using ActorCluster.Membership;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>import</c>. It shows the settings that a node would derive from the configuration files of the products CAMServer and Lobster (docs/import.md).
+/// The verb <c>import</c>. It shows the settings that a node would derive from the configuration files of the products
+/// CAMServer and Lobster (docs/import.md).
 /// </summary>
 internal static class ImportVerb
 {

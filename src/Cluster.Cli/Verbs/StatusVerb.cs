@@ -30,7 +30,8 @@ internal static class StatusVerb
         var runningIncarnations = new HashSet<long>();
         foreach (var member in members.Select(m => m!.AsObject()))
         {
-            // If all nodes have crashed, none is left to mark their rows as down, so check whether this node is really running.
+            // If all nodes have crashed, none is left to mark their rows as down, so check whether this node is really
+            // running.
             if (
                 (string?)member["status"] != "down"
                 && !await Membership

@@ -4,7 +4,8 @@ using System.Text.Json;
 namespace ActorCluster.Client;
 
 /// <summary>
-/// Wraps a JSON value so that it is compared by its compact text. The public records need this for value equality, because <see cref="JsonElement"/> itself compares by identity.
+/// Wraps a JSON value so that it is compared by its compact text. The public records need this for value equality,
+/// because <see cref="JsonElement"/> itself compares by identity.
 /// </summary>
 internal sealed class ComparableJson : IEquatable<ComparableJson>
 {

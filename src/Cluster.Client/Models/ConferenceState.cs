@@ -36,14 +36,18 @@ public sealed record ConferenceState
     /// <summary>Whether the conference has ended permanently.</summary>
     public bool Ended { get; init; }
 
-    /// <summary>Whether a host has pinned the conference's media, so that the media stay on the node that currently carries them.</summary>
+    /// <summary>
+    /// Whether a host has pinned the conference's media, so that the media stay on the node that currently carries
+    /// them.
+    /// </summary>
     public bool Pinned { get; init; }
 
     /// <summary>The users who may admit, mute and remove others, whether or not they are present.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 
     /// <summary>
-    /// The participants, in the order in which they joined. Of a webinar's audience, the list contains only this user and the users with a raised hand.
+    /// The participants, in the order in which they joined. Of a webinar's audience, the list contains only this user
+    /// and the users with a raised hand.
     /// </summary>
     public IReadOnlyList<ConferencePerson> People { get; init; } = [];
 

@@ -1,6 +1,8 @@
 namespace ActorCluster.Client;
 
-/// <summary>Whether a message was streamed, which means written piece by piece like an assistant's answer, and how it ended.</summary>
+/// <summary>
+/// Whether a message was streamed, which means written piece by piece like an assistant's answer, and how it ended.
+/// </summary>
 public enum StreamState
 {
     /// <summary>The message was sent whole.</summary>

@@ -50,7 +50,9 @@ public sealed record OwnRoom(string Room)
 /// </param>
 public sealed record RoomMember(string User, string Role);
 
-/// <summary>A page of the user's rooms. Rooms that the user has joined are assigned to pages first, and invitations after them.</summary>
+/// <summary>
+/// A page of the user's rooms. Rooms that the user has joined are assigned to pages first, and invitations after them.
+/// </summary>
 /// <param name="Rooms">Up to 1,000, the most recently active first.</param>
 /// <param name="After">The cursor for the next page; 0 if this is the last page.</param>
 public sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long After);

@@ -9,7 +9,8 @@ public sealed class ReadPosition
     public string Room { get; init; } = "";
 
     /// <summary>
-    /// The sequence number up to which the user has read. If you already know this position or a later one, ignore the notification.
+    /// The sequence number up to which the user has read. If you already know this position or a later one, ignore the
+    /// notification.
     /// </summary>
     public long Read { get; init; }
 

@@ -16,7 +16,10 @@ public sealed record RoomDetails
     /// <summary>The type that the application has assigned to the room; empty for none.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>The JSON value that the application has attached to the room; null for none. Record equality compares it by its compact JSON text.</summary>
+    /// <summary>
+    /// The JSON value that the application has attached to the room; null for none. Record equality compares it by its
+    /// compact JSON text.
+    /// </summary>
     public JsonElement? Data
     {
         get => _data?.Value;

@@ -3,7 +3,8 @@ namespace ActorCluster.Client;
 /// <summary>A file that is attached to a message, or can be attached to the next one.</summary>
 /// <param name="Id">The id to pass to <see cref="ClusterClient.OpenFileAsync"/>.</param>
 /// <param name="Name">
-/// The name that the sender gave, without a path. It is untrusted input, so ask the user before you save a file under this name.
+/// The name that the sender gave, without a path. It is untrusted input, so ask the user before you save a file under
+/// this name.
 /// </param>
 /// <param name="Type">
 /// <c>image/png</c>, <c>image/jpeg</c>, <c>image/gif</c> or <c>image/webp</c> if the server detected one of these

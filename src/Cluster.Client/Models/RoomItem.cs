@@ -66,7 +66,10 @@ public enum RoomItemKind
     /// </summary>
     Blocked,
 
-    /// <summary>The personal data of <see cref="RoomItem.User"/> was erased, and that user id no longer has any rights in the room.</summary>
+    /// <summary>
+    /// The personal data of <see cref="RoomItem.User"/> was erased, and that user id no longer has any rights in the
+    /// room.
+    /// </summary>
     Erased,
 }
 
@@ -177,7 +180,8 @@ public readonly record struct RoomItem(
 public sealed record RoomItems(string Room, IReadOnlyList<RoomItem> Items);
 
 /// <summary>
-/// The stream of a room ended although this client did not call <see cref="ClusterClient.LeaveAsync"/>. The client forgets its position in that stream.
+/// The stream of a room ended although this client did not call <see cref="ClusterClient.LeaveAsync"/>. The client
+/// forgets its position in that stream.
 /// </summary>
 /// <param name="Room">The room.</param>
 /// <param name="Code">The reason as an error code, usually <see cref="ErrorCodes.NotInRoom"/>.</param>

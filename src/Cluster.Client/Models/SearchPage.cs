@@ -20,7 +20,9 @@ public sealed record SearchPage(IReadOnlyList<FoundMessage> Found, long Before)
 public sealed record MessageSearch
 {
     /// <summary>
-    /// At most 100 UTF-16 code units. Each word must occur in the message's text or in the name of a file, in any order, also inside a longer word. Case, accents and the difference between full-width and half-width characters are ignored.
+    /// At most 100 UTF-16 code units. Each word must occur in the message's text or in the name of a file, in any
+    /// order, also inside a longer word. Case, accents and the difference between full-width and half-width characters
+    /// are ignored.
     /// </summary>
     public string Text { get; init; } = "";
 

@@ -121,7 +121,8 @@ internal sealed class AdminActions(
         });
 
     /// <summary>
-    /// Prepares a change of a node's mode. If the new mode is <see cref="NodeMode.Controller"/>, the node that was in that mode before is changed to <see cref="NodeMode.Worker"/>.
+    /// Prepares a change of a node's mode. If the new mode is <see cref="NodeMode.Controller"/>, the node that was in
+    /// that mode before is changed to <see cref="NodeMode.Worker"/>.
     /// </summary>
     private PreparedAction SetMode(string name, NodeMode mode) =>
         ($"mode {name} {mode}", () =>
@@ -141,7 +142,8 @@ internal sealed class AdminActions(
     {
         if (changes.Count == 0)
             throw new ArgumentException("Name a setting.");
-        // Apply the changes to the default settings only to validate them. That must happen before the action is audited, so that a secret that was typed under a wrong key, or as a key, does not reach the audit log.
+        // Apply the changes to the default settings only to validate them. That must happen before the action is
+        // audited, so that a secret that was typed under a wrong key, or as a key, does not reach the audit log.
         _ = LiveSettings.First.WithChanges(changes.Where(c => c.Value is not null));
         return (
             DescribeChanges(
@@ -172,7 +174,9 @@ internal sealed class AdminActions(
         );
     }
 
-    /// <summary>Prepares the move of a shard, by pinning it to the target node in the cluster's shared settings.</summary>
+    /// <summary>
+    /// Prepares the move of a shard, by pinning it to the target node in the cluster's shared settings.
+    /// </summary>
     private PreparedAction MoveShard(string shard, Incarnation to) =>
         ($"move shard {shard} to {to.Name}", () =>
             to.FreeBy is not null
@@ -225,7 +229,9 @@ internal sealed class AdminActions(
         ($"move conference {conference} to {to}", () => MoveAsync(conference, to));
 
     /// <summary>
-    /// Asks a conference to move its media to another node, and repeats the request, which may be lost, until the move is visible. The conference performs the move itself, so that the server that it announces to its participants is the one recorded in the database.
+    /// Asks a conference to move its media to another node, and repeats the request, which may be lost, until the move
+    /// is visible. The conference performs the move itself, so that the server that it announces to its participants is
+    /// the one recorded in the database.
     /// </summary>
     private async Task<Outcome> MoveAsync(string conference, string to)
     {

@@ -40,7 +40,8 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
     private string _sharedSecret = "";
 
     /// <summary>
-    /// The cluster's secrets. The first one signs new tokens. If <c>Cluster:Secret</c> is not configured, the array is empty until the shared secret has been read from the database.
+    /// The cluster's secrets. The first one signs new tokens. If <c>Cluster:Secret</c> is not configured, the array is
+    /// empty until the shared secret has been read from the database.
     /// </summary>
     public ImmutableArray<string> Secrets { get; private set; } = configured;
 

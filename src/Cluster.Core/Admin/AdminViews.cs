@@ -48,7 +48,8 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
         };
 
     /// <summary>
-    /// Returns the newest erasures, or the erasure of one user. The argument is called <c>of</c> instead of <c>user</c>, because an application's sign-in may read the caller's own name from a <c>user</c> query parameter.
+    /// Returns the newest erasures, or the erasure of one user. The argument is called <c>of</c> instead of
+    /// <c>user</c>, because an application's sign-in may read the caller's own name from a <c>user</c> query parameter.
     /// </summary>
     private async Task<JsonObject> ErasuresAsync(ErasureTable table) =>
         new()

@@ -7,7 +7,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Admin;
 
 /// <summary>
-/// Lists the stuck events of feed handlers, which are events for which the handler keeps failing. It also asks a handler's node, through the database, to retry or skip such an event.
+/// Lists the stuck events of feed handlers, which are events for which the handler keeps failing. It also asks a
+/// handler's node, through the database, to retry or skip such an event.
 /// </summary>
 internal sealed class FeedOperations(NodeState node)
 {

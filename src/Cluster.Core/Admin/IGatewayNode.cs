@@ -40,7 +40,8 @@ internal interface IGatewayNode
     NodeReadiness Readiness { get; }
 
     /// <summary>
-    /// True if this node cannot reach the database, and also cannot reach at least one member. The other nodes may have downed it without its knowledge, so it sends its clients to them.
+    /// True if this node cannot reach the database, and also cannot reach at least one member. The other nodes may have
+    /// downed it without its knowledge, so it sends its clients to them.
     /// </summary>
     bool IsStranded { get; }
 

@@ -4,7 +4,8 @@ using ActorCluster.Placement;
 namespace ActorCluster.Admin;
 
 /// <summary>
-/// Builds two admin tables: the media servers of each conference that is spread over several servers by media relays, and the links between zones. Traffic figures are the estimates that placement uses.
+/// Builds two admin tables: the media servers of each conference that is spread over several servers by media relays,
+/// and the links between zones. Traffic figures are the estimates that placement uses.
 /// </summary>
 internal static class MediaViews
 {

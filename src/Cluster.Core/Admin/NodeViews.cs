@@ -78,7 +78,8 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     }
 
     /// <summary>
-    /// Returns the numbers of shards, conferences and jobs that one node still hosts. The shard count comes from the node's shard regions, not from the database. <c>drains</c> is true if the node is to hand over its work.
+    /// Returns the numbers of shards, conferences and jobs that one node still hosts. The shard count comes from the
+    /// node's shard regions, not from the database. <c>drains</c> is true if the node is to hand over its work.
     /// </summary>
     public async Task<JsonObject> ReadLoadAsync(string name)
     {

@@ -41,7 +41,8 @@ internal sealed class RoomViews(NodeState node, StoreSession db, AdminArguments 
         var limit = _nodeFilter.Length > 0 ? ScanLimit : pageSize + 1;
         var position = node.Store.Sql.Position;
 
-        // In the query, "since" is the sequence number of a member's join. It is 0 for an invitation, which is not counted.
+        // In the query, "since" is the sequence number of a member's join. It is 0 for an invitation, which is not
+        // counted.
         var scanned = await db.ReadAsync(
                 row =>
                     (

@@ -54,7 +54,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
 
     /// <summary>Exports a user's data, and records the given caller in the audit log.</summary>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
-    /// <exception cref="HostException">The database became unavailable while the data was read.</exception>
+    /// <exception cref="CallFailedException">The database became unavailable while the data was read.</exception>
     public Task<Outcome> ExportAsync(string caller, string user, Stream target, CancellationToken cancel) =>
         audit.RunAsync(
             caller,
@@ -79,18 +79,19 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
 
     /// <summary>Checks that the cluster has any data or presence of a user.</summary>
     /// <exception cref="UnknownUserException">Nothing is stored for the id.</exception>
-    /// <exception cref="HostException">The database is unavailable.</exception>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
     public async Task RequireKnownAsync(string user, CancellationToken cancel)
     {
         var traces = new UserTraces(node.Store, new StoreReader(node.Store, connectionsMax: 1), user);
-        var isStored = await HostException
+        var isStored = await CallFailedException
             .OfStoreAsync(() => traces.AnyAsync(cancel))
             .WaitAsync(cancel)
             .ConfigureAwait(false);
         if (isStored || await HasPresenceAsync(user).ConfigureAwait(false))
             return;
 
-        // After a database restore, a file store can hold files that the database does not list, and some may be this user's. The exception describes such files.
+        // After a database restore, a file store can hold files that the database does not list, and some may be this
+        // user's. The exception describes such files.
         throw new UnknownUserException(
             user,
             await rooms.Journal.Files.Contents.Strays.DescribeRemainsAsync(cancel).ConfigureAwait(false)
@@ -104,7 +105,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
             return await host.Presence.PresenceOfAsync([user]).ConfigureAwait(false)
                 is [{ IsOnline: true } or { LastSeen: not null }];
         }
-        catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
+        catch (CallFailedException failure) when (failure.Kind == CallFailure.NotHosted)
         {
             return false;
         }
@@ -120,7 +121,7 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         }
         catch (DbException cause)
         {
-            throw HostException.OfStore(cause);
+            throw CallFailedException.OfStore(cause);
         }
     }
 
@@ -131,9 +132,12 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         {
             return await call.ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is StoreUnavailableException or HostException)
+        catch (Exception cause) when (cause is StoreUnavailableException or CallFailedException)
         {
-            throw RoomCalls.ToPublicException(cause as HostException ?? HostException.OfStore(cause), isQuery: true);
+            throw RoomCalls.ToPublicException(
+                cause as CallFailedException ?? CallFailedException.OfStore(cause),
+                isQuery: true
+            );
         }
     }
 }

@@ -58,7 +58,7 @@ internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
         }
     }
 
-    private static async Task<bool> HasNoneOutsideAsync(FileContents? contents, CancellationToken cancel) =>
+    private static async Task<bool> HasNoFilesOutsideDatabaseAsync(FileContents? contents, CancellationToken cancel) =>
         contents is null
         || !await new FileInventory(contents).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
 
@@ -116,7 +116,7 @@ internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
         var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
         if (files is not null)
             await copies.DropDeletedAsync(files, cancel).ConfigureAwait(false);
-        var hadNoneOutside = await HasNoneOutsideAsync(databaseFiles, cancel).ConfigureAwait(false);
+        var hadNoneOutside = await HasNoFilesOutsideDatabaseAsync(databaseFiles, cancel).ConfigureAwait(false);
         var madeAt = now(); // Copying the files may have taken hours.
         var copy = Manifest.DatabaseCopyPath(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
@@ -151,7 +151,7 @@ internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
             HasNoneOutside =
                 format > Manifest.FirstFormat
                 && hadNoneOutside
-                && await HasNoneOutsideAsync(databaseFiles, cancel).ConfigureAwait(false),
+                && await HasNoFilesOutsideDatabaseAsync(databaseFiles, cancel).ConfigureAwait(false),
         };
         if (files is not null && Progress.Skipped > 0)
             (await files.Locations.FindMismatchesAsync().ConfigureAwait(false)).ForEach(mismatch =>

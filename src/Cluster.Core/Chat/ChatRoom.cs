@@ -175,7 +175,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             (_erased = new(_members)).Restore(snapshot.Metadata);
     }
 
-    // Steps 1 to 5 of Decide return null to pass a command on to the next step. They are written with return statements, because in a switch or conditional expression a null could be converted to an empty RoomDecision, which accepts the command.
+    // Steps 1 to 5 of Decide return null to pass a command on to the next step. They are written with return
+    // statements, because in a switch or conditional expression a null could be converted to an empty RoomDecision,
+    // which accepts the command.
 
     /// <summary>Step 1: rejects a title, topic or text that is too long, whatever the room's state.</summary>
     private static RoomDecision? CheckLengths(RoomCommand command)
@@ -203,7 +205,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             case BlockCommand block:
                 return Block(block);
             case EraseCommand erase:
-                return RoomDecision.Of([.. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase)]);
+                return RoomDecision.Of([
+                    .. _kind == RoomKind.Direct ? EraseConversationUser(erase) : EraseMember(erase),
+                ]);
             case EndStreamCommand { How: StreamState.Stopped } stop:
                 return Stop(stop);
             case EndStreamCommand { How: StreamState.Interrupted } end:
@@ -317,7 +321,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             return RoomRefusal.NoSuchMessage;
         var mayStop =
             member.User == message.User
-            || member.User == stop.Asker
+            || member.User == stop.RepliedToUser
             || member.Role >= RoomRole.Moderator
             || _kind == RoomKind.Direct;
         return mayStop ? OpenMessages.End(stop) : RoomRefusal.NotAllowed;
@@ -373,13 +377,13 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             return new(null, KnownSeq: known.Since);
         if (_erased?.IsAbsent(join.User) == true)
             return new JoinedEvent(join.User);
-        var reopens = (_isClosed || _members.Count > 0) && Succession.MayReclaim(join.User);
-        var mayEnterPrivate = join.IsAdmin || reopens || _invited.ContainsKey(join.User);
+        var reclaimsOwnership = (_isClosed || _members.Count > 0) && Succession.MayReclaim(join.User);
+        var mayEnterPrivate = join.IsAdmin || reclaimsOwnership || _invited.ContainsKey(join.User);
         if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !mayEnterPrivate))
             return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User))
             return RoomRefusal.Removed;
-        if (_isClosed && !reopens)
+        if (_isClosed && !reclaimsOwnership)
             return RoomRefusal.Closed;
         return _members.Count >= MembersMax
             ? RoomRefusal.RoomFull
@@ -414,7 +418,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             yield return new ErasedEvent(user);
     }
 
-    private IEnumerable<RoomEvent> ErasePartner(EraseCommand erase)
+    private IEnumerable<RoomEvent> EraseConversationUser(EraseCommand erase)
     {
         var user = erase.User;
         if (!RoomKey.UsersOf(key).Contains(user))
@@ -482,7 +486,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private bool ChangesState(ManageCommand manage, RoomMember? target) =>
         manage.Act switch
         {
-            RoomAct.Invite => target is null && (manage.Renews || !_invited.ContainsKey(manage.Whom)),
+            RoomAct.Invite => target is null && (manage.ReplacesInvitation || !_invited.ContainsKey(manage.Whom)),
             RoomAct.Ban => !_banned.Contains(manage.Whom),
             RoomAct.Forgive or RoomAct.Remove or RoomAct.Title or RoomAct.Topic => true,
             RoomAct.Close => !_isClosed,
@@ -543,7 +547,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 _banned.Add(managed.Whom);
                 var wasListed = _members.ContainsKey(managed.Whom) || _invited.ContainsKey(managed.Whom);
                 var changes = Remove(managed.Whom);
-                // Report no change for a user who was neither a member nor invited. Otherwise any user could flood another with notifications, by banning them repeatedly from a room of their own.
+                // Report no change for a user who was neither a member nor invited. Otherwise any user could flood
+                // another with notifications, by banning them repeatedly from a room of their own.
                 return wasListed ? changes : [];
             case RoomAct.Forgive:
                 _banned.Remove(managed.Whom);

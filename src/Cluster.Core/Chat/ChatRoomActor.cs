@@ -41,7 +41,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         switch (message)
         {
             case RoomCall { Command: AppendCommand } call:
-                if (Admit(call, sender))
+                if (TryAdmit(call, sender))
                     Append(call, sender, mayLoad: true);
                 break;
             case Loaded loaded:
@@ -123,9 +123,10 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         if (rejection == RoomRefusal.None && before is not null)
             rejection = _drafts!.Append(append);
 
-        // Load the draft if it is not in memory yet, or if a piece is missing: the room's previous actor may have stored and acknowledged that piece.
+        // Load the draft if it is not in memory yet, or if a piece is missing: the room's previous actor may have
+        // stored and acknowledged that piece.
         var isNotLoaded = rejection == RoomRefusal.None && before is null;
-        var mayLackStoredPiece = rejection == RoomRefusal.WrongPiece && append.IsStored;
+        var mayLackStoredPiece = rejection == RoomRefusal.WrongPiece && append.WaitsUntilStored;
         if (mayLoad && (isNotLoaded || mayLackStoredPiece))
         {
             Load(append.MessageSeq, call, caller);
@@ -142,7 +143,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         var draft = _drafts!.Find(append.MessageSeq)!;
         if (!ReferenceEquals(draft, before))
             Outbox.Broadcast(new DraftChanged(Key, append.MessageSeq, LastSequenceNr, append.Piece));
-        if (append.IsStored && !_drafts.IsStored(append.MessageSeq))
+        if (append.WaitsUntilStored && !_drafts.IsStored(append.MessageSeq))
             Save(new Saved(append.MessageSeq, draft, caller, reply));
         else
             Outbox.Reply(caller, reply);

@@ -4,7 +4,8 @@ namespace ActorCluster.Chat;
 
 /// <summary>Tracks the user ids in a direct conversation whose users were erased. Not thread-safe.</summary>
 /// <remarks>
-/// The application may give such an id to a new user. The id is absent, which means not a member, until that user joins or either user posts a message. The new user may read only the events after the erasure.
+/// The application may give such an id to a new user. The id is absent, which means not a member, until that user joins
+/// or either user posts a message. The new user may read only the events after the erasure.
 /// </remarks>
 /// <param name="members">The conversation's members, which this class updates.</param>
 internal sealed class ErasedPartners(Dictionary<string, RoomMember> members)

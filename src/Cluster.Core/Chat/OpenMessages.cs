@@ -11,7 +11,10 @@ internal sealed class OpenMessages
     /// <summary>The maximum number of open messages in a room.</summary>
     public const int Max = 256;
 
-    /// <summary>The maximum number of one author's open messages. It is below <see cref="Max"/>, so that a single user cannot keep others, such as an AI assistant, from streaming a message.</summary>
+    /// <summary>
+    /// The maximum number of one author's open messages. It is below <see cref="Max"/>, so that a single user cannot
+    /// keep others, such as an AI assistant, from streaming a message.
+    /// </summary>
     public const int PerAuthorMax = 200;
 
     private readonly Dictionary<long, string> _authors = [];

@@ -36,7 +36,10 @@ internal sealed record PinnedEvent(string User, long MessageSeq, bool IsOff) : R
 /// <summary>The sequence numbers of a room's pinned messages, in the order in which they were pinned.</summary>
 internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
 {
-    /// <summary>The maximum number of pins. A further pin replaces the oldest instead of being rejected. Otherwise the list could stay full forever, because a message that the retention has deleted cannot be unpinned.</summary>
+    /// <summary>
+    /// The maximum number of pins. A further pin replaces the oldest instead of being rejected. Otherwise the list
+    /// could stay full forever, because a message that the retention has deleted cannot be unpinned.
+    /// </summary>
     public const int Max = 50;
 
     public static readonly PinnedMessages None = new([]);

@@ -13,9 +13,11 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     /// A message is interrupted after this long without a piece. It is longer than a failover takes, so that a job on
     /// another node can take the message over.
     /// </summary>
-    public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>A message is interrupted once this actor has known it as open for this long, even if pieces still arrive.</summary>
+    /// <summary>
+    /// A message is interrupted once this actor has known it as open for this long, even if pieces still arrive.
+    /// </summary>
     public static readonly TimeSpan OpenMax = TimeSpan.FromHours(1);
 
     private readonly Dictionary<long, Entry> _entries = [];
@@ -57,7 +59,10 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         return RoomRefusal.None;
     }
 
-    /// <summary>Restarts the timeouts of all writers. It is called while the database is unavailable, because no piece is accepted during that time.</summary>
+    /// <summary>
+    /// Restarts the timeouts of all writers. It is called while the database is unavailable, because no piece is
+    /// accepted during that time.
+    /// </summary>
     public void RestartTimeouts()
     {
         foreach (var entry in _entries.Values)
@@ -84,7 +89,7 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     private bool IsOpen(long messageSeq) => room.OpenMessages.Authors.ContainsKey(messageSeq);
 
     private bool IsOverdue(Entry entry) =>
-        time.GetElapsedTime(entry.LastPieceAt) > SilenceMax || time.GetElapsedTime(entry.KnownSince) > OpenMax;
+        time.GetElapsedTime(entry.LastPieceAt) > IdleTimeout || time.GetElapsedTime(entry.KnownSince) > OpenMax;
 
     private Entry EntryOf(long messageSeq) =>
         _entries.TryGetValue(messageSeq, out var entry) ? entry : _entries[messageSeq] = new Entry(time.GetTimestamp());

@@ -7,7 +7,9 @@ using Akka.Actor;
 namespace ActorCluster.Chat;
 
 /// <summary>
-/// Exercises a temporary room before the node hosts real ones. The first run of a room's code takes seconds, for JIT compilation and other initialization. Without the warm-up, the users of the first room that moves here would wait for that.
+/// Exercises a temporary room before the node hosts real ones. The first run of a room's code takes seconds, for JIT
+/// compilation and other initialization. Without the warm-up, the users of the first room that moves here would wait
+/// for that.
 /// </summary>
 internal static class RoomWarmUp
 {
@@ -37,7 +39,8 @@ internal static class RoomWarmUp
         {
             using var timeout = new CancellationTokenSource(s_timeout);
             var store = JournalStore.Of(system);
-            // Delete the events first. The save of the last snapshot may still be in flight, and it stores nothing once its event is gone.
+            // Delete the events first. The save of the last snapshot may still be in flight, and it stores nothing once
+            // its event is gone.
             (string Table, string Key)[] tables =
             [
                 (JournalSchema.Journal, "persistence_id"),

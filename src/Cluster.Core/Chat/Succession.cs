@@ -8,7 +8,10 @@ namespace ActorCluster.Chat;
 /// user, because the room itself causes them.
 /// </summary>
 /// <remarks>
-/// When <see cref="ChatRoom"/> applies a leave, it makes the successor an owner even if they are a guest. When it applies a join, it ignores the user's earlier role. That must not change, or stored rooms would replay to a different state. So this class only tracks leaves and joins, and corrects the roles by adding events when a new command is decided. Not thread-safe.
+/// When <see cref="ChatRoom"/> applies a leave, it makes the successor an owner even if they are a guest. When it
+/// applies a join, it ignores the user's earlier role. That must not change, or stored rooms would replay to a
+/// different state. So this class only tracks leaves and joins, and corrects the roles by adding events when a new
+/// command is decided. Not thread-safe.
 /// </remarks>
 /// <param name="members">The room's members.</param>
 internal sealed class Succession(Dictionary<string, RoomMember> members)

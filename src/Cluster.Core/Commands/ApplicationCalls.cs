@@ -23,7 +23,8 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
 
     /// <summary>Returns whether the application has registered a service.</summary>
     /// <remarks>
-/// Some containers cannot report their registrations. The service is then resolved to find out, because wrongly assuming that there is no policy or filter would allow everything.
+    /// Some containers cannot report their registrations. The service is then resolved to find out, because wrongly
+    /// assuming that there is no policy or filter would allow everything.
     /// </remarks>
     public static bool IsRegistered(IServiceProvider services, Type service)
     {
@@ -70,10 +71,10 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
         catch (OperationCanceledException) when (cancel.IsCancellationRequested && !stop.IsCancellationRequested)
         {
             throw new TimeoutException(
-string.Create(
-CultureInfo.InvariantCulture,
-$"The application's code did not return within {timeout.TotalSeconds:0.###} s."
-)
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The application's code did not return within {timeout.TotalSeconds:0.###} s."
+                )
             );
         }
     }

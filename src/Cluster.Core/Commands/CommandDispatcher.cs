@@ -17,7 +17,7 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// <summary>Forwards signalling requests to media servers; null if this node reaches none.</summary>
     public IMediaCalls? Media { get; init; }
 
-/// <summary>Checks requests against the application's policy; null if the application has none.</summary>
+    /// <summary>Checks requests against the application's policy; null if the application has none.</summary>
     public Authorizer? Authorizer { get; init; }
 
     /// <summary>Whether clients may read the directory of public rooms.</summary>
@@ -50,7 +50,7 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// Checks and handles a request. A user's requests reach a room in the order of these calls, however long the
     /// policy and the filters take.
     /// </summary>
-    /// <exception cref="HostException">
+    /// <exception cref="CallFailedException">
     /// The cluster did not reply. The exception's kind says whether the request may have taken effect.
     /// </exception>
     public ValueTask<Result<T>> DispatchAsync<T>(Caller caller, Request<T> request)
@@ -58,7 +58,8 @@ internal sealed class CommandDispatcher(IChatHost host)
         if (request.Validate(caller) is { } invalid)
             return new(invalid);
 
-// This method is deliberately not async. Otherwise each call that waits for a commit would keep one more state machine in memory.
+        // This method is deliberately not async. Otherwise each call that waits for a commit would keep one more state
+        // machine in memory.
         if (caller.Principal is not { } user)
             return Handle(caller, request);
         if (Authorizer is not null)
@@ -73,7 +74,7 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// Checks only the policy, for an ongoing activity of a transport such as a subscription. Returns null if the
     /// effects are allowed.
     /// </summary>
-    /// <exception cref="HostException">The policy has failed.</exception>
+    /// <exception cref="CallFailedException">The policy has failed.</exception>
     public async ValueTask<Rejection?> AuthorizeAsync(Caller caller, RoomEffects effects, string room)
     {
         if (Authorizer is null || caller.IsTrusted)
@@ -124,7 +125,8 @@ internal sealed class CommandDispatcher(IChatHost host)
         if (result.Rejection is not null || !request.Effects.HasFlag(RoomEffects.Read))
             return result;
 
-// The earlier attempt took effect. But the reply to this command also opens a subscription, so check that the user may still read, and then send the command again to get the current membership.
+        // The earlier attempt took effect. But the reply to this command also opens a subscription, so check that the
+        // user may still read, and then send the command again to get the current membership.
         return await AuthorizeAsync(caller, RoomEffects.Read, request.Room!).ConfigureAwait(false)
             ?? await request.HandleAsync(CreateContext(caller)).ConfigureAwait(false);
     }

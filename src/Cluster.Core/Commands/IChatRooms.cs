@@ -6,7 +6,10 @@ namespace ActorCluster.ChatRooms;
 /// <summary>Provides access to the cluster's chat rooms, on whichever node they run. Thread-safe.</summary>
 /// <remarks>
 /// <para>
-/// Room and user names have 1 to 64 user-perceived characters, at most 256 bytes in UTF-8, and no control characters. All other text lengths are in UTF-16 code units. <see cref="RoomName"/> builds the names of private rooms and direct conversations. Each event in a room has a sequence number, which counts from 1 without gaps and also identifies a message.
+/// Room and user names have 1 to 64 user-perceived characters, at most 256 bytes in UTF-8, and no control characters.
+/// All other text lengths are in UTF-16 code units. <see cref="RoomName"/> builds the names of private rooms and direct
+/// conversations. Each event in a room has a sequence number, which counts from 1 without gaps and also identifies a
+/// message.
 /// </para>
 /// <para>
 /// A command returns once its effect is on stable storage. If the room rejects it, <see cref="RoomReply.Refusal"/> has
@@ -236,7 +239,8 @@ public interface IChatRooms
     /// lacks the role.
     /// </returns>
     /// <exception cref="ChatRoomException">
-/// Either no reply arrived in time, and the command may have taken effect; or a node runs an older release that does not support pinned messages, and nothing has changed.
+    /// Either no reply arrived in time, and the command may have taken effect; or a node runs an older release that
+    /// does not support pinned messages, and nothing has changed.
     /// </exception>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
     Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
@@ -263,7 +267,8 @@ public interface IChatRooms
     /// it.
     /// </returns>
     /// <exception cref="ChatRoomException">
-/// Either no reply arrived in time, and the command may have taken effect; or a node runs an older release that does not support a type and data, and nothing has changed.
+    /// Either no reply arrived in time, and the command may have taken effect; or a node runs an older release that
+    /// does not support a type and data, and nothing has changed.
     /// </exception>
     /// <exception cref="ArgumentException">
     /// A name is invalid, or the data exceeds 8 KB or 16 levels of nesting.
@@ -599,7 +604,10 @@ public interface IChatRooms
         CancellationToken cancel = default
     ) => throw Unsupported();
 
-/// <summary>Creates the exception that members added after release 0.2.0 throw by default. They have default bodies so that implementations written for that release still compile and load.</summary>
+    /// <summary>
+    /// Creates the exception that members added after release 0.2.0 throw by default. They have default bodies so that
+    /// implementations written for that release still compile and load.
+    /// </summary>
     private NotSupportedException Unsupported([CallerMemberName] string member = "") =>
         new(
             $"{GetType().Name} does not implement {nameof(IChatRooms)}.{member}. "

@@ -4,7 +4,8 @@ namespace ActorCluster.Sessions;
 /// Closes client connections on all nodes, for example after a sign-out or when an account is locked. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Clients reconnect automatically, so revoke the credentials first. Your authentication then decides whether to accept the new connections.
+/// Clients reconnect automatically, so revoke the credentials first. Your authentication then decides whether to accept
+/// the new connections.
 /// </remarks>
 public interface IClientSessions
 {
@@ -33,7 +34,9 @@ public interface IClientSessions
     /// <c>Cluster:Limits:AskTimeout</c> (5 seconds by default).
     /// </summary>
     /// <remarks>
-/// If the policy rejects a subscription or fails, the client receives a <c>left</c> frame and the subscription ends. The user stays a member of a chat room, but leaves a conference. The result counts the subscriptions that ended. Release 0.2.1 does not support rechecks, so a node that runs it never confirms one.
+    /// If the policy rejects a subscription or fails, the client receives a <c>left</c> frame and the subscription
+    /// ends. The user stays a member of a chat room, but leaves a conference. The result counts the subscriptions that
+    /// ended. Release 0.2.1 does not support rechecks, so a node that runs it never confirms one.
     /// </remarks>
     /// <param name="user">The user's id.</param>
     /// <param name="cancel">Stops the wait; subscriptions may still end.</param>
@@ -42,7 +45,9 @@ public interface IClientSessions
 
     /// <summary>
     /// Tells the WebSocket clients on all nodes that have requested a user's profile to reload it. Call it after the
-/// profile has changed in your user directory. It returns at once. A node that is unreachable misses the notification, as does a node with release 0.2.1, which does not support it. The interface's default implementation does nothing.
+    /// profile has changed in your user directory. It returns at once. A node that is unreachable misses the
+    /// notification, as does a node with release 0.2.1, which does not support it. The interface's default
+    /// implementation does nothing.
     /// </summary>
     /// <param name="user">The user's id.</param>
     void NotifyProfileChanged(string user) { }

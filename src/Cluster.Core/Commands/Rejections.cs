@@ -13,7 +13,7 @@ internal static class Rejections
     public static int RetryDelayMs => Random.Shared.Next(250, 1_000);
 
     public static Rejection Overloaded() =>
-        new(nameof(HostFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = RetryDelayMs };
+        new(nameof(CallFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = RetryDelayMs };
 
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 
@@ -22,7 +22,7 @@ internal static class Rejections
         {
             { Starts: { } starts } => new(
                 nameof(RoomRefusal.Waiting),
-                RoomKey.Describe(room, asBeginning: true)
+                RoomKey.Describe(room, capitalize: true)
                     + FormattableString.Invariant(
                         $" starts at {starts.UtcDateTime:yyyy-MM-dd HH:mm} UTC. Join again then."
                     )
@@ -32,7 +32,7 @@ internal static class Rejections
             },
             { Remark: ReplyRemark.HostAway } => new(
                 nameof(RoomRefusal.Waiting),
-"No host is present. You must wait until one comes and lets you in; join again to check."
+                "No host is present. You must wait until one comes and lets you in; join again to check."
             ),
             _ => Of(reply.Refusal, room),
         };
@@ -42,7 +42,7 @@ internal static class Rejections
 
     /// <summary>Creates the rejection for a database outage. Clients retry within a second, at random times.</summary>
     public static Rejection DatabaseUnavailable() =>
-        new(nameof(HostFailure.StoreUnavailable), "The database is unavailable; ask again.")
+        new(nameof(CallFailure.StoreUnavailable), "The database is unavailable; ask again.")
         {
             RetryAfterMs = Random.Shared.Next(500, 1_000),
         };
@@ -62,23 +62,23 @@ internal static class Rejections
                 + $"a title {ChatRoom.TitleCharactersMax}, "
                 + $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; "
                 + "split or shorten it.",
-            RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
+            RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, capitalize: true)} is full.",
             RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
-RoomRefusal.Waiting =>
-"You must wait until a host lets you in, or until the conference opens; join again to check.",
-            RoomRefusal.Locked => $"{RoomKey.Describe(room, asBeginning: true)} is locked; ask a host to unlock it.",
-            RoomRefusal.Ended => $"{RoomKey.Describe(room, asBeginning: true)} has ended.",
+            RoomRefusal.Waiting =>
+                "You must wait until a host lets you in, or until the conference opens; join again to check.",
+            RoomRefusal.Locked => $"{RoomKey.Describe(room, capitalize: true)} is locked; ask a host to unlock it.",
+            RoomRefusal.Ended => $"{RoomKey.Describe(room, capitalize: true)} has ended.",
             RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
-RoomRefusal.NotHost => "Only a host may do that; some actions are only for the user concerned.",
+            RoomRefusal.NotHost => "Only a host may do that; some actions are only for the user concerned.",
             RoomRefusal.NobodyThere => "No user of that name is in the conference or its lobby.",
-RoomRefusal.LastHost => "A conference must keep at least one host; make another user a host first.",
-RoomRefusal.MediaNotAllowed =>
-$"{RoomKey.Describe(room, asBeginning: true)} does not allow this kind of media.",
+            RoomRefusal.LastHost => "A conference must keep at least one host; make another user a host first.",
+            RoomRefusal.MediaNotAllowed =>
+                $"{RoomKey.Describe(room, capitalize: true)} does not allow this kind of media.",
             RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
             RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
-            RoomRefusal.Closed => $"{RoomKey.Describe(room, asBeginning: true)} is closed: "
+            RoomRefusal.Closed => $"{RoomKey.Describe(room, capitalize: true)} is closed: "
                 + "it can be read, and an owner can open it again.",
-RoomRefusal.LastOwner => "A room must keep at least one owner; make another user an owner first.",
+            RoomRefusal.LastOwner => "A room must keep at least one owner; make another user an owner first.",
             RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
             RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, "
                 + $"by {ChatRoom.ReactingMax} people each.",

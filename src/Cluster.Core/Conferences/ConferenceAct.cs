@@ -9,7 +9,10 @@ public enum ConferenceAct
     /// <summary>A host ends the meeting for everyone. Scheduling the conference again begins a new one.</summary>
     End,
 
-/// <summary>A host keeps new users out. Users who were admitted or invited before may still join, except for guests who have left.</summary>
+    /// <summary>
+    /// A host keeps new users out. Users who were admitted or invited before may still join, except for guests who have
+    /// left.
+    /// </summary>
     Lock,
 
     /// <summary>A host lets new users join again.</summary>
@@ -42,7 +45,10 @@ public enum ConferenceAct
     /// <summary>A participant reports which media they send from now on.</summary>
     Send,
 
-/// <summary>A host keeps the conference's audio and video on their current node. They still move if that node stops or fails, or if the deadline for draining it passes.</summary>
+    /// <summary>
+    /// A host keeps the conference's audio and video on their current node. They still move if that node stops or
+    /// fails, or if the deadline for draining it passes.
+    /// </summary>
     Pin,
 
     /// <summary>A host allows audio and video to move to another node again.</summary>

@@ -32,13 +32,17 @@ public enum ConferenceEntryKind
     /// </summary>
     Placed,
 
-/// <summary>The user deleted the message whose sequence number is in <see cref="ConferenceEntry.Of"/>.</summary>
+    /// <summary>The user deleted the message whose sequence number is in <see cref="ConferenceEntry.Of"/>.</summary>
     Deleted,
 
     /// <summary>The user was erased, and their id has lost the rights that it still had in the conference.</summary>
     Erased,
 
-/// <summary>In a conference that may use several media servers, the user was assigned to the server of <see cref="ConferenceEntry.Node"/>. If the entry has no user, that node is the conference's new home server: the one on which the conference as a whole is placed.</summary>
+    /// <summary>
+    /// In a conference that may use several media servers, the user was assigned to the server of
+    /// <see cref="ConferenceEntry.Node"/>. If the entry has no user, that node is the conference's new home server: the
+    /// one on which the conference as a whole is placed.
+    /// </summary>
     Assigned,
 }
 

@@ -32,13 +32,13 @@ public sealed record ConferencePlan
     internal string? FindError()
     {
         if (PeopleMax is < 1 or > Conference.ParticipantsMax)
-return $"PeopleMax is {PeopleMax}, but a conference is for 1 to {Conference.ParticipantsMax} people.";
+            return $"PeopleMax is {PeopleMax}, but a conference is for 1 to {Conference.ParticipantsMax} people.";
         if (Expected < 0 || Expected > PeopleMax)
-return $"{Expected} people are expected, but the number must be 0 to {PeopleMax}.";
+            return $"{Expected} people are expected, but the number must be 0 to {PeopleMax}.";
         if ((Media & ~MediaKinds.All) != 0)
-return $"Media {(int)Media} is not a combination of audio, camera and screen.";
+            return $"Media {(int)Media} is not a combination of audio, camera and screen.";
         if (Starts is { } starts && starts < DateTimeOffset.UnixEpoch)
-return $"A conference cannot start at {starts:O}; give a time from 1970 on.";
+            return $"A conference cannot start at {starts:O}; give a time from 1970 on.";
         return null;
     }
 }

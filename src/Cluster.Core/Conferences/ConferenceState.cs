@@ -21,7 +21,11 @@ internal sealed record ConferenceState(
     MediaPlace Media
 ) : IPagedState
 {
-/// <summary>The maximum size of the participants in one page of the state, in bytes. A page must fit into one frame between nodes. The rest of the frame is left for the plan and for <see cref="MediaPlace.Reason"/>, which names every node if placement was rejected.</summary>
+    /// <summary>
+    /// The maximum size of the participants in one page of the state, in bytes. A page must fit into one frame between
+    /// nodes. The rest of the frame is left for the plan and for <see cref="MediaPlace.Reason"/>, which names every
+    /// node if placement was rejected.
+    /// </summary>
     private const int PageBytes = FrameBudget.Bytes - 30_000;
 
     /// <inheritdoc cref="Conference.IsPinned" />
@@ -38,7 +42,10 @@ internal sealed record ConferenceState(
 
     public string Next { get; init; } = "";
 
-/// <summary>Returns one page of participants, sorted by name: those whose names follow <paramref name="after"/>, as many as fit into one frame. Also returns the next page's cursor, which is empty after the last page.</summary>
+    /// <summary>
+    /// Returns one page of participants, sorted by name: those whose names follow <paramref name="after"/>, as many as
+    /// fit into one frame. Also returns the next page's cursor, which is empty after the last page.
+    /// </summary>
     public static (List<Participant> People, string Next) PageOf(IEnumerable<Participant> participants, string after)
     {
         var rest = participants

@@ -4,7 +4,11 @@ namespace ActorCluster.Conferences;
 
 /// <summary>Provides access to the cluster's conferences, on whichever node they run. Thread-safe.</summary>
 /// <remarks>
-/// Conference and user names have 1 to 64 user-perceived characters, at most 256 bytes in UTF-8, and no control characters. A command returns once its effect is on stable storage. If the conference rejects it, <see cref="RoomReply.Refusal"/> has the reason. A call is retried for <c>Cluster:Limits:AskTimeout</c> (5 seconds by default), and then throws a <see cref="ChatRoomException"/> that says whether the command may have taken effect. Cancelling stops the wait; the command may still take effect.
+/// Conference and user names have 1 to 64 user-perceived characters, at most 256 bytes in UTF-8, and no control
+/// characters. A command returns once its effect is on stable storage. If the conference rejects it,
+/// <see cref="RoomReply.Refusal"/> has the reason. A call is retried for <c>Cluster:Limits:AskTimeout</c> (5 seconds by
+/// default), and then throws a <see cref="ChatRoomException"/> that says whether the command may have taken effect.
+/// Cancelling stops the wait; the command may still take effect.
 /// </remarks>
 public interface IConferences
 {
@@ -34,7 +38,9 @@ public interface IConferences
     /// its host.
     /// </summary>
     /// <returns>
-/// The sequence number of the join, or <see cref="RoomRefusal.Waiting"/> while the user waits to be admitted. In that case, call this method again at least every 10 s. The repeated call keeps the user in the lobby, and joins them once they are admitted.
+    /// The sequence number of the join, or <see cref="RoomRefusal.Waiting"/> while the user waits to be admitted. In
+    /// that case, call this method again at least every 10 s. The repeated call keeps the user in the lobby, and joins
+    /// them once they are admitted.
     /// </returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default);

@@ -13,6 +13,9 @@ internal sealed record MediaPlace(string Node, long IncarnationId, string Reason
     /// </summary>
     public bool HasRelays { get; init; }
 
-/// <summary>Returns the server that a participant uses; null while that is not decided. Call it on the conference's own place, which all participants use unless the conference has media relays.</summary>
+    /// <summary>
+    /// Returns the server that a participant uses; null while that is not decided. Call it on the conference's own
+    /// place, which all participants use unless the conference has media relays.
+    /// </summary>
     public MediaPlace? For(Participant? participant) => HasRelays ? participant?.Server : this;
 }

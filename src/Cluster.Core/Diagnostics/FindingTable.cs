@@ -7,7 +7,11 @@ namespace ActorCluster.Diagnostics;
 /// <summary>
 /// The table of the diagnostic findings of running nodes, for tools that can reach only the database.
 /// </summary>
-/// <remarks>The column <c>life</c> is the incarnation's id, <c>is_fault</c> is 1 for an error and 0 for a warning, and <c>said</c> is the finding's text. <c>ac_life</c> is the membership table, in which current members have the state <c>In</c>.</remarks>
+/// <remarks>
+/// The column <c>life</c> is the incarnation's id, <c>is_fault</c> is 1 for an error and 0 for a warning, and
+/// <c>said</c> is the finding's text. <c>ac_life</c> is the membership table, in which current members have the state
+/// <c>In</c>.
+/// </remarks>
 internal static class FindingTable
 {
     public const string Name = "ac_finding";
@@ -19,7 +23,8 @@ internal static class FindingTable
         ];
 
     /// <summary>
-    /// Returns the statements that set a replica identity. The table has no key, and without a replica identity PostgreSQL rejects deletes from such a table while a logical replication publication includes it.
+    /// Returns the statements that set a replica identity. The table has no key, and without a replica identity
+    /// PostgreSQL rejects deletes from such a table while a logical replication publication includes it.
     /// </summary>
     public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
         store.Sql.ReplicateWithoutKey(store.Table(Name));

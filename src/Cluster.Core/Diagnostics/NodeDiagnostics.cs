@@ -18,7 +18,8 @@ namespace ActorCluster.Diagnostics;
 /// <param name="membership">The membership agent of the node, which has already joined.</param>
 /// <param name="store">The cluster's database.</param>
 /// <param name="ownTypes">
-/// The names of ActorCluster's own shard regions. A missing coordinator causes a restart only for these, because an application's region may lack a coordinator for reasons that a restart does not fix.
+/// The names of ActorCluster's own shard regions. A missing coordinator causes a restart only for these, because an
+/// application's region may lack a coordinator for reasons that a restart does not fix.
 /// </param>
 /// <param name="warnings">Returns the current warnings of the node's features.</param>
 /// <param name="tasks">Runs the node's background tasks, and reports their failures.</param>
@@ -57,7 +58,8 @@ internal sealed class NodeDiagnostics(
     public IReadOnlyList<string> LoggedWarnings { get; init; } = [];
 
     /// <summary>
-    /// True if the application configures Akka.Cluster itself, instead of calling <c>WithClusterNode</c>. Then only ActorCluster's own regions are checked, and no node is restarted or downed.
+    /// True if the application configures Akka.Cluster itself, instead of calling <c>WithClusterNode</c>. Then only
+    /// ActorCluster's own regions are checked, and no node is restarted or downed.
     /// </summary>
     public bool OnlyReports { get; init; }
 
@@ -161,7 +163,8 @@ internal sealed class NodeDiagnostics(
     {
         var missingKeys = await checks.CheckKeysAsync().ConfigureAwait(false);
 
-        // Record the missing keys at once, which stops rooms from writing (IsUnfenced). The next query may take very long on a table without an index.
+        // Record the missing keys at once, which stops rooms from writing (IsUnfenced). The next query may take very
+        // long on a table without an index.
         if (missingKeys.Count > 0)
             _databaseFindings = missingKeys;
         var duplicateEvents =
@@ -198,7 +201,8 @@ internal sealed class NodeDiagnostics(
         if (!isStable)
             _lastUnstableAt = clock.GetTimestamp();
 
-        // After a downing, the application's split brain resolver makes a new coordinator wait for Akka's down-removal-margin. A missing coordinator is normal during that time.
+        // After a downing, the application's split brain resolver makes a new coordinator wait for Akka's
+        // down-removal-margin. A missing coordinator is normal during that time.
         var isInMargin =
             OnlyReports
             && _lastUnstableAt != 0
@@ -288,7 +292,8 @@ internal sealed class NodeDiagnostics(
     }
 
     /// <summary>
-    /// Describes a duplicate entity without its id, because findings appear in the node's public status, and an entity's id may be a confidential room name.
+    /// Describes a duplicate entity without its id, because findings appear in the node's public status, and an
+    /// entity's id may be a confidential room name.
     /// </summary>
     private static Finding DescribeDuplicate(RegionChecks.DuplicateEntity duplicate, List<Incarnation> members) =>
         new(

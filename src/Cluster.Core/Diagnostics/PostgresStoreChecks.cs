@@ -25,9 +25,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
                         "encoding" =>
                             "The database's encoding is not UTF8, so names, titles and topics with other characters "
                                 + "are rejected. Restore a backup into a UTF8 database.",
-                        "connections" =>
-                            "PostgreSQL has less than a tenth of its connections left, "
-                                + "and loading inactive rooms needs more. Raise max_connections.",
+                        "connections" => "PostgreSQL has less than a tenth of its connections left, "
+                            + "and loading inactive rooms needs more. Raise max_connections.",
                         var setting => $"PostgreSQL has {setting} = off, "
                             + "so a power failure loses messages that were acknowledged. Set it to on.",
                     }

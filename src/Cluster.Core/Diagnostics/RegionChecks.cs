@@ -65,7 +65,9 @@ internal sealed class RegionChecks(ActorSystem system)
     }
 
     /// <summary>
-    /// Returns a warning if an application's region uses Akka's remember-entities with the Distributed Data replicator that ActorCluster's regions also use. That replicator is not durable, so the entities are forgotten when all nodes restart.
+    /// Returns a warning if an application's region uses Akka's remember-entities with the Distributed Data replicator
+    /// that ActorCluster's regions also use. That replicator is not durable, so the entities are forgotten when all
+    /// nodes restart.
     /// </summary>
     /// <remarks>Akka has one replicator for each role, and the first region decides whether it is durable.</remarks>
     public async Task<List<Finding>> CheckRememberEntitiesAsync()

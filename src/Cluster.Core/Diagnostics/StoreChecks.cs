@@ -121,7 +121,9 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
         );
 
     /// <summary>
-    /// Finds rooms that have lost events, using the query in <see cref="JournalGaps"/>. This check reads all events. The query's columns are the persistence id, the lowest and highest sequence number, the number of events, and the snapshot's sequence number.
+    /// Finds rooms that have lost events, using the query in <see cref="JournalGaps"/>. This check reads all events.
+    /// The query's columns are the persistence id, the lowest and highest sequence number, the number of events, and
+    /// the snapshot's sequence number.
     /// </summary>
     public Task<List<Finding>> FindGapsAsync() =>
         Db.ReadAsync(

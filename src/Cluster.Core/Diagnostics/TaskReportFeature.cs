@@ -8,7 +8,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Diagnostics;
 
 /// <summary>
-/// Publishes the state of this node's background tasks, as a metric, as cluster events and in the <see cref="TaskTable"/>.
+/// Publishes the state of this node's background tasks, as a metric, as cluster events and in the
+/// <see cref="TaskTable"/>.
 /// </summary>
 internal sealed class TaskReportFeature(NodeState node) : NodeFeature
 {
@@ -25,7 +26,9 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
     /// </summary>
     private readonly HashSet<string> _announced = [];
 
-    /// <summary>The task states of the last write. A change of any of these values causes a write at the next poll.</summary>
+    /// <summary>
+    /// The task states of the last write. A change of any of these values causes a write at the next poll.
+    /// </summary>
     private List<(
         string Name,
         bool IsFailing,

@@ -16,7 +16,8 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
     public const string Failing = "failing";
 
     /// <summary>
-    /// The state that is shown for the backup task when no running node has a backup folder. Without this state, the task would silently vanish from the list.
+    /// The state that is shown for the backup task when no running node has a backup folder. Without this state, the
+    /// task would silently vanish from the list.
     /// </summary>
     public const string Unhosted = "unhosted";
 

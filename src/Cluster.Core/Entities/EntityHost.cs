@@ -15,7 +15,10 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     /// <summary>The maximum number of subscription renewals that one tick sends.</summary>
     private const int SubscriptionsPerTick = 250;
 
-    /// <summary>Replaces <see cref="SubscriptionsPerTick"/> while many calls are pending. A subscription makes its entity recover, and the entities with pending calls should recover first.</summary>
+    /// <summary>
+    /// Replaces <see cref="SubscriptionsPerTick"/> while many calls are pending. A subscription makes its entity
+    /// recover, and the entities with pending calls should recover first.
+    /// </summary>
     private const int SubscriptionsPerBusyTick = 25;
 
     private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(50);

@@ -79,15 +79,15 @@ internal sealed class EntityInbox(
     /// </summary>
     private void RejectRequests(IEntityMessage message, PeerNode from)
     {
-        var failure = new EntityFailure(HostFailure.Unavailable, "The room or entity is moving to another node.");
+        var failure = new EntityFailure(CallFailure.Unavailable, "The room or entity is moving to another node.");
         foreach (var request in EntityRequest.In(message))
             batches.Send(from, new CallReplies([CallReply.Failed(request.Number, failure)]));
     }
 
     private void HandleBatch(EntityBatch batch, PeerNode from)
     {
-        var followsLoss = batch.Number != from.Received + 1;
-        from.Received = batch.Number;
+        var followsLoss = batch.Number != from.LastReceivedNumber + 1;
+        from.LastReceivedNumber = batch.Number;
         HandleAll(from, batch.Items);
         if (followsLoss)
             subscriptions.OnSubscriptionLost(from);

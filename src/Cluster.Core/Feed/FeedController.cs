@@ -54,7 +54,7 @@ internal sealed class FeedController(
     }
 
     /// <summary>A counter that increases whenever the database has lost commits.</summary>
-    private long CommitLosses => journal.Losses;
+    private long CommitLosses => journal.RollbackCount;
 
     public string? Warning => _isRunning && _run is { } run ? WarningOf(run.Backlog) : null;
 

@@ -62,7 +62,7 @@ internal sealed class FeedReader(StoreAddress store)
     private (long Position, List<string> Writers)? _awaited;
 
     /// <summary>
-    /// When the first row behind an open gap was written, in ticks. The last read withheld that row and all later ones.
+    /// When the first row after an open gap was written, in ticks. The last read withheld that row and all later ones.
     /// It is 0 if nothing was withheld.
     /// </summary>
     public long HeldBackSince { get; private set; }

@@ -16,7 +16,7 @@ internal static class MissedMessages
     /// <summary>Returns whether an event is a chat message that is direct or may contain a mention.</summary>
     public static bool MayHaveRecipients(FeedEvent feedEvent) =>
         feedEvent is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
-        && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasSign(message.Text));
+        && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasAtSign(message.Text));
 
     /// <summary>Returns the users that the message is meant for, and who are offline and have not read it.</summary>
     public static async Task<List<string>> FindRecipientsAsync(

@@ -12,8 +12,8 @@ namespace ActorCluster.Files;
 /// <remarks>
 /// A file's content is either a series of <i>pieces</i> in the database, or an <i>object</i> in another file store. An
 /// object's row is inserted before the object is written, and is deleted after the object is deleted, so a crash leaves
-/// nothing that <see cref="FileSweeper"/> cannot find. Calls throw <see cref="HostException"/> if the database or a
-/// file store fails.
+/// nothing that <see cref="FileSweeper"/> cannot find. Calls throw <see cref="CallFailedException"/> if the database or
+/// a file store fails.
 /// </remarks>
 internal sealed class FileContents : IDisposable
 {
@@ -109,17 +109,17 @@ internal sealed class FileContents : IDisposable
             {
                 await WriteObjectAsync(file, content, length, external, cancel).ConfigureAwait(false);
             }
-            catch (HostException cause)
+            catch (CallFailedException cause)
             {
                 // The write fails if the file is deleted in the meantime. The store itself has not failed then.
                 if (!await IsLiveAsync(file).ConfigureAwait(false))
                     return;
                 if (cause.FileStore != external.Name)
                     throw;
-                throw HostException.OfFileStore(
+                throw CallFailedException.OfFileStore(
                     external.Name,
                     $"{cause.Message} It was writing the file {file} of {ByteSize.Describe(length)}.",
-                    cause.IsOfOneObject
+                    cause.AffectsOneObjectOnly
                 );
             }
 
@@ -201,7 +201,7 @@ internal sealed class FileContents : IDisposable
 
     /// <summary>Passes a file's content to a reader, for bulk work that must continue after a bad file.</summary>
     /// <returns>The reason why the content cannot be read, or null if it was read or the file is deleted.</returns>
-    /// <exception cref="HostException">The database or the whole file store failed.</exception>
+    /// <exception cref="CallFailedException">The database or the whole file store failed.</exception>
     public async Task<string?> TryReadAsync(
         StoredFile file,
         long offset,
@@ -222,13 +222,13 @@ internal sealed class FileContents : IDisposable
                 return null;
             }
         }
-        catch (HostException cause) when (cause.IsOfOneObject)
+        catch (CallFailedException cause) when (cause.AffectsOneObjectOnly)
         {
             problem = $"The file {file.Id} cannot be read. {cause.Message}";
         }
         catch (DownloadException cause)
         {
-            if (cause.InnerException is HostException databaseError)
+            if (cause.InnerException is CallFailedException databaseError)
                 throw databaseError;
             if (Stores.Get(file.Store) is GuardedFileStore external)
                 await external.ProbeAsync().ConfigureAwait(false);
@@ -327,7 +327,7 @@ internal sealed class FileContents : IDisposable
         if (!await ExistsAsync(file).ConfigureAwait(false))
             await Sweeper.SweepFileAsync(file).ConfigureAwait(false);
         else if (stored is [])
-            throw new HostException(HostFailure.StoreUnavailable, AbandonedUploadMessage);
+            throw new CallFailedException(CallFailure.StoreUnavailable, AbandonedUploadMessage);
     }
 
     /// <summary>

@@ -23,7 +23,8 @@ internal sealed class FileDownloads(FileContents contents)
 
         // The checksums of the pieces replace the comparison with the whole file's hash.
         var withoutHash = file with { Sha256 = "" };
-        var pieces = await OpenAsync(key, withoutHash, range.Start, range.Bytes, cancel).ConfigureAwait(false);
+        var pieces = await OpenAsync(key, withoutHash, range.PiecesStart, range.PiecesLength, cancel)
+            .ConfigureAwait(false);
         return pieces is null ? null : new CheckedStream(pieces, range, checksums, () => contents.Lost.Add(file, key));
     }
 
@@ -50,7 +51,7 @@ internal sealed class FileDownloads(FileContents contents)
             $"SELECT substr(checksums, @from, @count) FROM {contents.Tables.Hashes} WHERE file = @file",
             row => row.GetFieldValue<byte[]>(0),
             ("file", id),
-            ("from", (range.First * PieceChecksums.BytesEach) + 1),
-            ("count", range.Count * PieceChecksums.BytesEach)
+            ("from", (range.FirstPiece * PieceChecksums.BytesEach) + 1),
+            ("count", range.PieceCount * PieceChecksums.BytesEach)
         );
 }

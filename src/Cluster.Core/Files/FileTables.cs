@@ -11,7 +11,7 @@ namespace ActorCluster.Files;
 /// Names, creates and accesses the database tables for files. It has its own connections, so that chat messages do not
 /// wait while a file's pieces are transferred. Thread-safe.
 /// </summary>
-/// <remarks>Calls throw <see cref="HostException"/> if the database fails.</remarks>
+/// <remarks>Calls throw <see cref="CallFailedException"/> if the database fails.</remarks>
 internal sealed class FileTables(StoreAddress store) : IDisposable
 {
     public const string FilesName = "ac_file";
@@ -83,7 +83,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         ];
 
     /// <summary>Returns the second migration, which creates the tables for external stores.</summary>
-    public static IReadOnlyList<string> ForStores(StoreAddress store) =>
+    public static IReadOnlyList<string> StatementsForStores(StoreAddress store) =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(ObjectsName)}(
@@ -99,7 +99,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         ];
 
     /// <summary>Returns the third migration, which creates the table of hashes.</summary>
-    public static IReadOnlyList<string> ForHashes(StoreAddress store) =>
+    public static IReadOnlyList<string> StatementsForHashes(StoreAddress store) =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(HashesName)}(
@@ -108,7 +108,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         ];
 
     /// <summary>Returns the fourth migration, which creates the table of given-up files.</summary>
-    public static IReadOnlyList<string> ForGivenUp(StoreAddress store) =>
+    public static IReadOnlyList<string> StatementsForGivenUp(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(GivenUpName)}(file TEXT PRIMARY KEY)"];
 
     /// <summary>
@@ -161,7 +161,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         Func<DbDataReader, T> read,
         params (string Name, object Value)[] values
     ) =>
-        HostException.OfStoreAsync(() =>
+        CallFailedException.OfStoreAsync(() =>
         {
             FaultPoints.Pass(FaultPoints.Sql, sql);
             return _reader.ReadAsync(new StoreStatement(sql, values), read);
@@ -200,7 +200,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public async Task WriteAsync(IReadOnlyList<StoreStatement> statements)
     {
         using var timeout = new CancellationTokenSource(s_writeTimeout);
-        await HostException
+        await CallFailedException
             .OfStoreAsync(async () =>
             {
                 FaultPoints.Pass(FaultPoints.Sql, statements[0].Sql);

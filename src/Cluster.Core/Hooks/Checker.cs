@@ -33,7 +33,9 @@ internal sealed class Checker(string name, CheckerOptions options, ScriptRunner 
             : given;
 
     /// <summary>
-    /// Records the result of a check (null if it passed), and returns true if the checker has changed between passing and failing. A change takes <see cref="CheckerOptions.Times"/> consecutive results, or a single one if <paramref name="isFirst"/> is true.
+    /// Records the result of a check (null if it passed), and returns true if the checker has changed between passing
+    /// and failing. A change takes <see cref="CheckerOptions.Times"/> consecutive results, or a single one if
+    /// <paramref name="isFirst"/> is true.
     /// </summary>
     public bool Record(string? failure, bool isFirst = false)
     {

@@ -49,7 +49,8 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
             && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
         var drainDeadline = membership.Snapshot.Find(membership.Self.Id)?.DrainBy;
 
-        // A drain that a checker has requested is stored with the special deadline CheckerDeadline, which distinguishes it from an operator's drain.
+        // A drain that a checker has requested is stored with the special deadline CheckerDeadline, which distinguishes
+        // it from an operator's drain.
         var needsChange = shouldDrain ? drainDeadline is null : drainDeadline == Drains.CheckerDeadline;
         if (needsChange)
             await drains.RequestAsync(node, shouldDrain ? Drains.CheckerDeadline : null, stop).ConfigureAwait(false);

@@ -1,7 +1,9 @@
 namespace ActorCluster.Hooks;
 
 /// <summary>
-/// The programs (hooks) that this node runs when it starts or stops, and when the controller starts or stops on it. The controller is the cluster singleton that runs the job schedules. Each hook is a list of the program's full path and its arguments; no shell is involved.
+/// The programs (hooks) that this node runs when it starts or stops, and when the controller starts or stops on it. The
+/// controller is the cluster singleton that runs the job schedules. Each hook is a list of the program's full path and
+/// its arguments; no shell is involved.
 /// </summary>
 public sealed class HookOptions
 {
@@ -12,12 +14,14 @@ public sealed class HookOptions
     public IReadOnlyList<string> NodeStop { get; set; } = [];
 
     /// <summary>
-    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs. After three consecutive failures the controller moves to another node.
+    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs. After three
+    /// consecutive failures the controller moves to another node.
     /// </summary>
     public IReadOnlyList<string> ControllerStart { get; set; } = [];
 
     /// <summary>
-    /// Runs when the controller stops on this node. In a planned move, no other node starts the controller before this hook has ended.
+    /// Runs when the controller stops on this node. In a planned move, no other node starts the controller before this
+    /// hook has ended.
     /// </summary>
     public IReadOnlyList<string> ControllerStop { get; set; } = [];
 

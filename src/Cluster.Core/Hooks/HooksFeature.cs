@@ -10,7 +10,8 @@ using Akka.Actor;
 namespace ActorCluster.Hooks;
 
 /// <summary>
-/// Runs the operator's hooks and health checkers. It also implements the node controller: the cluster singleton that runs the controller start hook, then the job schedules, and finally the controller stop hook.
+/// Runs the operator's hooks and health checkers. It also implements the node controller: the cluster singleton that
+/// runs the controller start hook, then the job schedules, and finally the controller stop hook.
 /// </summary>
 internal sealed class HooksFeature : NodeFeature, IController
 {
@@ -55,7 +56,8 @@ internal sealed class HooksFeature : NodeFeature, IController
     }
 
     /// <summary>
-    /// Runs the node's start hook. The hook runs before the database is opened, because it may mount the database's volume.
+    /// Runs the node's start hook. The hook runs before the database is opened, because it may mount the database's
+    /// volume.
     /// </summary>
     public override Task BeforeDatabaseAsync(NodeContext context)
     {

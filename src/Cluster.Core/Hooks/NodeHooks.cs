@@ -72,7 +72,9 @@ internal sealed partial class NodeHooks(
         }
         finally
         {
-            // A term is one run of the controller on this node. The node ends its process if this method is still running after the term is over. So stop waiting at that point, and let the stop hook finish in the background.
+            // A term is one run of the controller on this node. The node ends its process if this method is still
+            // running after the term is over. So stop waiting at that point, and let the stop hook finish in the
+            // background.
             _controllerStop = RunAndLogFailureAsync(nameof(options.ControllerStop), options.ControllerStop, term.Token);
             while (!_controllerStop.IsCompleted && !term.IsOver)
                 await Task.WhenAny(_controllerStop, Task.Delay(s_pollInterval, CancellationToken.None))

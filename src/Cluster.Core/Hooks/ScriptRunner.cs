@@ -98,7 +98,8 @@ internal sealed class ScriptRunner(string node, TimeSpan timeout)
         }
         catch (Exception cause) when (cause is Win32Exception or AggregateException or IOException)
         {
-            // Recreate the Win32Exception from its error code, so that the message has only the operating system's short text.
+            // Recreate the Win32Exception from its error code, so that the message has only the operating system's
+            // short text.
             var error = cause is Win32Exception native ? new Win32Exception(native.NativeErrorCode) : cause;
             return $"{name} cannot be run: {error.Message}";
         }

@@ -15,7 +15,7 @@ internal abstract class ClassicStore(StoreAddress store, StoreSession db)
     private static readonly TimeSpan DefaultLeaseDuration = TimeSpan.FromSeconds(8);
 
     /// <summary>The statements to run after the tables have been dropped, each with a leading space.</summary>
-    public abstract string CleanUp { get; }
+    public abstract string CleanUpSql { get; }
 
     protected StoreAddress Store { get; } = store;
 

@@ -38,6 +38,6 @@ internal static class ClassicTables
         var drops = string.Join(' ', existing.Select(name => $"DROP TABLE {store.Table(name)};"));
         return "The tables of the classic engine still hold the messages from before the upgrade. "
             + $"If you no longer need that engine, run: {drops}"
-            + ClassicStore.Create(store, db).CleanUp;
+            + ClassicStore.Create(store, db).CleanUpSql;
     }
 }

@@ -5,7 +5,7 @@ namespace ActorCluster.Legacy;
 /// <summary>Accesses the classic engine's tables in PostgreSQL.</summary>
 internal sealed class PostgresClassicStore(StoreAddress store, StoreSession db) : ClassicStore(store, db)
 {
-    public override string CleanUp => "";
+    public override string CleanUpSql => "";
 
     protected override string NowMs => "(extract(epoch FROM clock_timestamp())*1000)::bigint";
 

@@ -8,7 +8,7 @@ internal sealed class SqliteClassicStore(StoreAddress store, StoreSession db) : 
     /// <summary>The <c>application_id</c> with which the classic engine marks its files: "ACLS" in ASCII.</summary>
     private const long ApplicationId = 0x41434C53;
 
-    public override string CleanUp => " PRAGMA application_id = 0; VACUUM;";
+    public override string CleanUpSql => " PRAGMA application_id = 0; VACUUM;";
 
     protected override string NowMs => "CAST((julianday('now')-2440587.5)*86400000 AS INTEGER)";
 

@@ -5,7 +5,11 @@ namespace ActorCluster.Media;
 /// application may provide its own.
 /// </summary>
 /// <remarks>
-/// Room and participant names have 1 to 200 UTF-16 code units and no control characters. Each call ends within <see cref="MediaTimes.CallMax"/> with a result or a <see cref="MediaException"/>. Each method's exception entry describes the state after such a failure. Cancelling stops the wait; the call may still take effect. Nothing is stored: if the server stops, all rooms are lost, each listener receives <see cref="MediaRoomLost"/>, and the caller must reopen the rooms it needs.
+/// Room and participant names have 1 to 200 UTF-16 code units and no control characters. Each call ends within
+/// <see cref="MediaTimes.CallMax"/> with a result or a <see cref="MediaException"/>. Each method's exception entry
+/// describes the state after such a failure. Cancelling stops the wait; the call may still take effect. Nothing is
+/// stored: if the server stops, all rooms are lost, each listener receives <see cref="MediaRoomLost"/>, and the caller
+/// must reopen the rooms it needs.
 /// </remarks>
 public interface IMediaServer
 {
@@ -72,7 +76,11 @@ public interface IMediaServer
         CancellationToken cancel = default
     );
 
-/// <summary>Chooses the cameras that a participant receives as small pictures, that is, in their low resolution. This affects only senders who use simulcast, and so send several resolutions. All other video is received in full resolution. It is called after each <see cref="SubscribeAsync"/>. By default it does nothing.</summary>
+    /// <summary>
+    /// Chooses the cameras that a participant receives as small pictures, that is, in their low resolution. This
+    /// affects only senders who use simulcast, and so send several resolutions. All other video is received in full
+    /// resolution. It is called after each <see cref="SubscribeAsync"/>. By default it does nothing.
+    /// </summary>
     /// <param name="room">An open room.</param>
     /// <param name="person">The receiver's name.</param>
     /// <param name="senders">The names of the participants whose cameras should be small.</param>

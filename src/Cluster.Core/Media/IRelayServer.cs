@@ -57,11 +57,12 @@ internal readonly record struct RtpFormat(bool IsSimulcast, int AudioLevelId, in
 /// <param name="Port">The receiving server's UDP port for the packets.</param>
 /// <param name="ProbePort">The receiving node's UDP port that answers probes.</param>
 /// <param name="Ssrc">
-/// The stream's RTP synchronization source. With simulcast, this is the lowest layer's, and the higher layers use the next two numbers.
+/// The stream's RTP synchronization source. With simulcast, this is the lowest layer's, and the higher layers use the
+/// next two numbers.
 /// </param>
 internal sealed record RelayTarget(string Source, string Address, int Port, int ProbePort, uint Ssrc)
 {
-/// <summary>Whether only the lowest simulcast layer is needed.</summary>
+    /// <summary>Whether only the lowest simulcast layer is needed.</summary>
     public bool IsSmall { get; init; }
 }
 

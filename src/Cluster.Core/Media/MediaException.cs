@@ -14,10 +14,13 @@ public sealed class MediaException(MediaFailure kind, string message, Exception?
 /// <summary>The reason why a request to a media server failed.</summary>
 public enum MediaFailure
 {
-/// <summary>The request is invalid or not allowed, so an unchanged retry does not help.</summary>
+    /// <summary>The request is invalid or not allowed, so an unchanged retry does not help.</summary>
     Refused,
 
-/// <summary>The room, the participant's connection, the stream or the offer does not exist, or no longer does. Create it again; repeating only the failed request may not help.</summary>
+    /// <summary>
+    /// The room, the participant's connection, the stream or the offer does not exist, or no longer does. Create it
+    /// again; repeating only the failed request may not help.
+    /// </summary>
     NotThere,
 
     /// <summary>A limit was reached and nothing changed. Retry after a participant has left.</summary>

@@ -6,7 +6,7 @@ namespace ActorCluster.Media;
 /// </summary>
 internal static class MediaLoad
 {
-/// <summary>The capacity of one core, in units. At this load the core is 70 % busy.</summary>
+    /// <summary>The capacity of one core, in units. At this load the core is 70 % busy.</summary>
     public const int PerCore = 825;
 
     private const int PerConnection = 10;

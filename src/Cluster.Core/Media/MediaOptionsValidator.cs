@@ -19,7 +19,7 @@ internal static class MediaOptionsValidator
         if (options.PublicAddress.Length > 0 && !IsAddress(options.PublicAddress))
             yield return $"Cluster:Media:PublicAddress is '{options.PublicAddress}'; "
                 + "give an IP address at which browsers reach this machine, for example 203.0.113.7. "
-+ "Janus cannot receive media at 127.0.0.1.";
+                + "Janus cannot receive media at 127.0.0.1.";
         if (!TryReadPorts(options.UdpPorts, out _))
             yield return $"Cluster:Media:UdpPorts is '{options.UdpPorts}'; "
                 + $"give the first and the last port, {PortMin} to 65535, for example 20000-40000.";

@@ -14,7 +14,7 @@ public readonly record struct MediaStream(string Person, MediaKind Kind)
     internal static MediaException TooMany(int count) =>
         new(
             MediaFailure.Refused,
-$"{count} streams were requested; {ReceivedMax} are allowed. Leave out those that are not shown."
+            $"{count} streams were requested; {ReceivedMax} are allowed. Leave out those that are not shown."
         );
 }
 

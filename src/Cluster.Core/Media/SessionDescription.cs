@@ -8,7 +8,8 @@ namespace ActorCluster.Media;
 /// The text to pass to the media server: the original, with its ICE candidates filtered and rebuilt.
 /// </param>
 /// <param name="Session">
-/// The user name and session id from the SDP origin line (<c>o=</c>), which are the same in all offers of one <c>RTCPeerConnection</c>.
+/// The user name and session id from the SDP origin line (<c>o=</c>), which are the same in all offers of one
+/// <c>RTCPeerConnection</c>.
 /// </param>
 /// <param name="Sections">The type (<c>audio</c> or <c>video</c>) and <c>mid</c> of each media section.</param>
 internal sealed record SessionDescription(
@@ -27,7 +28,7 @@ internal sealed record SessionDescription(
                 $"has {sdp.Length:N0} characters; {CharactersMax:N0} are allowed. Offer fewer codecs or streams"
             );
         if (!sdp.StartsWith("v=0\r\n", StringComparison.Ordinal) && !sdp.StartsWith("v=0\n", StringComparison.Ordinal))
-throw Invalid("does not begin with v=0. Send the text that RTCPeerConnection has generated");
+            throw Invalid("does not begin with v=0. Send the text that RTCPeerConnection has generated");
 
         var output = new StringBuilder(sdp.Length);
         var session = "";

@@ -9,7 +9,9 @@ namespace ActorCluster.Media;
 /// The TURN server stores nothing.
 /// </summary>
 /// <param name="Username">The expiry in Unix seconds, and a hash of the user's name.</param>
-/// <param name="Password">An HMAC of <paramref name="Username"/>, which proves that its issuer knows the secret.</param>
+/// <param name="Password">
+/// An HMAC of <paramref name="Username"/>, which proves that its issuer knows the secret.
+/// </param>
 internal readonly record struct TurnCredentials(string Username, string Password)
 {
     public static TurnCredentials For(string user, string secret, DateTimeOffset until)

@@ -28,7 +28,8 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
                 context.Log
             );
 
-        // The notifier is a controller (a cluster singleton), and none runs while the database is unavailable. So the outage is reported by the oldest reachable node among those that can host the notifier.
+        // The notifier is a controller (a cluster singleton), and none runs while the database is unavailable. So the
+        // outage is reported by the oldest reachable node among those that can host the notifier.
         bool IsOldestReachableHost() =>
             membership
                 .Snapshot.Members.FirstOrDefault(row =>

@@ -12,7 +12,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Notifications;
 
 /// <summary>
-/// The controller (cluster singleton) that sends cluster events to operators. The database records which events were sent. A message can still be duplicated, if its sender fails between sending and recording it, or retries an attempt whose outcome was unknown.
+/// The controller (cluster singleton) that sends cluster events to operators. The database records which events were
+/// sent. A message can still be duplicated, if its sender fails between sending and recording it, or retries an attempt
+/// whose outcome was unknown.
 /// </summary>
 internal sealed class Notifier(NotifyOptions options, StoreConnection connection, TaskRunner tasks, TimeProvider time)
     : IController
@@ -69,7 +71,8 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
                 continue;
             }
 
-            // Date an outage from the last successful database heartbeat. Report it once it has lasted for options.Gather.
+            // Date an outage from the last successful database heartbeat. Report it once it has lasted for
+            // options.Gather.
             if (membership.StoreError is not null)
                 since = Math.Min(since, membership.ReadAt);
             if (
@@ -125,7 +128,8 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
         )
         {
             FirstAfter = TimeSpan.Zero,
-            // A run of this task lasts as long as the receiver is down. That has its own warning, so the task must not also be reported as hanging.
+            // A run of this task lasts as long as the receiver is down. That has its own warning, so the task must not
+            // also be reported as hanging.
             StepMax = TimeSpan.MaxValue,
         };
 

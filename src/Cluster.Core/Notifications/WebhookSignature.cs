@@ -13,7 +13,9 @@ internal static class WebhookSignature
     private const string Prefix = "whsec_";
 
     /// <summary>
-    /// Returns one signature for each secret, in order. A secret whose Base64 is unpadded or URL-safe gets a second signature at the end, with the decoded bytes as its key. So the request is valid whether the receiver decodes such a secret or uses it as text.
+    /// Returns one signature for each secret, in order. A secret whose Base64 is unpadded or URL-safe gets a second
+    /// signature at the end, with the decoded bytes as its key. So the request is valid whether the receiver decodes
+    /// such a secret or uses it as text.
     /// </summary>
     public static string Compute(IReadOnlyList<string> secrets, string id, string time, string body)
     {
@@ -23,7 +25,8 @@ internal static class WebhookSignature
     }
 
     /// <summary>
-    /// Returns the key of a secret. A secret that is <c>whsec_</c> followed by regular Base64 is decoded, and any other is used as UTF-8 bytes. Existing receivers depend on this rule, so it must not change.
+    /// Returns the key of a secret. A secret that is <c>whsec_</c> followed by regular Base64 is decoded, and any other
+    /// is used as UTF-8 bytes. Existing receivers depend on this rule, so it must not change.
     /// </summary>
     private static byte[] KeyOf(string secret) =>
         WithoutPrefix(secret) is { } key && Base64.IsValid(key)

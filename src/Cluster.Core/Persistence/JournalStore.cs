@@ -28,8 +28,8 @@ internal sealed class JournalStore : Setup
 
     /// <summary>Queues a write. The task completes when the write is committed.</summary>
     public Task WriteAsync(StoreWork work) =>
-        Address.BeforeAccess() is { IsCompletedSuccessfully: false } reached
-            ? WriteLaterAsync(reached, work)
+        Address.BeforeAccess() is { IsCompletedSuccessfully: false } beforeAccess
+            ? WriteLaterAsync(beforeAccess, work)
             : Writer.WriteAsync(work);
 
     /// <summary>Returns the instance of a system that <see cref="JournalSetup"/> has configured.</summary>

@@ -11,7 +11,7 @@ public interface IConferencePlacement
     /// The expected number of participants, 1 or more. Null (the default) estimates it from other conferences whose
     /// names differ only in a trailing number or date.
     /// </param>
-/// <returns>The node, or the reason why placement would be rejected, and the load of each node.</returns>
+    /// <returns>The node, or the reason why placement would be rejected, and the load of each node.</returns>
     /// <exception cref="IOException">The database is unavailable; try again.</exception>
     Task<PlacementDecision> ExplainAsync(string conference, int? people = null);
 }

@@ -26,7 +26,7 @@ internal interface IMediaRooms
 
     /// <summary>
     /// Returns what <see cref="PlaceAsync"/> would, and changes nothing. For a placed conference, the decision has the
-/// original reason and the nodes' current loads.
+    /// original reason and the nodes' current loads.
     /// </summary>
     Task<PlacementDecision> ExplainAsync(PlacementRequest request);
 
@@ -50,11 +50,15 @@ internal interface IMediaRooms
     /// Records the current state of a node's media server. A node gets no conference before its first report.
     /// </summary>
     /// <returns>
-/// The conferences that should leave the node, because it is draining, has lost its media server, or is more loaded than others. The caller notifies their actors, which then move them or place them again.
+    /// The conferences that should leave the node, because it is draining, has lost its media server, or is more loaded
+    /// than others. The caller notifies their actors, which then move them or place them again.
     /// </returns>
     Task<ImmutableArray<string>> ReportAsync(MediaReport report);
 
-/// <summary>Releases the media room of a conference that has ended or is empty, and remembers its size for the next conference of its <see cref="ConferenceSeries"/>.</summary>
+    /// <summary>
+    /// Releases the media room of a conference that has ended or is empty, and remembers its size for the next
+    /// conference of its <see cref="ConferenceSeries"/>.
+    /// </summary>
     /// <param name="conference">The conference's name.</param>
     /// <param name="incarnationId">
     /// The <see cref="PlacementDecision.IncarnationId"/> of the room that ended. Nothing happens if the conference has

@@ -35,7 +35,10 @@ internal sealed record MediaNode(
     /// </summary>
     public string? ExclusionReason { get; init; }
 
-/// <summary>The reason why the node can take no conference, however small; null if it can. It is a phrase that follows the node's name in a message.</summary>
+    /// <summary>
+    /// The reason why the node can take no conference, however small; null if it can. It is a phrase that follows the
+    /// node's name in a message.
+    /// </summary>
     public string? Obstacle =>
         this switch
         {

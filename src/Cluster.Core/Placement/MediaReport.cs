@@ -12,7 +12,10 @@ internal sealed record MediaReport(
     IReadOnlyDictionary<string, MediaUse> Conferences
 )
 {
-/// <summary>The pinned conferences, which should not move. It is empty if the node is stopping, its media server is gone, or the deadline for draining it has passed.</summary>
+    /// <summary>
+    /// The pinned conferences, which should not move. It is empty if the node is stopping, its media server is gone, or
+    /// the deadline for draining it has passed.
+    /// </summary>
     public IReadOnlySet<string> Staying { get; init; } = new HashSet<string>();
 
     /// <summary>

@@ -8,16 +8,25 @@ namespace ActorCluster.Placement;
 /// </summary>
 internal sealed record MediaRoom
 {
-/// <summary>The half-life of the capacity that is reserved for participants who have not come, if the conference's creator has announced its size. It counts from the first participant's arrival.</summary>
+    /// <summary>
+    /// The half-life of the capacity that is reserved for participants who have not come, if the conference's creator
+    /// has announced its size. It counts from the first participant's arrival.
+    /// </summary>
     public static readonly TimeSpan AnnouncedHalfLife = TimeSpan.FromMinutes(5);
 
-/// <summary>The half-life of the reserved capacity if the size was only estimated. It is short, because the measured load is soon more accurate than the estimate, and a lasting estimate would hide which node is the fullest.</summary>
+    /// <summary>
+    /// The half-life of the reserved capacity if the size was only estimated. It is short, because the measured load is
+    /// soon more accurate than the estimate, and a lasting estimate would hide which node is the fullest.
+    /// </summary>
     public static readonly TimeSpan EstimateHalfLife = TimeSpan.FromMinutes(1);
 
     /// <summary>How long the full reservation holds while no participant comes. It then decays.</summary>
     public static readonly TimeSpan FullReservationPeriod = TimeSpan.FromMinutes(15);
 
-/// <summary>The half-life of the weight of a node's last report. As the report ages, the expected load returns from the reported load to the full reservation.</summary>
+    /// <summary>
+    /// The half-life of the weight of a node's last report. As the report ages, the expected load returns from the
+    /// reported load to the full reservation.
+    /// </summary>
     public static readonly TimeSpan ReportHalfLife = TimeSpan.FromMinutes(2);
 
     public required string Conference { get; init; }
@@ -78,7 +87,11 @@ internal sealed record MediaRoom
         return onlyGuaranteed ? GuaranteedUnitsAt(now, node.ReportedAt) : UnitsAt(now, node.ReportedAt);
     }
 
-/// <summary>Returns this room's size as a sample for estimating other conferences. That is its peak once it has been open for <see cref="AnnouncedHalfLife"/>, when most participants should have come. Before that, it is the announced size, or null if none was announced.</summary>
+    /// <summary>
+    /// Returns this room's size as a sample for estimating other conferences. That is its peak once it has been open
+    /// for <see cref="AnnouncedHalfLife"/>, when most participants should have come. Before that, it is the announced
+    /// size, or null if none was announced.
+    /// </summary>
     public ExpectedSize? SizeSampleAt(DateTimeOffset now)
     {
         if (now - OpenedAt >= AnnouncedHalfLife)

@@ -73,7 +73,8 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                         .WriteAsync(MediaRoom.Of(decision, existing.Zones, existing, now), now)
                         .ConfigureAwait(false);
 
-// If an operator has named the target node, disable media relays for the conference. They would assign the participants to other servers again, and so undo the move.
+                // If an operator has named the target node, disable media relays for the conference. They would assign
+                // the participants to other servers again, and so undo the move.
                 return to is null ? decision : decision with { HasRelays = false };
             }
         );
@@ -186,7 +187,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         PlacementView view
     )
     {
-// Once participants have come, their actual load overrides the announced size.
+        // Once participants have come, their actual load overrides the announced size.
         if (previous is { OpenedAt: not null })
             return ExpectedSize.FromRoom(previous, view.Now);
         if (request.ExpectedParticipants is { } announced)
@@ -204,7 +205,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         previous?.Zones
         ?? ZoneDistribution.In(view.Nodes.LastOrDefault(n => n.Address == request.OriginAddress)?.Zone ?? "");
 
-/// <summary>Describes an existing placement, with its original reason and the nodes' current loads.</summary>
+    /// <summary>Describes an existing placement, with its original reason and the nodes' current loads.</summary>
     private static PlacementDecision DescribeExisting(MediaRoom room, PlacementView view)
     {
         var size = ExpectedSize.FromRoom(room, view.Now);

@@ -18,19 +18,23 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// </summary>
     public const int PicturesMax = 9;
 
-/// <summary>The capacity, in units, of a node whose <c>Cluster:Node:Capacity</c> is 1: a machine with two cores.</summary>
+    /// <summary>
+    /// The capacity, in units, of a node whose <c>Cluster:Node:Capacity</c> is 1: a machine with two cores.
+    /// </summary>
     public const double UnitsPerCapacity = 1_650;
 
     private const double UnitsPerConnection = 10;
 
-// The bit rates of one audio stream and one video stream, in Mbit/s.
-private const double AudioMbit = 0.05;
+    // The bit rates of one audio stream and one video stream, in Mbit/s.
+    private const double AudioMbit = 0.05;
     private const double PictureMbit = 0.8; // 640x480 at 30 frames/s.
 
     /// <summary>The number of a webinar's participants who are expected on stage.</summary>
     private const int ExpectedOnStage = 3;
 
-/// <summary>The number of cameras that are forwarded in their low simulcast resolution, counted once for each receiver.</summary>
+    /// <summary>
+    /// The number of cameras that are forwarded in their low simulcast resolution, counted once for each receiver.
+    /// </summary>
     public int SmallPictures { get; init; }
 
     /// <summary>The number of participants who cannot send, and so have one connection instead of two.</summary>
@@ -84,8 +88,12 @@ private const double AudioMbit = 0.05;
             Received(Screens, all.Screens, PicturesMax)
         );
 
-/// <summary>Returns the streams that this group's server relays to each other server of the conference.</summary>
-/// <remarks>Only cameras that are watched are relayed. All viewers watch the same cameras: those of the most recent speakers. A speaker watches one further camera in place of their own, which explains the added 1. This group is assumed to have its proportional share of those cameras.</remarks>
+    /// <summary>Returns the streams that this group's server relays to each other server of the conference.</summary>
+    /// <remarks>
+    /// Only cameras that are watched are relayed. All viewers watch the same cameras: those of the most recent
+    /// speakers. A speaker watches one further camera in place of their own, which explains the added 1. This group is
+    /// assumed to have its proportional share of those cameras.
+    /// </remarks>
     public Flow RelayedIn(MediaUse all) =>
         new(
             Audio,

@@ -35,10 +35,10 @@ internal sealed record PlacementView(
         Excluding(node =>
         {
             if (node.IncarnationId == room.IncarnationId)
-return "is the conference's current node";
+                return "is the conference's current node";
             if (to is not null)
-return node.Name == to ? null : "is not the requested node";
-return KeepsZone(room, node) ? null : "is not in the participants' zone";
+                return node.Name == to ? null : "is not the requested node";
+            return KeepsZone(room, node) ? null : "is not in the participants' zone";
         });
 
     /// <summary>Returns the view with each node excluded for which the function returns a reason.</summary>
@@ -51,7 +51,11 @@ return KeepsZone(room, node) ? null : "is not in the participants' zone";
             ],
         };
 
-/// <summary>Returns false if the target node is in another zone, and the conference has media relays and a serving home server. Such a move would be undone at once, because the participants would be assigned back to a server in their current zone.</summary>
+    /// <summary>
+    /// Returns false if the target node is in another zone, and the conference has media relays and a serving home
+    /// server. Such a move would be undone at once, because the participants would be assigned back to a server in
+    /// their current zone.
+    /// </summary>
     public bool KeepsZone(MediaRoom room, MediaNode to)
     {
         if (room.Parts.IsEmpty)

@@ -73,13 +73,20 @@ internal static class Placer
         };
     }
 
-/// <summary>Returns whether a conference that fits on no single node could be spread over several: the servers with media relays together must have enough free capacity for it.</summary>
+    /// <summary>
+    /// Returns whether a conference that fits on no single node could be spread over several: the servers with media
+    /// relays together must have enough free capacity for it.
+    /// </summary>
     private static bool CanSpread(string conference, ExpectedSize size, PlacementView view) =>
         size.RequiredUnits > size.Spreading().RequiredUnits
         && view.Nodes.Where(node => node is { HasRelays: true, Obstacle: null })
             .Sum(node => Math.Max(0, view.FreeOn(node, conference))) >= size.RequiredUnits;
 
-/// <summary>Calls a policy, which may be the application's and may fail in any way. If it fails or chooses no candidate, the node is null, so that the default policy places the conference. The note then says why, and is appended to the decision's reason.</summary>
+    /// <summary>
+    /// Calls a policy, which may be the application's and may fail in any way. If it fails or chooses no candidate, the
+    /// node is null, so that the default policy places the conference. The note then says why, and is appended to the
+    /// decision's reason.
+    /// </summary>
     private static (string? Node, string Note) CallPolicy(IPlacementPolicy policy, PlacementQuestion question)
     {
         var name = policy.GetType().Name;

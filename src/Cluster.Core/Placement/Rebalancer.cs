@@ -8,7 +8,9 @@ namespace ActorCluster.Placement;
 /// </summary>
 internal static class Rebalancer
 {
-/// <summary>A node whose load is below this fraction of its capacity is not rebalanced, because a move would gain nothing.</summary>
+    /// <summary>
+    /// A node whose load is below this fraction of its capacity is not rebalanced, because a move would gain nothing.
+    /// </summary>
     public const double IdleBelow = 0.5;
 
     /// <summary>The minimum fraction by which each move must lower the highest load.</summary>
@@ -44,7 +46,7 @@ internal static class Rebalancer
         if (policy != WeightedParticipants.Instance)
             return [];
 
-// A conference on several servers is left out. ParticipantPlacer balances it by moving single participants.
+        // A conference on several servers is left out. ParticipantPlacer balances it by moving single participants.
         var rooms = movable
             .Where(room => !room.IsSpread)
             .Select(room => (Room: room, Units: room.UnitsOn(node, view.Now)))
@@ -94,7 +96,11 @@ internal static class Rebalancer
         return new Move(room.Room, room.Units, target.Node, target.Load, gain, gain - reconnectCost);
     }
 
-/// <summary>Returns whether the links between zones can carry a conference on the target node. The move only asks the conference to leave, and placement then chooses its node. If the links ruled out this target, placement would choose a fuller node, from which the conference would be moved again.</summary>
+    /// <summary>
+    /// Returns whether the links between zones can carry a conference on the target node. The move only asks the
+    /// conference to leave, and placement then chooses its node. If the links ruled out this target, placement would
+    /// choose a fuller node, from which the conference would be moved again.
+    /// </summary>
     private static bool LinksCanCarry(MediaRoom room, MediaNode to, PlacementView view) =>
         view.OverloadedLink(to, room.Conference, ExpectedSize.FromRoom(room, view.Now).Participants, room.Zones)
             is null;

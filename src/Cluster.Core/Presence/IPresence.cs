@@ -8,7 +8,10 @@ public interface IPresence
     /// <summary>
     /// Returns the given users who are online, each once and in ordinal order. An invisible user counts as offline.
     /// </summary>
-/// <param name="users">User names, each of 1 to 64 user-perceived characters, at most 256 bytes in UTF-8, and without control characters.</param>
+    /// <param name="users">
+    /// User names, each of 1 to 64 user-perceived characters, at most 256 bytes in UTF-8, and without control
+    /// characters.
+    /// </param>
     /// <param name="cancel">Stops the wait.</param>
     /// <exception cref="ChatRoomException">
     /// No reply arrived within <c>Cluster:Limits:AskTimeout</c> (5 seconds by default).
@@ -33,7 +36,7 @@ public interface IPresence
     /// <param name="user">The user's name.</param>
     /// <param name="show">The user's availability.</param>
     /// <param name="text">
-/// A status text of at most 100 UTF-16 code units, without control characters; empty by default.
+    /// A status text of at most 100 UTF-16 code units, without control characters; empty by default.
     /// </param>
     /// <param name="cancel">
     /// Stops the wait. After a cancellation or a timeout the status may still be set, and a retry is safe.

@@ -12,12 +12,12 @@ internal interface IPresenceHost
     void Disconnected(string user);
 
     /// <summary>Returns the presence of users as others may see it, each user once and in ordinal order.</summary>
-    /// <exception cref="HostException">No reply arrived in time.</exception>
+    /// <exception cref="CallFailedException">No reply arrived in time.</exception>
     Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users);
 
     /// <summary>Sets a user's status, which is durable when the task completes.</summary>
     /// <returns>Always true.</returns>
-    /// <exception cref="HostException">No reply arrived in time. The status may have been set.</exception>
+    /// <exception cref="CallFailedException">No reply arrived in time. The status may have been set.</exception>
     Task<bool> SetPresenceAsync(string user, Availability show, string text);
 
     /// <summary>Replaces the users whom a listener watches. An empty list unsubscribes the listener.</summary>

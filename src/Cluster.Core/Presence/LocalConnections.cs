@@ -2,7 +2,10 @@ using Akka.Cluster;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Counts each user's connections on this node. The node announces its connected users to each <see cref="PresenceBucket"/>, and this class tracks which buckets need a new announcement. Thread-safe.</summary>
+/// <summary>
+/// Counts each user's connections on this node. The node announces its connected users to each
+/// <see cref="PresenceBucket"/>, and this class tracks which buckets need a new announcement. Thread-safe.
+/// </summary>
 internal sealed class LocalConnections
 {
     private readonly Lock _lock = new();

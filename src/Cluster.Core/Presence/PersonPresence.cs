@@ -13,6 +13,9 @@ public sealed record PersonPresence(string User, bool IsOnline)
     /// <summary>The user's status text; empty if there is none, and while they are offline.</summary>
     public string Text { get; init; } = "";
 
-/// <summary>When the user's last connection closed, or when they became invisible; null while they are online, or if it is unknown.</summary>
+    /// <summary>
+    /// When the user's last connection closed, or when they became invisible; null while they are online, or if it is
+    /// unknown.
+    /// </summary>
     public DateTimeOffset? LastSeen { get; init; }
 }

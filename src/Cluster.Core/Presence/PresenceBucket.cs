@@ -16,8 +16,8 @@ namespace ActorCluster.Presence;
 /// </remarks>
 internal sealed class PresenceBucket : UntypedActor, IWithTimers
 {
-/// <summary>The maximum number of queries that are queued while the bucket starts.</summary>
-private const int WaitingMax = 4_096;
+    /// <summary>The maximum number of queries that are queued while the bucket starts.</summary>
+    private const int WaitingMax = 4_096;
 
     /// <summary>How long a starting bucket waits for the nodes' announcements.</summary>
     private static readonly TimeSpan AnnouncementTimeout = TimeSpan.FromMilliseconds(500);
@@ -44,7 +44,7 @@ private const int WaitingMax = 4_096;
     /// </summary>
     private readonly HashSet<string> _erasedOnline = new(StringComparer.Ordinal);
     private bool _isLoaded;
-private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = new();
+    private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = new();
 
     /// <param name="bucket">The bucket's name.</param>
     /// <param name="store">Stores the users' statuses and last-seen times.</param>
@@ -124,7 +124,7 @@ private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = ne
                 NotifyWatchers([written.Command.User]);
                 break;
             case Written:
-// The write failed, usually because the database is unavailable. The caller retries until its timeout.
+                // The write failed, usually because the database is unavailable. The caller retries until its timeout.
                 break;
             case PresenceWatch watch:
                 OnWatch(watch);
@@ -202,7 +202,7 @@ private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = ne
                 continue; // A last-seen time would reveal when the invisible user was connected.
             _statuses[user] = status with { SeenUnixMs = now };
 
-// The write is not retried. If it fails, the last-seen time is kept only in this actor's memory.
+            // The write is not retried. If it fails, the last-seen time is kept only in this actor's memory.
             _ = _writer.WriteAsync(new StatementWork(_store.SaveLastSeen(user, now), CancellationToken.None));
         }
         NotifyWatchers(gone);
@@ -218,7 +218,10 @@ private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = ne
             _statuses.Remove(user);
     }
 
-/// <summary>Registers or renews the sender's watch, and sends it the presence of the users whom it did not watch before. If the watch does not have this bucket's run id, all watched users are sent.</summary>
+    /// <summary>
+    /// Registers or renews the sender's watch, and sends it the presence of the users whom it did not watch before. If
+    /// the watch does not have this bucket's run id, all watched users are sent.
+    /// </summary>
     private void OnWatch(PresenceWatch watch)
     {
         if (watch.Users.Count == 0)
@@ -227,7 +230,7 @@ private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = ne
             return;
         }
         if (!IsReady)
-return; // Ignoring the watch is safe, because the watcher repeats it every 2 s.
+            return; // Ignoring the watch is safe, because the watcher repeats it every 2 s.
         var known = _watchers.GetValueOrDefault(Sender);
         var users = watch.Users.ToHashSet(StringComparer.Ordinal);
         _watchers[Sender] = new Watcher(users, Now);
@@ -252,7 +255,7 @@ return; // Ignoring the watch is safe, because the watcher repeats it every 2 s.
     private void ReplyToWaiting()
     {
         while (IsReady && _waiting.TryDequeue(out var waiting))
-Reply(waiting.Lookup, waiting.ReplyTo);
+            Reply(waiting.Lookup, waiting.ReplyTo);
     }
 
     private void Reply(PresenceLookup lookup, IActorRef sender) =>
@@ -276,13 +279,13 @@ Reply(waiting.Lookup, waiting.ReplyTo);
 
     private sealed record Watcher(HashSet<string> Users, TimeSpan RenewedAt);
 
-/// <param name="Statuses">The stored statuses; null if reading them failed.</param>
-private sealed record Loaded(IReadOnlyList<(string User, StoredStatus Status)>? Statuses)
+    /// <param name="Statuses">The stored statuses; null if reading them failed.</param>
+    private sealed record Loaded(IReadOnlyList<(string User, StoredStatus Status)>? Statuses)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 
     /// <param name="Command">The command that caused the write.</param>
-/// <param name="Status">The status as it is now stored; null if the write failed.</param>
+    /// <param name="Status">The status as it is now stored; null if the write failed.</param>
     private sealed record Written(SetStatus Command, StoredStatus? Status)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;

@@ -20,7 +20,7 @@ internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : Regi
     public override async Task<ProbeFailure?> ProbeAsync() =>
         Plan is null || NoHostsWarning is not null
             ? null
-            : await HostException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
+            : await CallFailedException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
 
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan) =>
         PresenceRegion.StartAsync(

@@ -37,8 +37,8 @@ internal sealed class PresenceHost : IPresenceHost
     /// <summary>Returns the nodes that are notified of the read positions that this node stores.</summary>
     public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
 
-/// <summary>The presence shard region. The argument names the call that enables it, for error messages.</summary>
-public EntityRegion Region { get; } = new("WithPresence()");
+    /// <summary>The presence shard region. The argument names the call that enables it, for error messages.</summary>
+    public EntityRegion Region { get; } = new("WithPresence()");
 
     /// <summary>Starts presence once the node is a cluster member.</summary>
     public void Start(ActorSystem system)
@@ -50,11 +50,11 @@ public EntityRegion Region { get; } = new("WithPresence()");
     /// <summary>
     /// Notifies all nodes, and through them the users' connections, of read positions that this node has stored.
     /// </summary>
-    public void AnnounceRead(IReadOnlyList<ReadPositionUpdate> marks)
+    public void AnnounceRead(IReadOnlyList<ReadPositionUpdate> positions)
     {
-        _reads.Announce(marks);
-        foreach (var mark in marks)
-            MarkedRead?.Invoke(mark);
+        _reads.Announce(positions);
+        foreach (var position in positions)
+            MarkedRead?.Invoke(position);
     }
 
     /// <summary>
@@ -86,7 +86,7 @@ public EntityRegion Region { get; } = new("WithPresence()");
     }
 
     /// <summary>Deletes a user's status and last-seen time.</summary>
-    /// <exception cref="HostException">No reply arrived in time.</exception>
+    /// <exception cref="CallFailedException">No reply arrived in time.</exception>
     public Task EraseAsync(string user) =>
         SendAsync(CreateSetStatus(user, Availability.Available, "") with { Erases = true });
 
@@ -105,8 +105,8 @@ public EntityRegion Region { get; } = new("WithPresence()");
                 RoomsChanged?.Invoke(notice.User);
                 return true;
             case ReadPositionsUpdate read:
-                foreach (var mark in read.Marks)
-                    MarkedRead?.Invoke(mark);
+                foreach (var position in read.Marks)
+                    MarkedRead?.Invoke(position);
                 return true;
             case PresenceReply reply:
                 _entities.Calls.OnReply(reply.Number, reply.Presences);
@@ -123,9 +123,9 @@ public EntityRegion Region { get; } = new("WithPresence()");
         }
     }
 
-private void Change(string user, int delta)
+    private void Change(string user, int delta)
     {
-_connections.Change(user, delta);
+        _connections.Change(user, delta);
         _entities.Wake();
     }
 

@@ -45,7 +45,8 @@ internal sealed record PresenceReply(long Number, IReadOnlyList<PersonPresence> 
 /// </summary>
 /// <param name="Bucket">The users' bucket.</param>
 /// <param name="BucketRunId">
-/// The id of the bucket actor's run, as given in its last update. If it differs from the id of the current run, the bucket sends all watched users again. Pass 0 to request that.
+/// The id of the bucket actor's run, as given in its last update. If it differs from the id of the current run, the
+/// bucket sends all watched users again. Pass 0 to request that.
 /// </param>
 /// <param name="Users">The users to watch; empty to unsubscribe.</param>
 internal sealed record PresenceWatch(string Bucket, long BucketRunId, IReadOnlyList<string> Users) : IPresenceMessage;

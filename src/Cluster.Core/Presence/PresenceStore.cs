@@ -12,7 +12,10 @@ internal sealed class PresenceStore
 {
     public const string Table = "ac_person";
 
-/// <summary>The maximum number of users whose statuses a bucket loads. The most recently seen users are loaded, and the others have no status or last-seen time.</summary>
+    /// <summary>
+    /// The maximum number of users whose statuses a bucket loads. The most recently seen users are loaded, and the
+    /// others have no status or last-seen time.
+    /// </summary>
     public const int UsersMax = 20_000;
 
     private readonly StoreReader _reader;
@@ -53,7 +56,7 @@ internal sealed class PresenceStore
 
     /// <summary>Reads the statuses of a bucket's most recently seen users.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-public Task<List<(string User, StoredStatus Status)>> LoadAsync(string bucket) =>
+    public Task<List<(string User, StoredStatus Status)>> LoadAsync(string bucket) =>
         _reader.ReadAsync(new StoreStatement(_load, ("bucket", bucket)), row => (row.GetString(0), ReadStatus(row)));
 
     /// <summary>Reads one user's status. The list is empty if none is stored.</summary>

@@ -13,7 +13,10 @@ internal sealed class PresenceWatches
     /// </summary>
     private const int RenewalsPerFullUpdate = 10;
 
-/// <summary>A bucket that has just restarted may report a user as offline who is only reconnecting after their node has failed. Such a report is ignored, and a full update is requested after this many renewals.</summary>
+    /// <summary>
+    /// A bucket that has just restarted may report a user as offline who is only reconnecting after their node has
+    /// failed. Such a report is ignored, and a full update is requested after this many renewals.
+    /// </summary>
     private const int RenewalsAfterRestart = 2;
 
     private readonly Lock _lock = new();

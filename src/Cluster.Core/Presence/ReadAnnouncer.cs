@@ -5,13 +5,18 @@ using Akka.Event;
 
 namespace ActorCluster.Presence;
 
-/// <summary>The read positions (<c>Marks</c>) that one commit has stored, for the users' connections on another node.</summary>
+/// <summary>
+/// The read positions (<c>Marks</c>) that one commit has stored, for the users' connections on another node.
+/// </summary>
 internal sealed record ReadPositionsUpdate(IReadOnlyList<ReadPositionUpdate> Marks) : IWire, IDeadLetterSuppression
 {
     /// <summary>The capability of the nodes that can deserialize this message.</summary>
     public const string Capability = "actorcluster:reads";
 
-/// <summary>Some clients learn of new read positions only by reloading their room list. They are told to reload it at most once in this interval.</summary>
+    /// <summary>
+    /// Some clients learn of new read positions only by reloading their room list. They are told to reload it at most
+    /// once in this interval.
+    /// </summary>
     public static readonly TimeSpan ListReloadInterval = TimeSpan.FromSeconds(5);
 }
 
@@ -22,7 +27,9 @@ internal readonly record struct ClientNode(string Address, bool AcceptsReadUpdat
 
 /// <summary>Notifies the other nodes of committed read positions. Delivery is not guaranteed. Thread-safe.</summary>
 /// <remarks>
-/// The positions are sent directly to every node, which takes fewer messages than routing them through each user's presence bucket. A node of an older release cannot read that message, and gets a <see cref="RoomsChangedNotice"/> for each user instead. Those notices are throttled, because each makes the user's clients reload their room list.
+/// The positions are sent directly to every node, which takes fewer messages than routing them through each user's
+/// presence bucket. A node of an older release cannot read that message, and gets a <see cref="RoomsChangedNotice"/>
+/// for each user instead. Those notices are throttled, because each makes the user's clients reload their room list.
 /// </remarks>
 /// <param name="others">Returns the other nodes.</param>
 /// <param name="send">Sends a message to the inbox of the node with the given address.</param>
@@ -31,13 +38,13 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
     private readonly HashSet<string> _pendingUsers = new(StringComparer.Ordinal);
     private TimeSpan _nextNoticeAt;
 
-    public void Announce(IReadOnlyList<ReadPositionUpdate> marks)
+    public void Announce(IReadOnlyList<ReadPositionUpdate> positions)
     {
         var nodes = others();
         if (nodes.Count == 0)
             return;
-        var chunks = FrameBudget.Split([.. marks], static (ReadPositionUpdate mark) =>
-            FrameBudget.OfText(mark.User.Length + mark.Room.Length)
+        var chunks = FrameBudget.Split([.. positions], static (ReadPositionUpdate position) =>
+            FrameBudget.OfText(position.User.Length + position.Room.Length)
         );
         foreach (var chunk in chunks)
         {
@@ -48,7 +55,7 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
         if (nodes.All(node => node.AcceptsReadUpdates))
             return;
         lock (_pendingUsers)
-            _pendingUsers.UnionWith(marks.Select(mark => mark.User));
+            _pendingUsers.UnionWith(positions.Select(position => position.User));
     }
 
     /// <summary>Sends the notices that are due to nodes of an older release. Call it several times a second.</summary>

@@ -39,7 +39,10 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
         context.WhileServing.Start(DropOutdatedNamesAsync, context.Log);
     }
 
-    /// <summary>Evicts expired member names from this node's cache. It is separate from the writer's task, because every node has such a cache, and because that task pauses while the database is unavailable.</summary>
+    /// <summary>
+    /// Evicts expired member names from this node's cache. It is separate from the writer's task, because every node
+    /// has such a cache, and because that task pauses while the database is unavailable.
+    /// </summary>
     private async Task DropOutdatedNamesAsync(CancellationToken stop)
     {
         while (true)

@@ -22,5 +22,5 @@ internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, stri
     public override async Task<ProbeFailure?> ProbeAsync() =>
         Plan is null || NoHostsWarning is not null
             ? null
-            : await HostException.ProbeAsync(Rooms.Host.MembershipAsync(ProbeKey, "")).ConfigureAwait(false);
+            : await CallFailedException.ProbeAsync(Rooms.Host.MembershipAsync(ProbeKey, "")).ConfigureAwait(false);
 }

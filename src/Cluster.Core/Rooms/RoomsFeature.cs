@@ -23,9 +23,9 @@ internal sealed class RoomsFeature(
         new("rooms", 2, RoomSchema.ForApplications),
         new("rooms", 3, RoomSchema.ForConversations),
         new("files", 1, FileTables.Statements),
-        new("files", 2, FileTables.ForStores),
-        new("files", 3, FileTables.ForHashes),
-        new("files", 4, FileTables.ForGivenUp),
+        new("files", 2, FileTables.StatementsForStores),
+        new("files", 3, FileTables.StatementsForHashes),
+        new("files", 4, FileTables.StatementsForGivenUp),
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
     ];
@@ -83,7 +83,10 @@ internal sealed class RoomsFeature(
         return Task.CompletedTask;
     }
 
-    /// <summary>Applies <c>Retention:JournalAge</c> to the kinds of room that this node hosts. Each member waits one hour for every member of the cluster, so that together they make about one pass an hour.</summary>
+    /// <summary>
+    /// Applies <c>Retention:JournalAge</c> to the kinds of room that this node hosts. Each member waits one hour for
+    /// every member of the cluster, so that together they make about one pass an hour.
+    /// </summary>
     private async Task<NextStep> ExpireAsync(RoomExpiry expiry, NodeContext context, CancellationToken stop)
     {
         var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
@@ -102,7 +105,10 @@ internal sealed class RoomsFeature(
         return NextStep.AfterPeriod;
     }
 
-    /// <summary>Returns whether this node takes part in the maintenance that all nodes share. It does unless it is draining and another member can do the work.</summary>
+    /// <summary>
+    /// Returns whether this node takes part in the maintenance that all nodes share. It does unless it is draining and
+    /// another member can do the work.
+    /// </summary>
     private bool TakesItsShare() => TaskPlacement.TakesItsShare(node, kinds.Select(kind => kind.Plan?.Role));
 
     private IRoomRules? RulesOf(string key) =>

@@ -4,7 +4,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Search;
 
 /// <summary>
-/// Searches messages. Thread-safe. Calls throw <see cref="HostException"/> if the database is unavailable.
+/// Searches messages. Thread-safe. Calls throw <see cref="CallFailedException"/> if the database is unavailable.
 /// </summary>
 internal interface IMessageSearch
 {

@@ -102,10 +102,10 @@ internal sealed class IndexTables(StoreAddress store)
     /// The statements that flag the segments on hold for an immediate rebuild, and fence off a segment that is being
     /// built from the rows as they were before the erasure.
     /// </summary>
-    public StoreStatement[] Release => [.. CurrentAndPrevious.SelectMany(index => index.ReleaseStatements())];
+    public StoreStatement[] ReleaseHolds => [.. CurrentAndPrevious.SelectMany(index => index.ReleaseStatements())];
 
     /// <summary>
-    /// The query that counts, in this index and that of release 0.2.1, the segments that <see cref="Release"/> has
+    /// The query that counts, in this index and that of release 0.2.1, the segments that <see cref="ReleaseHolds"/> has
     /// flagged and that are still stored.
     /// </summary>
     public string CountOutdated =>

@@ -51,7 +51,7 @@ internal sealed class MessageSearch : IMessageSearch
         int limit,
         RoomFilter? allowed = null
     ) =>
-        HostException.OfStoreAsync(async () =>
+        CallFailedException.OfStoreAsync(async () =>
         {
             var readable = await _journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
             if (readable.Count == 0)
@@ -64,7 +64,7 @@ internal sealed class MessageSearch : IMessageSearch
         });
 
     public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) =>
-        HostException.OfStoreAsync(async () =>
+        CallFailedException.OfStoreAsync(async () =>
         {
             var id = RoomJournal.IdOf(room);
             from = Math.Max(from, query.ReplyTo);
@@ -121,7 +121,7 @@ internal sealed class MessageSearch : IMessageSearch
             }
         }
 
-        throw new HostException(HostFailure.Busy, "The search index is being rebuilt. Try again.");
+        throw new CallFailedException(CallFailure.Busy, "The search index is being rebuilt. Try again.");
     }
 
     /// <summary>Checks the candidates that the segments list, the newest first, until the page is complete.</summary>

@@ -13,7 +13,8 @@ namespace ActorCluster.Hosting;
 public static class ClusterHost
 {
     /// <summary>
-    /// If a host has run for at least this long, the next restart is immediate. Otherwise the restart delay doubles, starting at half a second.
+    /// If a host has run for at least this long, the next restart is immediate. Otherwise the restart delay doubles,
+    /// starting at half a second.
     /// </summary>
     private static readonly TimeSpan s_stableAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_restartDelayMax = TimeSpan.FromSeconds(30);
@@ -24,7 +25,9 @@ public static class ClusterHost
     /// <param name="args">The command-line arguments, which are passed to <paramref name="build"/>.</param>
     /// <param name="build">Builds the whole host, because the application's own actors must restart too.</param>
     /// <returns>
-    /// The exit code. 0: stopped gracefully. 64: the start was rejected, with one line on standard error for each error. 70: an invariant was violated. 75: the node was downed, and <c>Cluster:OnDown</c> is <c>Exit</c>. 76: the database was unavailable for too long. 78: the database is not the one that the node used before.
+    /// The exit code. 0: stopped gracefully. 64: the start was rejected, with one line on standard error for each
+    /// error. 70: an invariant was violated. 75: the node was downed, and <c>Cluster:OnDown</c> is <c>Exit</c>. 76: the
+    /// database was unavailable for too long. 78: the database is not the one that the node used before.
     /// </returns>
     /// <remarks>
     /// An exception of the application passes through unchanged. So does a rejected start under
@@ -47,7 +50,8 @@ public static class ClusterHost
             return ExitCodes.Left;
         }
 
-        // Check that all ActorCluster packages have the same version before any application code runs, because its first call into a mismatched package may already fail.
+        // Check that all ActorCluster packages have the same version before any application code runs, because its
+        // first call into a mismatched package may already fail.
         if (PackageVersions.Mismatch is { } mismatch)
         {
             await Console.Error.WriteLineAsync(mismatch).ConfigureAwait(false);

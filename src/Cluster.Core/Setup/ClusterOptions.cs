@@ -74,7 +74,8 @@ public sealed class ClusterOptions : ISettingsRoot
     public Dictionary<string, ScheduleOptions> Schedules { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
-    /// Programs that this node runs when it starts or stops, and when the node controller (the cluster singleton that runs the job schedules) starts or stops on it.
+    /// Programs that this node runs when it starts or stops, and when the node controller (the cluster singleton that
+    /// runs the job schedules) starts or stops on it.
     /// </summary>
     public HookOptions Hooks { get; set; } = new();
 
@@ -168,7 +169,8 @@ public sealed class LimitOptions
     public TimeSpan DirectoryTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// How long the application's room policy may take for one request, 10 ms to 1 min. When a list of rooms is checked, the limit applies to each batch of 16 rooms.
+    /// How long the application's room policy may take for one request, 10 ms to 1 min. When a list of rooms is
+    /// checked, the limit applies to each batch of 16 rooms.
     /// </summary>
     public TimeSpan PolicyTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
@@ -184,7 +186,10 @@ public sealed class LimitOptions
     /// </summary>
     public int UserMessages { get; set; }
 
-    /// <summary>The rate limit for all messages that are sent to one room through this node, with the same meaning and range as <see cref="UserMessages"/>.</summary>
+    /// <summary>
+    /// The rate limit for all messages that are sent to one room through this node, with the same meaning and range as
+    /// <see cref="UserMessages"/>.
+    /// </summary>
     public int RoomMessages { get; set; }
 }
 

@@ -46,7 +46,9 @@ internal static class ClusterOptionsValidator
     private static IEnumerable<string> ValidateMediaAddress(ClusterOptions options)
     {
         var node = options.Node;
-        // DisableLan normally requires a public media address. The exception is a node whose client URL came from an imported host list (IsListed) and is a LAN address or a host name. Its clients are taken to be in the LAN, where they can reach a LAN media address too.
+        // DisableLan normally requires a public media address. The exception is a node whose client URL came from an
+        // imported host list (IsListed) and is a LAN address or a host name. Its clients are taken to be in the LAN,
+        // where they can reach a LAN media address too.
         var servesLan =
             node.IsListed
             && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url)

@@ -24,7 +24,10 @@ using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Adds the features of this package to a node. In each stage of the node's start, the features run in the order in which they are added here.</summary>
+/// <summary>
+/// Adds the features of this package to a node. In each stage of the node's start, the features run in the order in
+/// which they are added here.
+/// </summary>
 internal static class CoreFeatures
 {
     /// <summary>

@@ -13,7 +13,8 @@ public static class FeedExtensions
     /// <typeparam name="T">The handler; its constructor gets services of the application.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="name">
-    /// The handler's name, under which its position in the event feed (its cursor) is stored: 1 to 59 letters, digits, '-', '_' or '.'. A renamed handler does not continue from its old position.
+    /// The handler's name, under which its position in the event feed (its cursor) is stored: 1 to 59 letters, digits,
+    /// '-', '_' or '.'. A renamed handler does not continue from its old position.
     /// </param>
     /// <param name="configure">Changes the handler's options.</param>
     /// <exception cref="InvalidOperationException">

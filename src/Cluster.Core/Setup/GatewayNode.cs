@@ -149,7 +149,10 @@ internal sealed class GatewayNode(
             .OrderBy(line => line.Type, StringComparer.Ordinal)
             .ThenBy(line => line.Owner, StringComparer.Ordinal);
 
-    /// <summary>Returns the status field <c>mode</c>. "frozen" means that the database is unavailable, and "fenced" that this incarnation has ended.</summary>
+    /// <summary>
+    /// Returns the status field <c>mode</c>. "frozen" means that the database is unavailable, and "fenced" that this
+    /// incarnation has ended.
+    /// </summary>
     private string DescribeMode() =>
         node.State switch
         {
@@ -166,7 +169,10 @@ internal sealed class GatewayNode(
             _ => "joining",
         };
 
-    /// <summary>Returns the ordinal of an incarnation, which is its position among all membership changes; 0 if it is not in the membership snapshot.</summary>
+    /// <summary>
+    /// Returns the ordinal of an incarnation, which is its position among all membership changes; 0 if it is not in the
+    /// membership snapshot.
+    /// </summary>
     private long OrdinalOf(long? incarnationId) =>
         Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
 

@@ -5,7 +5,9 @@ namespace ActorCluster.Hosting;
 /// <summary>Generates unique node names for replicas, which are processes that all have the same settings.</summary>
 internal static class ReplicaName
 {
-    /// <summary>The longest machine name that leaves room for the hyphen and the 8-digit suffix in a node name of 64 characters.</summary>
+    /// <summary>
+    /// The longest machine name that leaves room for the hyphen and the 8-digit suffix in a node name of 64 characters.
+    /// </summary>
     private const int MachineCharactersMax = 55;
 
     /// <summary>The random suffix of this process. It is static, so that a node that rejoins keeps its name.</summary>

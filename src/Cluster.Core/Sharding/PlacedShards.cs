@@ -80,7 +80,8 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
         foreach (var (region, shards) in allocations)
         {
             var node = IncarnationOf(region);
-            // A member without a row in the membership table may be writing to another copy of the database. Like a downed member, it gets shards only if there is no other node.
+            // A member without a row in the membership table may be writing to another copy of the database. Like a
+            // downed member, it gets shards only if there is no other node.
             var isDownedOrUnknown = node is null or { State: IncarnationState.Down };
             (isDownedOrUnknown ? lastResort : shares).Add(
                 new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy)

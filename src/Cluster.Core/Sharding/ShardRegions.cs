@@ -15,7 +15,10 @@ internal static class ShardRegions
     private static readonly string s_serializerType =
         $"{typeof(StableShardingSerializer).FullName}, {typeof(ShardRegions).Assembly.GetName().Name}";
 
-    /// <summary>The sharding settings that differ from Akka's defaults. They are set for the whole actor system, because Akka does not read several of them per region.</summary>
+    /// <summary>
+    /// The sharding settings that differ from Akka's defaults. They are set for the whole actor system, because Akka
+    /// does not read several of them per region.
+    /// </summary>
     public static Config Tuning { get; } =
         ConfigurationFactory.ParseString(
             $$"""

@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace ActorCluster.Sharding;
 
 /// <summary>
-/// The pure rules for placing shards: each node gets a share of the shards in proportion to its capacity, and a draining node gets none.
+/// The pure rules for placing shards: each node gets a share of the shards in proportion to its capacity, and a
+/// draining node gets none.
 /// </summary>
 internal static class ShardSpread
 {

@@ -8,11 +8,15 @@ namespace ActorCluster.Sharding;
 /// Extends Akka's serializer of sharding messages so that a coordinator's state has the same bytes on every node.
 /// </summary>
 /// <remarks>
-/// Akka's distributed data replicators compare digests of those bytes. Akka writes the shards in the order of their hash codes, which differ between processes. So the digests would never match, and nodes would keep sending each other the whole state twice a second. The sorted bytes remain readable by Akka's own serializer.
+/// Akka's distributed data replicators compare digests of those bytes. Akka writes the shards in the order of their
+/// hash codes, which differ between processes. So the digests would never match, and nodes would keep sending each
+/// other the whole state twice a second. The sorted bytes remain readable by Akka's own serializer.
 /// </remarks>
 internal sealed class StableShardingSerializer(ExtendedActorSystem system) : ClusterShardingMessageSerializer(system)
 {
-    /// <summary>The manifest that Akka's serializer gives to the coordinator's state, whose type is internal to Akka.</summary>
+    /// <summary>
+    /// The manifest that Akka's serializer gives to the coordinator's state, whose type is internal to Akka.
+    /// </summary>
     public const string CoordinatorState = "AA";
 
     private const int AkkasIdentifier = 13;

@@ -79,7 +79,7 @@ internal sealed class Eraser(
         }
 
         // Have the segments on hold rebuilt. The loop below waits until their old versions have been deleted.
-        await WriteAsync(_index.Release, stop).ConfigureAwait(false);
+        await WriteAsync(_index.ReleaseHolds, stop).ConfigureAwait(false);
         await DeleteOutsideJournalAsync(stop).ConfigureAwait(false);
         await caches.DropAsync(_user, stop).ConfigureAwait(false);
         var remains = await journal.Files.DropAllOfAsync(_user, stop).ConfigureAwait(false);
@@ -95,14 +95,14 @@ internal sealed class Eraser(
     /// Runs the second phase, which removes the user id's memberships and rights in all rooms, and records the erasure
     /// as done. All cluster members must have <see cref="EraseCodec.Capability"/>.
     /// </summary>
-    public async Task FinishAsync(string remains, CancellationToken stop)
+    public async Task RemoveRightsAsync(string remains, CancellationToken stop)
     {
         await InEachRoomAsync(room => TrySendAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
 
         // A room deletes the user's rows in these tables itself. Delete them here too, for rooms that cannot be
         // started.
         string[] tables = [RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks];
-        await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.Finish(erasure, remains)], stop)
+        await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.MarkDone(erasure, remains)], stop)
             .ConfigureAwait(false);
     }
 
@@ -111,7 +111,7 @@ internal sealed class Eraser(
     /// but not their rights. The id may meanwhile belong to a new user, who keeps the rights that were granted after
     /// the last journal position that the erasure read.
     /// </summary>
-    public async Task CompleteAsync(CancellationToken stop)
+    public async Task RemoveRightsOfLegacyErasureAsync(CancellationToken stop)
     {
         await caches.DropAsync(_user, stop).ConfigureAwait(false);
         if (await new PresenceStore(_store).FindAsync(_user).ConfigureAwait(false) is [])
@@ -125,7 +125,7 @@ internal sealed class Eraser(
                 stop
             )
             .ConfigureAwait(false);
-        await WriteAsync([_table.Complete(erasure)], stop).ConfigureAwait(false);
+        await WriteAsync([_table.MarkRightsRemoved(erasure)], stop).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -234,7 +234,7 @@ internal sealed class Eraser(
         {
             await host.Presence.EraseAsync(_user).ConfigureAwait(false);
         }
-        catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
+        catch (CallFailedException failure) when (failure.Kind == CallFailure.NotHosted)
         {
             // No node hosts presence, so no node has the user's presence in memory.
         }
@@ -270,5 +270,5 @@ internal sealed class Eraser(
         );
 
     private Task WriteAsync(IReadOnlyList<StoreStatement> statements, CancellationToken stop) =>
-        writer.WriteAsync(new StatementWork(statements, stop) { Weight = statements.Count }).WaitAsync(stop);
+        writer.WriteAsync(new StatementWork(statements, stop) { ExpectedRows = statements.Count }).WaitAsync(stop);
 }

@@ -33,7 +33,7 @@ internal sealed class ErasureTable(StoreAddress store)
                 """,
         ];
 
-    public IReadOnlyList<string> ForCompletions =>
+    public IReadOnlyList<string> CompletionStatements =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {_completions}(
@@ -114,7 +114,7 @@ internal sealed class ErasureTable(StoreAddress store)
     /// <summary>Returns the statements that record an erasure as done and as complete.</summary>
     /// <param name="erasure">The erasure.</param>
     /// <param name="remains">The description, for the operator, of the data that could not be erased.</param>
-    public StoreStatement[] Finish(UserErasure erasure, string remains) =>
+    public StoreStatement[] MarkDone(UserErasure erasure, string remains) =>
         [
             new(
                 $"""
@@ -123,11 +123,11 @@ internal sealed class ErasureTable(StoreAddress store)
                 """,
                 [("remains", remains), .. KeyOf(erasure)]
             ),
-            Complete(erasure),
+            MarkRightsRemoved(erasure),
         ];
 
     /// <summary>Returns the statement that records that the id's rights have been removed too.</summary>
-    public StoreStatement Complete(UserErasure erasure) =>
+    public StoreStatement MarkRightsRemoved(UserErasure erasure) =>
         new(
             $"""
             INSERT INTO {_completions}

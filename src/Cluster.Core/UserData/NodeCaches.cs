@@ -24,7 +24,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
     /// Sends the request to all members, and waits for their replies. Members of an older release are skipped; their
     /// update restarts them, which clears their caches.
     /// </summary>
-    /// <exception cref="HostException">A member has not replied.</exception>
+    /// <exception cref="CallFailedException">A member has not replied.</exception>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     public async Task DropAsync(string user, CancellationToken stop)
     {
@@ -49,7 +49,10 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         }
         catch (AskTimeoutException)
         {
-            throw new HostException(HostFailure.Timeout, $"Node {member.Name} did not confirm clearing its caches.");
+            throw new CallFailedException(
+                CallFailure.Timeout,
+                $"Node {member.Name} did not confirm clearing its caches."
+            );
         }
     }
 

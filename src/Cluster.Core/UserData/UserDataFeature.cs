@@ -29,7 +29,7 @@ internal sealed class UserDataFeature(
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("erasures", 1, store => new ErasureTable(store).Statements),
-        new("erased", 1, store => new ErasureTable(store).ForCompletions),
+        new("erased", 1, store => new ErasureTable(store).CompletionStatements),
     ];
 
     /// <summary>The capability of nodes that host at least one kind of room.</summary>
@@ -48,7 +48,8 @@ internal sealed class UserDataFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => _waitingWarning is { } warning && IsHere() ? [warning] : [];
+    public override IEnumerable<string?> Warnings =>
+        _waitingWarning is { } warning && RunsErasuresHere() ? [warning] : [];
 
     public override void Configure(NodeContext context)
     {
@@ -72,7 +73,7 @@ internal sealed class UserDataFeature(
         context.Run(
             new("erasure", "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
             {
-                ShouldRunHere = IsHere,
+                ShouldRunHere = RunsErasuresHere,
                 StepMax = TimeSpan.FromHours(1),
                 IsPaused = () => journal.IsUnavailable(),
                 Clock = node.Clock,
@@ -80,7 +81,7 @@ internal sealed class UserDataFeature(
         );
     }
 
-    private bool IsHere() =>
+    private bool RunsErasuresHere() =>
         node.IsSelf(
             TaskPlacement.OldestWith(node, FullErasureCapability) ?? TaskPlacement.OldestWith(node, ErasureCapability)
         );
@@ -137,13 +138,13 @@ internal sealed class UserDataFeature(
         if (erasure.IsContentErased)
         {
             if (allCanFinish)
-                await eraser.CompleteAsync(stop).ConfigureAwait(false);
+                await eraser.RemoveRightsOfLegacyErasureAsync(stop).ConfigureAwait(false);
         }
         else if (!_waiting.Contains(key))
         {
             var notErased = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
             if (allCanFinish)
-                await eraser.FinishAsync(notErased, stop).ConfigureAwait(false);
+                await eraser.RemoveRightsAsync(notErased, stop).ConfigureAwait(false);
             else
                 _waiting.Add(key);
         }

@@ -72,7 +72,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
     /// Adds a file's content. Returns null on success, and otherwise the suffix for the entry that marks the file as
     /// missing. If damage is found while copying, the started entry stays truncated.
     /// </summary>
-    /// <exception cref="HostException">The database or a whole file store failed.</exception>
+    /// <exception cref="CallFailedException">The database or a whole file store failed.</exception>
     private async Task<string?> TryAddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         var contents = journal.Files.Contents;
@@ -104,7 +104,9 @@ internal sealed class UserExport(string user, RoomJournal journal)
             }
             catch (DownloadException cause)
             {
-                return cause.IsDamage ? false : throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+                return cause.IsDamage
+                    ? false
+                    : throw new CallFailedException(CallFailure.StoreUnavailable, cause.Message);
             }
         }
 

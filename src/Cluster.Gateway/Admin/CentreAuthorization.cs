@@ -8,7 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Gateway.Centre;
 
 /// <summary>
-/// Authorizes requests to the control centre (the admin web page and its API), and limits how many run concurrently. It admits users who satisfy the admin policy, and the command-line tool with a valid <see cref="ToolToken"/>.
+/// Authorizes requests to the control centre (the admin web page and its API), and limits how many run concurrently. It
+/// admits users who satisfy the admin policy, and the command-line tool with a valid <see cref="ToolToken"/>.
 /// </summary>
 internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens, Func<IOperator> cluster)
 {

@@ -15,7 +15,8 @@ namespace ActorCluster.Gateway.Centre;
 
 /// <summary>Serves the views and actions of the control centre (the admin web page) over HTTP.</summary>
 /// <remarks>
-/// The status is 200 for success, 400 for an invalid request, 409 if an action was not carried out, 415 if the body is not JSON, and 503 if the database or another node did not respond, so that the result is unknown.
+/// The status is 200 for success, 400 for an invalid request, 409 if an action was not carried out, 415 if the body is
+/// not JSON, and 503 if the database or another node did not respond, so that the result is unknown.
 /// </remarks>
 internal static class CentreCalls
 {
@@ -71,7 +72,8 @@ internal static class CentreCalls
             });
 
     /// <summary>
-    /// Streams the data of the user in the query parameter <c>of</c> as a ZIP file. If the export fails after the response has started, the connection is aborted.
+    /// Streams the data of the user in the query parameter <c>of</c> as a ZIP file. If the export fails after the
+    /// response has started, the connection is aborted.
     /// </summary>
     public static Task ExportAsync(HttpContext context, string caller) => HandleErrorsAsync(context, async _ =>
         {
@@ -80,7 +82,8 @@ internal static class CentreCalls
             var users = context.RequestServices.GetRequiredService<UserDataClient>();
             if (arguments["check"] == "true")
             {
-                // A page cannot read the error response of a download, so it first sends the same request with check=true, which only tests that the user is known.
+                // A page cannot read the error response of a download, so it first sends the same request with
+                // check=true, which only tests that the user is known.
                 await users.RequireKnownAsync(user, context.RequestAborted).ConfigureAwait(false);
                 await SendOutcomeAsync(context, StatusCodes.Status200OK, new Outcome(true, $"{user} can be exported."))
                     .ConfigureAwait(false);
@@ -148,7 +151,7 @@ internal static class CentreCalls
         }
         catch (Exception cause)
             when (!context.Response.HasStarted
-                && cause is ArgumentException or StoreUnavailableException or JobException or HostException
+                && cause is ArgumentException or StoreUnavailableException or JobException or CallFailedException
             )
         {
             var status =

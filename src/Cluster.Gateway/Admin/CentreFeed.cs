@@ -12,7 +12,9 @@ internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stop
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The time after which a stream is closed. The page then reconnects, which checks its authorization again.</summary>
+    /// <summary>
+    /// The time after which a stream is closed. The page then reconnects, which checks its authorization again.
+    /// </summary>
     private static readonly TimeSpan s_streamLifetime = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();

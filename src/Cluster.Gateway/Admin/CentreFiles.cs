@@ -45,7 +45,9 @@ internal static class CentreFiles
     }
 
     /// <summary>
-    /// Sets the content type and the security headers. The headers forbid caching, loading from other origins, assigning plain strings to DOM properties such as <c>innerHTML</c> (Trusted Types), and showing the page in a frame.
+    /// Sets the content type and the security headers. The headers forbid caching, loading from other origins,
+    /// assigning plain strings to DOM properties such as <c>innerHTML</c> (Trusted Types), and showing the page in a
+    /// frame.
     /// </summary>
     public static void SetHeaders(HttpContext context, string type)
     {

@@ -39,7 +39,10 @@ internal sealed class ApiCall : UserCall
     public ClientFrame.Command CreateEmptyCommand(string name) =>
         new(Id: 1, name, Input.Address, Text: null, Prev: 0, After: -1, Limit: -1, Users: []);
 
-    /// <summary>Returns the key of the room in the route. The name is resolved as for a <c>history</c> query, so it may refer to an existing direct conversation with a user whose account was deleted.</summary>
+    /// <summary>
+    /// Returns the key of the room in the route. The name is resolved as for a <c>history</c> query, so it may refer to
+    /// an existing direct conversation with a user whose account was deleted.
+    /// </summary>
     public async Task<string> ResolveRoomAsync() =>
         (await ResolveAsync(CreateEmptyCommand("history")).ConfigureAwait(false)).Room!;
 

@@ -35,7 +35,8 @@ internal sealed class ApiCommands
                     ? header.ToString()
                     : null;
                 var roomCommand = change.CreateCommand(call.Caller.User, command);
-                // A conference removes a participant who joined with IsAttended once they have no connection. An HTTP request has no lasting connection, so clear the flag.
+                // A conference removes a participant who joined with IsAttended once they have no connection. An HTTP
+                // request has no lasting connection, so clear the flag.
                 if (roomCommand is JoinCommand join)
                     roomCommand = join with { IsAttended = false };
                 var reply = await _changes
@@ -45,7 +46,7 @@ internal sealed class ApiCommands
                 return;
             }
             // The remaining commands (append, read and status) are unordered, and their replies have no fields.
-            var request = ((QueryBinding)binding).CreateRequest(room, command);
+            var request = ((UnorderedBinding)binding).CreateRequest(room, command);
             await call.DispatchAsync((Request<Nothing>)request).ConfigureAwait(false);
             call.Context.Response.StatusCode = StatusCodes.Status204NoContent;
         };
@@ -53,7 +54,7 @@ internal sealed class ApiCommands
     public static async Task GuestLinkAsync(ApiCall call)
     {
         var command = await call.Input.CommandAsync("guestLink").ConfigureAwait(false);
-        var binding = (QueryBinding)CommandBindings.Find(command.Name)!;
+        var binding = (UnorderedBinding)CommandBindings.Find(command.Name)!;
         if (binding.Check(command) is { } incomplete)
             throw new ApiProblem(incomplete);
         var request = binding.CreateRequest(await call.ResolveRoomAsync().ConfigureAwait(false), command);

@@ -23,7 +23,8 @@ internal sealed class ApiInput(HttpRequest request)
     );
 
     /// <summary>
-    /// The room's address, as <see cref="ClientFrame.AddressOf"/> would return it; null on a route without a room. It is empty, and is later rejected, if a public room's name starts with the prefix of another kind of room.
+    /// The room's address, as <see cref="ClientFrame.AddressOf"/> would return it; null on a route without a room. It
+    /// is empty, and is later rejected, if a public room's name starts with the prefix of another kind of room.
     /// </summary>
     public string? Address =>
         request.RouteValues["kind"] is not string kind

@@ -13,7 +13,8 @@ internal sealed class ApiLimits
     private readonly ConcurrencyLimiter _searches = new(perUser: 2, total: 16);
 
     /// <summary>
-    /// Wraps a route's handler in the limit. Event streams are exempt, because they count against the node's connection limit instead.
+    /// Wraps a route's handler in the limit. Event streams are exempt, because they count against the node's connection
+    /// limit instead.
     /// </summary>
     public Func<ApiCall, Task> Wrap(string pattern, Func<ApiCall, Task> handle)
     {

@@ -55,7 +55,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         cause switch
         {
             ApiProblem problem => problem,
-            HostException { Kind: HostFailure.IdUsed } => new(
+            CallFailedException { Kind: CallFailure.IdUsed } => new(
                 "IdUsed",
                 "This idempotency key was used for another request to this room. Give each request its own."
             ),

@@ -31,7 +31,8 @@ internal static class ApiQueries
             skip = batch.Next > 0 ? batch.Next : long.MaxValue;
         }
 
-        // The whole list is loaded above and paged here by room key, because its order by activity can change between two pages.
+        // The whole list is loaded above and paged here by room key, because its order by activity can change between
+        // two pages.
         var rest = ownRooms
             .DistinctBy(room => room.Room)
             .Where(room => string.CompareOrdinal(room.Room, cursor) > 0)
@@ -57,7 +58,7 @@ internal static class ApiQueries
                 foreach (var room in rooms)
                 {
                     json.WriteStartObject();
-                    WriteAnyAddress(json, room.Room);
+                    WriteAddressForAdmin(json, room.Room);
                     RoomFrames.WriteInfo(json, room);
                     json.WriteEndObject();
                 }
@@ -245,9 +246,10 @@ internal static class ApiQueries
         json.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 
     /// <summary>
-    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be an administrator who is not one of them.
+    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be an
+    /// administrator who is not one of them.
     /// </summary>
-    private static void WriteAnyAddress(Utf8JsonWriter json, string room)
+    private static void WriteAddressForAdmin(Utf8JsonWriter json, string room)
     {
         if (RoomKey.KindOf(room) != RoomKind.Direct)
         {

@@ -56,7 +56,9 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     }
 
     /// <summary>Yields the events after the cursor. The subscription must be open.</summary>
-    /// <exception cref="InvalidDataException">An item was written by a newer release, and this node cannot read it.</exception>
+    /// <exception cref="InvalidDataException">
+    /// An item was written by a newer release, and this node cannot read it.
+    /// </exception>
     public async IAsyncEnumerable<StreamEvent> EventsAsync([EnumeratorCancellation] CancellationToken stop)
     {
         List<RoomItem> items = [];
@@ -77,7 +79,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
                     _endReason ??= EndReasonFor(item.Event);
             }
 
-            foreach (var growth in TakeGrowth().TakeWhile(_ => _endReason is null))
+            foreach (var growth in TakeDraftUpdates().TakeWhile(_ => _endReason is null))
                 yield return new StreamEvent("grow", After, _lastItemAt, ServerFrames.Grow(growth));
             if (_endReason is null && Fanout is not null && Now >= PendingDigest?.DueAt)
                 yield return EventOf(TakePendingDigest()!);
@@ -107,7 +109,8 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
         if (_endReason is { } reason)
         {
-            // The cursor has passed the events of a pending digest, but the client has not received that digest. So report the position before its first event.
+            // The cursor has passed the events of a pending digest, but the client has not received that digest. So
+            // report the position before its first event.
             var lastSentSeq = PendingDigest?.From - 1 ?? After;
             yield return StreamEvent.Control(StreamEvent.Left, lastSentSeq, _lastItemAt, reason);
         }

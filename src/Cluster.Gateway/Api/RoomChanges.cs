@@ -60,7 +60,9 @@ internal sealed class RoomChanges
     }
 
     /// <summary>
-    /// Derives the command id from the user and the idempotency key, so each user has their own keys. Surrounding quotes are removed, because the specification of the <c>Idempotency-Key</c> header requires them, but most clients omit them.
+    /// Derives the command id from the user and the idempotency key, so each user has their own keys. Surrounding
+    /// quotes are removed, because the specification of the <c>Idempotency-Key</c> header requires them, but most
+    /// clients omit them.
     /// </summary>
     private static CommandId IdOf(string user, string sent) =>
         sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key

@@ -31,11 +31,12 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
                 .ConfigureAwait(false);
         }
         catch (Exception cause)
-            when (cause is OperationCanceledException or IOException or HostException or InvalidDataException
+            when (cause is OperationCanceledException or IOException or CallFailedException or InvalidDataException
                 && call.Context.Response.HasStarted
             )
         {
-            // The response just ends. The client reconnects to this or another node, and continues after its last event.
+            // The response just ends. The client reconnects to this or another node, and continues after its last
+            // event.
         }
         finally
         {
@@ -75,7 +76,8 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     }
 
     /// <summary>
-    /// Returns the requested start position. <c>Last-Event-ID</c> takes precedence over the query, because a browser reconnects with the same URL, whose <c>after</c> parameter is outdated by then.
+    /// Returns the requested start position. <c>Last-Event-ID</c> takes precedence over the query, because a browser
+    /// reconnects with the same URL, whose <c>after</c> parameter is outdated by then.
     /// </summary>
     private static StreamPosition PositionOf(ApiCall call) =>
         call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id

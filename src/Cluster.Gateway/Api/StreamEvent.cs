@@ -3,10 +3,15 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>One event of a room's stream, as it is sent by server-sent events and by the hub.</summary>
-/// <param name="Name">The event's type: <c>ready</c> (the stream has started), <c>rewind</c> (it has started, and the client must discard its items after <c>Seq</c>), <c>skip</c> (expired items were omitted), <c>item</c>, <c>grow</c> (more text of a streamed message) or <c>left</c> (the subscription has ended).</param>
+/// <param name="Name">
+/// The event's type: <c>ready</c> (the stream has started), <c>rewind</c> (it has started, and the client must discard
+/// its items after <c>Seq</c>), <c>skip</c> (expired items were omitted), <c>item</c>, <c>grow</c> (more text of a
+/// streamed message) or <c>left</c> (the subscription has ended).
+/// </param>
 /// <param name="Seq">The sequence number after which the stream continues.</param>
 /// <param name="At">
-/// The time of the item at <c>Seq</c>, in milliseconds since 1970; 0 if unknown. When a client resumes, a different time under the same sequence number shows that the database has reverted to an earlier state.
+/// The time of the item at <c>Seq</c>, in milliseconds since 1970; 0 if unknown. When a client resumes, a different
+/// time under the same sequence number shows that the database has reverted to an earlier state.
 /// </param>
 /// <param name="Json">
 /// The payload. It has no line break, because the writer escapes those in strings and custom data is stored without

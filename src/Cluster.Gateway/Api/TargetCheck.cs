@@ -12,7 +12,10 @@ namespace ActorCluster.Gateway;
 /// <param name="hasRoom">Whether the route's path names a room.</param>
 internal sealed class TargetCheck(string[] parameters, bool hasRoom)
 {
-    /// <summary>Parameters that filter the results of some routes. Other paged routes reject them instead of returning unfiltered results.</summary>
+    /// <summary>
+    /// Parameters that filter the results of some routes. Other paged routes reject them instead of returning
+    /// unfiltered results.
+    /// </summary>
     private static readonly string[] s_filters = ["since", "until", "author", "reply", "invited"];
 
     /// <summary>Creates the check for a route.</summary>

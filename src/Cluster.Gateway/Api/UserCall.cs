@@ -6,7 +6,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>
 /// One call by a signed-in user that needs no session: an HTTP request, or a method of the hub. Each member throws
-/// <see cref="ApiProblem"/> or <see cref="HostException"/> if it fails.
+/// <see cref="ApiProblem"/> or <see cref="CallFailedException"/> if it fails.
 /// </summary>
 internal class UserCall(ClusterGateway gateway, Credentials credentials)
 {

@@ -9,7 +9,8 @@ using Microsoft.Extensions.Hosting;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Maps the control centre (the admin web page) and its API, which the command-line tool also uses. They exist only if the application calls <see cref="MapClusterCentre"/>.
+/// Maps the control centre (the admin web page) and its API, which the command-line tool also uses. They exist only if
+/// the application calls <see cref="MapClusterCentre"/>.
 /// </summary>
 public static class ClusterCentreEndpoint
 {

@@ -11,7 +11,9 @@ public static class ClusterDrainEndpoint
     private const long SecondsMax = 30 * 24 * 60 * 60;
 
     /// <summary>
-    /// Maps <c>POST /cluster/nodes/{name}/drain</c>, which moves the node's rooms, presence and conferences to other nodes. The body is <c>{}</c>, or <c>{"within":600}</c> to spread the moves over that many seconds. <c>DELETE</c> on the same path cancels the drain.
+    /// Maps <c>POST /cluster/nodes/{name}/drain</c>, which moves the node's rooms, presence and conferences to other
+    /// nodes. The body is <c>{}</c>, or <c>{"within":600}</c> to spread the moves over that many seconds. <c>DELETE</c>
+    /// on the same path cancels the drain.
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="policy">
@@ -22,7 +24,10 @@ public static class ClusterDrainEndpoint
     /// The application has not registered authorization, so the route would admit either all callers or none.
     /// </exception>
     /// <remarks>
-    /// 200 <c>{"done":true,"reason":""}</c>: the drain request is stored in the database. 409 with the same JSON fields: the request was rejected, or the database is unavailable; <c>reason</c> explains which. 400: the body is invalid. 415: the body is not <c>application/json</c>. That type is required because a foreign web page cannot send it with the user's cookies. 401 and 403 come from the application.
+    /// 200 <c>{"done":true,"reason":""}</c>: the drain request is stored in the database. 409 with the same JSON
+    /// fields: the request was rejected, or the database is unavailable; <c>reason</c> explains which. 400: the body is
+    /// invalid. 415: the body is not <c>application/json</c>. That type is required because a foreign web page cannot
+    /// send it with the user's cookies. 401 and 403 come from the application.
     /// </remarks>
     public static void MapClusterDrain(this IEndpointRouteBuilder endpoints, string? policy = null)
     {

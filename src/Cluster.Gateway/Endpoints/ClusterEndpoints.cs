@@ -40,7 +40,9 @@ public static class ClusterEndpoints
     ) => services.AddClusterGateway().Configure(configure);
 
     /// <summary>
-    /// Maps the WebSocket endpoint of docs/client-protocol.md. Below that path it maps <c>files/{token}</c> for uploads and downloads, and <c>guest</c> for conference guests. The user is <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
+    /// Maps the WebSocket endpoint of docs/client-protocol.md. Below that path it maps <c>files/{token}</c> for uploads
+    /// and downloads, and <c>guest</c> for conference guests. The user is <c>HttpContext.User</c>, as
+    /// <see cref="ClusterGatewayOptions"/> reads it.
     /// </summary>
     /// <remarks>
     /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>.
@@ -51,7 +53,8 @@ public static class ClusterEndpoints
     public static IEndpointConventionBuilder MapClusterGateway(this IEndpointRouteBuilder endpoints, string pattern)
     {
         var getGateway = ResolveLater<ClusterGateway>(endpoints);
-        // The token in a file URL is its authorization. Requiring the application's sign-in as well would reject pages that another node served, whose requests to this node are cross-origin.
+        // The token in a file URL is its authorization. Requiring the application's sign-in as well would reject pages
+        // that another node served, whose requests to this node are cross-origin.
         string[] methods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Post, HttpMethods.Options];
         endpoints
             .MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", methods, context =>
@@ -84,7 +87,8 @@ public static class ClusterEndpoints
     /// </summary>
     /// <remarks>
     /// It also maps <c>/CAMServer/healthcheck</c> for load balancers, which returns <c>{"status":200}</c> while the
-    /// node is ready, is not draining and is not in back-end mode (in which it accepts no clients). An application's own route with that path takes precedence.
+    /// node is ready, is not draining and is not in back-end mode (in which it accepts no clients). An application's
+    /// own route with that path takes precedence.
     /// </remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
@@ -107,7 +111,8 @@ public static class ClusterEndpoints
     }
 
     /// <summary>
-    /// Maps <c>GET /cluster/status</c>, which returns the members, modes and shards, the latest downing decisions, why this node cannot join, and why its last incarnation (run) ended.
+    /// Maps <c>GET /cluster/status</c>, which returns the members, modes and shards, the latest downing decisions, why
+    /// this node cannot join, and why its last incarnation (run) ended.
     /// </summary>
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
@@ -189,7 +194,8 @@ public static class ClusterEndpoints
                 )
                 .ConfigureAwait(false);
 
-            // Detach from the request's trace. Otherwise all commands of a connection, which may last for days, would form one trace.
+            // Detach from the request's trace. Otherwise all commands of a connection, which may last for days, would
+            // form one trace.
             Activity.Current = null;
             var credentials = isForGuests
                 ? Guests.Authenticate(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)

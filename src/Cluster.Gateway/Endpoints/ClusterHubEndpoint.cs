@@ -43,12 +43,16 @@ public static class ClusterHubEndpoint
     }
 
     /// <summary>
-    /// Adds a hub filter that keeps a signed-in user online in <c>IPresence</c> while they are connected to a hub. Call it as <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or in <c>AddHubOptions</c> for one hub. It needs <c>AddClusterGateway</c> and <c>WithPresence</c>.
+    /// Adds a hub filter that keeps a signed-in user online in <c>IPresence</c> while they are connected to a hub. Call
+    /// it as <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or in <c>AddHubOptions</c> for one hub. It needs
+    /// <c>AddClusterGateway</c> and <c>WithPresence</c>.
     /// </summary>
     public static void AddClusterPresence(this HubOptions options) => options.AddFilter(new PresenceFilter());
 
     /// <summary>
-    /// Checks a new connection, and rejects it with an HTTP error if it must not be served. The hub checks again, but can only close the connection. A client backs off after an HTTP error, but treats a connection that is closed immediately as a success.
+    /// Checks a new connection, and rejects it with an HTTP error if it must not be served. The hub checks again, but
+    /// can only close the connection. A client backs off after an HTTP error, but treats a connection that is closed
+    /// immediately as a success.
     /// </summary>
     private static async Task AdmitAsync(HttpContext context, ClusterGateway gateway, RequestDelegate serve)
     {

@@ -13,12 +13,16 @@ public static class ClusterSwitchEndpoint
 {
     private const int ConcurrentMax = 16;
 
-    /// <summary>The value of <c>Retry-After</c>. It is the time that a switch waits for a controller whose work does not stop.</summary>
+    /// <summary>
+    /// The value of <c>Retry-After</c>. It is the time that a switch waits for a controller whose work does not stop.
+    /// </summary>
     private const string RetryAfterSeconds = "10";
 
     /// <summary>
     /// Maps <c>POST /cluster/singletons/{name}/switch</c> with the body <c>{"to":"camserver2","term":7}</c>. It moves a
-    /// controller, and responds when the move has completed or has definitely failed. A term is one run of a controller on one node. Take its number from <c>singletons</c> in <c>/cluster/status</c>: the request ends only that term, so a retry does not move the controller again.
+    /// controller, and responds when the move has completed or has definitely failed. A term is one run of a controller
+    /// on one node. Take its number from <c>singletons</c> in <c>/cluster/status</c>: the request ends only that term,
+    /// so a retry does not move the controller again.
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="policy">
@@ -30,7 +34,11 @@ public static class ClusterSwitchEndpoint
     /// The application has not registered authorization, so the route would admit either all callers or none.
     /// </exception>
     /// <remarks>
-    /// 200 <c>{"done":true,"term":8,"reason":""}</c>: the controller runs on the target node. 409 with the same JSON fields: the switch has failed, and <c>reason</c> explains why. 404: the application has no controller of that name. 503 with <c>Retry-After</c>: 16 other switches are waiting on this node, and nothing was started. 400: the body is invalid. 415: the body is not <c>application/json</c>. That type is required because a foreign web page cannot send it with the user's cookies. 401 and 403 come from the application.
+    /// 200 <c>{"done":true,"term":8,"reason":""}</c>: the controller runs on the target node. 409 with the same JSON
+    /// fields: the switch has failed, and <c>reason</c> explains why. 404: the application has no controller of that
+    /// name. 503 with <c>Retry-After</c>: 16 other switches are waiting on this node, and nothing was started. 400: the
+    /// body is invalid. 415: the body is not <c>application/json</c>. That type is required because a foreign web page
+    /// cannot send it with the user's cookies. 401 and 403 come from the application.
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterSwitch(
         this IEndpointRouteBuilder endpoints,
@@ -94,7 +102,8 @@ public static class ClusterSwitchEndpoint
             return;
         }
         SwitchResult result;
-        // The request's cancellation token is not passed on. If the caller disconnects, the switch continues anyway, and this node must still wait for its outcome to record it in the audit log.
+        // The request's cancellation token is not passed on. If the caller disconnects, the switch continues anyway,
+        // and this node must still wait for its outcome to record it in the audit log.
         Task<SwitchResult> SwitchNowAsync() => controllers.SwitchAsync(name, to, term, CancellationToken.None);
         try
         {

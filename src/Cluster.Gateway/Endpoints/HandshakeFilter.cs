@@ -38,7 +38,9 @@ internal sealed class HandshakeFilter : IStartupFilter
         await ClusterGateway.RejectAsync(socket, code, reason).ConfigureAwait(false);
     }
 
-    /// <summary>Returns the subprotocol to select; null if the client did not offer the gateway's subprotocol.</summary>
+    /// <summary>
+    /// Returns the subprotocol to select; null if the client did not offer the gateway's subprotocol.
+    /// </summary>
     public static string? ProtocolOf(HttpContext context) =>
         context.WebSockets.WebSocketRequestedProtocols.Contains(AccessTokens.Protocol) ? AccessTokens.Protocol : null;
 
@@ -52,12 +54,16 @@ internal sealed class HandshakeFilter : IStartupFilter
             await explain(context).ConfigureAwait(false);
     }
 
-    /// <summary>Replaces the application's rejection (302, 401 or 403) with a <c>bye</c> frame that gives the reason. Clients that are not browsers keep the HTTP status, unless this node is not serving.</summary>
+    /// <summary>
+    /// Replaces the application's rejection (302, 401 or 403) with a <c>bye</c> frame that gives the reason. Clients
+    /// that are not browsers keep the HTTP status, unless this node is not serving.
+    /// </summary>
     private static Task ExplainAsync(HttpContext context)
     {
         if (!context.WebSockets.IsWebSocketRequest)
             return Task.CompletedTask;
-        // A node that is not serving may have rejected a valid token because it could not check it. Report NotServing, because a client that gets NoUser does not try another node.
+        // A node that is not serving may have rejected a valid token because it could not check it. Report NotServing,
+        // because a client that gets NoUser does not try another node.
         if (context.RequestServices.GetRequiredService<ClusterGateway>() is { AcceptsClients: false } gateway)
         {
             context.Response.Clear();

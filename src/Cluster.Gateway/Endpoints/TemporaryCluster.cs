@@ -28,7 +28,8 @@ public static class TemporaryCluster
         var folder = Path.Combine(Path.GetTempPath(), $"actorcluster-{Guid.NewGuid():n}");
         var settings = SettingsIn(folder).ToDictionary(setting => $"{section}:{setting.Key}", setting => setting.Value);
 
-        // UseSetting makes the values visible before Build(), but configuration sources that the application adds later would override them. So they are added a second time, as the last source.
+        // UseSetting makes the values visible before Build(), but configuration sources that the application adds later
+        // would override them. So they are added a second time, as the last source.
         foreach (var (key, value) in settings)
             builder.UseSetting(key, value);
         builder.ConfigureAppConfiguration(
@@ -64,7 +65,8 @@ public static class TemporaryCluster
         };
 
     /// <summary>
-    /// Deletes the folder once, when the host is stopped or disposed. A host may be stopped twice at the same time, and a host that fails to start is disposed without being stopped.
+    /// Deletes the folder once, when the host is stopped or disposed. A host may be stopped twice at the same time, and
+    /// a host that fails to start is disposed without being stopped.
     /// </summary>
     private sealed class Cleanup(string folder, AkkaConfigurationBuilder? akka) : HostLifecycle, IAsyncDisposable
     {

@@ -11,7 +11,7 @@ namespace ActorCluster.Gateway;
 /// <param name="Retry">True if the client may retry the transfer with a new URL.</param>
 internal sealed record FileRejection([property: JsonIgnore] int Status, string Code, string Message, bool Retry = false)
 {
-    public static FileRejection From(HostException cause) =>
+    public static FileRejection From(CallFailedException cause) =>
         new(503, cause.Kind.ToString(), cause.ForClients, cause.IsRetryable);
 }
 

@@ -231,7 +231,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             );
             return await transfer(cancellation).ConfigureAwait(false);
         }
-        catch (HostException cause)
+        catch (CallFailedException cause)
         {
             return FileRejection.From(cause);
         }

@@ -19,14 +19,14 @@ internal sealed class FileUrlService(
     TimeProvider time
 ) : IDisposable
 {
-    private readonly TokenSeal _seal = FilePass.CreateSeal(secrets);
+    private readonly TokenSeal _seal = FileUrlGrant.CreateSeal(secrets);
 
     public FileTransfers Transfers { get; } = new(files, time);
 
     public long BytesMax => files.BytesMax;
 
     /// <summary>Returns the token that forms the last segment of a file's URL.</summary>
-    public string Issue(FilePass pass) => pass.Issue(_seal, time.GetUtcNow());
+    public string Issue(FileUrlGrant pass) => pass.Issue(_seal, time.GetUtcNow());
 
     public void Dispose() => Transfers.Dispose();
 
@@ -34,7 +34,7 @@ internal sealed class FileUrlService(
     /// Returns a file that the user may download. Returns null both if the file does not exist and if the user may not
     /// read it, so that clients cannot tell which.
     /// </summary>
-    /// <exception cref="HostException">The database is unavailable.</exception>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
     public async Task<RoomFile?> FindAsync(RoomAccess access, string room, string id) =>
         access.IsMember
         && RoomFile.IsId(id)
@@ -75,7 +75,7 @@ internal sealed class FileUrlService(
         if (Transfers.IsStopping)
             return new(503, "Unavailable", "This node is stopping; try again.", Retry: true);
         if (
-            FilePass.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass
+            FileUrlGrant.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass
             || (pass.Bytes > 0) != isUpload
         )
             return new(403, "BadToken", reason, Retry: true);
@@ -105,7 +105,7 @@ internal sealed class FileUrlService(
                 ? await Transfers.DownloadAsync(context, pass.User, file).ConfigureAwait(false)
                 : FileTransfers.NoSuchFile;
         }
-        catch (HostException cause)
+        catch (CallFailedException cause)
         {
             return FileRejection.From(cause);
         }

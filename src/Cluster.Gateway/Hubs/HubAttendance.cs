@@ -3,10 +3,12 @@ using ActorCluster.Entities;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Keeps a hub client's user in the conferences that the client has joined, even if it has not called <c>Listen</c> for them. Thread-safe.
+/// Keeps a hub client's user in the conferences that the client has joined, even if it has not called <c>Listen</c> for
+/// them. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A conference removes a participant who has no subscription to it. So this class opens a subscription for each joined conference, and discards its events. Policy rechecks and sign-outs then work as for any other subscription.
+/// A conference removes a participant who has no subscription to it. So this class opens a subscription for each joined
+/// conference, and discards its events. Policy rechecks and sign-outs then work as for any other subscription.
 /// </remarks>
 /// <param name="subscriber">The owner of the connection's subscriptions.</param>
 /// <param name="ended">Cancelled when the connection ends.</param>
@@ -54,7 +56,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         subscription.Open();
         try
         {
-            while (!await TryDrainAsync(subscription).ConfigureAwait(false))
+            while (!await TryDiscardEventsAsync(subscription).ConfigureAwait(false))
                 await Task.Delay(s_retryDelay, ended).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
@@ -72,7 +74,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
     /// <summary>
     /// Discards events until the subscription ends. Returns false if reading fails and must be retried.
     /// </summary>
-    private async Task<bool> TryDrainAsync(EventSubscription subscription)
+    private async Task<bool> TryDiscardEventsAsync(EventSubscription subscription)
     {
         try
         {
@@ -83,7 +85,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
 
             return true;
         }
-        catch (Exception cause) when (cause is InvalidDataException or HostException)
+        catch (Exception cause) when (cause is InvalidDataException or CallFailedException)
         {
             return false;
         }

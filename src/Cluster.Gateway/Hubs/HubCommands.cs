@@ -46,7 +46,7 @@ internal sealed class HubCommands(ApiLimits limits)
                     .ConfigureAwait(false);
                 attendance?.Attend(room!, new StreamStart(RoomAccess.Of(room!, reply), reply.Head, rechecks));
                 return json => json.WriteNumber("seq", reply.Seq);
-            case QueryBinding query when command.Media is null:
+            case UnorderedBinding query when command.Media is null:
                 var context = new QueryContext(call.Gateway.Dispatcher, call.Caller, command);
                 return UserCall.ValueOrThrow(
                     await query.ExecuteToFieldsAsync(query.CreateRequest(room, command), context).ConfigureAwait(false)

@@ -19,7 +19,8 @@ internal static class HubConnections
             .Token;
 
     /// <summary>
-    /// Closes the connection gracefully, so that the client reconnects automatically. A client does not reconnect after an abort or an exception.
+    /// Closes the connection gracefully, so that the client reconnects automatically. A client does not reconnect after
+    /// an abort or an exception.
     /// </summary>
     public static void CloseForReconnect(this HubCallerContext context)
     {

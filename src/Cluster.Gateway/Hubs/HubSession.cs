@@ -3,7 +3,8 @@ using Microsoft.AspNetCore.SignalR;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// One connection to the room hub. It counts against the node's connection limit, and is ended for the same reasons as a WebSocket session, such as expiry, sign-out and shutdown. Thread-safe.
+/// One connection to the room hub. It counts against the node's connection limit, and is ended for the same reasons as
+/// a WebSocket session, such as expiry, sign-out and shutdown. Thread-safe.
 /// </summary>
 internal sealed class HubSession(ClusterGateway gateway, Credentials credentials, HubCallerContext context)
 {
@@ -69,7 +70,8 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
     private async Task HoldAsync(CancellationToken end)
     {
         gateway.Host.Presence.Connected(credentials.User!);
-        // If the gateway stopped before this connection was registered, the gateway will never cancel the token, so do not wait for it.
+        // If the gateway stopped before this connection was registered, the gateway will never cancel the token, so do
+        // not wait for it.
         if (!gateway.IsStopped)
             await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         gateway.Host.Presence.Disconnected(credentials.User!);

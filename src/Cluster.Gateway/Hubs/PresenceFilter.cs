@@ -9,7 +9,9 @@ namespace ActorCluster.Gateway;
 /// <summary>A hub filter that keeps a user online in presence while they have a connection to the hub.</summary>
 internal sealed class PresenceFilter : IHubFilter
 {
-    /// <summary>The key of an item that marks a connection as counted, so that a filter that was added twice counts it once.</summary>
+    /// <summary>
+    /// The key of an item that marks a connection as counted, so that a filter that was added twice counts it once.
+    /// </summary>
     private static readonly object s_countedKey = new();
 
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)

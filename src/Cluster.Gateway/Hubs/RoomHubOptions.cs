@@ -3,7 +3,10 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Gives the room hub the application's global hub options, except that the maximum message size is the frame size limit of the client protocol.</summary>
+/// <summary>
+/// Gives the room hub the application's global hub options, except that the maximum message size is the frame size
+/// limit of the client protocol.
+/// </summary>
 internal sealed class RoomHubOptions(IOptions<HubOptions> allHubs) : IConfigureOptions<HubOptions<RoomHub>>
 {
     public void Configure(HubOptions<RoomHub> options)

@@ -109,7 +109,8 @@ internal abstract record ClientFrame
     }
 
     /// <summary>
-    /// Parses the fields of a command whose name and room are given separately, as in the HTTP API and the hub. Such a command has no id, so <see cref="long.MaxValue"/> is used.
+    /// Parses the fields of a command whose name and room are given separately, as in the HTTP API and the hub. Such a
+    /// command has no id, so <see cref="long.MaxValue"/> is used.
     /// </summary>
     /// <exception cref="InvalidOperationException">A string contains an unpaired surrogate.</exception>
     public static ClientFrame Parse(JsonElement fields, string name, string? address) =>
@@ -210,8 +211,7 @@ internal abstract record ClientFrame
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id)
             return new BadCommand(id, "prev must be an integer of 0 or more that is less than id.");
         if (name == "say" && HasOnlyTextAndRoom(root, address))
-
-        // The two values of -1 mean that "after" and "limit" are absent.
+            // The two values of -1 mean that "after" and "limit" are absent.
             return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
         if (EntityFields.IsEntityCommand(name))
             return ParseEntity(root, id, name);
@@ -275,7 +275,8 @@ internal abstract record ClientFrame
     }
 
     /// <summary>
-    /// Returns true if the command has only a text and a room. Most frames are such plain messages, and this fast path saves looking up two dozen other fields.
+    /// Returns true if the command has only a text and a room. Most frames are such plain messages, and this fast path
+    /// saves looking up two dozen other fields.
     /// </summary>
     private static bool HasOnlyTextAndRoom(JsonElement root, string? address)
     {
@@ -306,7 +307,8 @@ internal abstract record ClientFrame
     }
 
     /// <summary>
-    /// Returns the room's address: the client's name for the room, with a prefix character for its kind unless it is a public room. Returns null if no room is named.
+    /// Returns the room's address: the client's name for the room, with a prefix character for its kind unless it is a
+    /// public room. Returns null if no room is named.
     /// </summary>
     /// <remarks>
     /// A public room whose name starts with such a prefix gets the empty address, which is later rejected as an invalid

@@ -59,12 +59,17 @@ internal sealed class RoomBinding(
     public RoomCommand CreateCommand(string user, ClientFrame.Command frame) => command(user, frame);
 }
 
-/// <summary>Binds a command that is not ordered with the connection's other commands, and that a client can safely retry. Most such commands only read, but some change state, such as <c>read</c>, <c>status</c> and <c>append</c>.</summary>
-internal abstract class QueryBinding(AddressRequirement address, Func<ClientFrame.Command, string?>? describeMissing)
-    : CommandBinding(address, describeMissing)
+/// <summary>
+/// Binds a command that is not ordered with the connection's other commands, and that a client can safely retry. Most
+/// such commands only read, but some change state, such as <c>read</c>, <c>status</c> and <c>append</c>.
+/// </summary>
+internal abstract class UnorderedBinding(
+    AddressRequirement address,
+    Func<ClientFrame.Command, string?>? describeMissing
+) : CommandBinding(address, describeMissing)
 {
     /// <summary>True if the reply may be large. A connection runs such commands one at a time.</summary>
-    public bool IsPage { get; init; }
+    public bool HasLargeReply { get; init; }
 
     public abstract Request CreateRequest(string? room, ClientFrame.Command frame);
 
@@ -81,12 +86,12 @@ internal abstract class QueryBinding(AddressRequirement address, Func<ClientFram
 }
 
 /// <inheritdoc />
-internal sealed class QueryBinding<T>(
+internal sealed class UnorderedBinding<T>(
     AddressRequirement address,
     Func<string?, ClientFrame.Command, Request<T>> request,
     Action<Utf8JsonWriter, T, QueryContext>? write = null,
     Func<ClientFrame.Command, string?>? describeMissing = null
-) : QueryBinding(address, describeMissing)
+) : UnorderedBinding(address, describeMissing)
 {
     public override Request CreateRequest(string? room, ClientFrame.Command frame) => request(room, frame);
 

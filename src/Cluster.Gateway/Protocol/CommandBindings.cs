@@ -14,7 +14,10 @@ namespace ActorCluster.Gateway;
 /// The table that maps each command name of the client protocol to its <see cref="CommandBinding"/>. See "Commands" in
 /// docs/client-protocol.md.
 /// </summary>
-/// <remarks>The short texts in this class describe a missing or invalid field. Each completes the error message "NAME needs ...", where NAME is the command.</remarks>
+/// <remarks>
+/// The short texts in this class describe a missing or invalid field. Each completes the error message "NAME needs
+/// ...", where NAME is the command.
+/// </remarks>
 internal static class CommandBindings
 {
     private static readonly Dictionary<string, CommandBinding> s_bindings = new(StringComparer.Ordinal)
@@ -29,7 +32,7 @@ internal static class CommandBindings
         ["say"] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
             frame.Text is null && !frame.Fields.IsStreamed ? "a text, which may be empty" : null
         ),
-        ["append"] = new QueryBinding<Nothing>(
+        ["append"] = new UnorderedBinding<Nothing>(
             AddressRequirement.ChatRoom,
             (room, frame) =>
                 new AppendRequest(room!, frame.Fields.Seq, frame.Fields.Piece, frame.Text ?? "", frame.Fields.IsLast),
@@ -65,13 +68,13 @@ internal static class CommandBindings
             (user, frame) => new PinCommand(user, frame.Fields.Seq, IsOff: true),
             RequireSeq
         ),
-        ["pinnedMessages"] = new QueryBinding<MessagePage>(
+        ["pinnedMessages"] = new UnorderedBinding<MessagePage>(
             AddressRequirement.ChatRoom,
             (room, frame) => new PinnedMessagesRequest(room!, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
-            IsPage = true,
+            HasLargeReply = true,
         },
         ["do"] = new RoomBinding(AddressRequirement.Room, BindAction, frame =>
             frame.Conference is null && frame.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null
@@ -79,12 +82,12 @@ internal static class CommandBindings
         ["setData"] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
             new SetDataCommand(user, frame.Fields.Type, frame.Fields.Data)
         ),
-        ["info"] = new QueryBinding<RoomInfo?>(
+        ["info"] = new UnorderedBinding<RoomInfo?>(
             AddressRequirement.ChatRoom,
             (room, _) => new RoomInfoRequest(room!),
             (json, room, _) => RoomFrames.WriteInfo(json, room ?? new RoomInfo(""))
         ),
-        ["read"] = new QueryBinding<Nothing>(
+        ["read"] = new UnorderedBinding<Nothing>(
             AddressRequirement.Room,
             (room, frame) => new ReadUpToRequest(room!, frame.Fields.Seq),
             describeMissing: RequireSeq
@@ -92,39 +95,39 @@ internal static class CommandBindings
         ["typing"] = new(AddressRequirement.ChatRoom),
         ["focus"] = new(AddressRequirement.OptionalRoom),
         ["history"] = new(AddressRequirement.Room, RequireHistoryRange),
-        ["search"] = new QueryBinding<MessagePage>(
+        ["search"] = new UnorderedBinding<MessagePage>(
             AddressRequirement.OptionalRoom,
             (room, frame) => new SearchRequest(room, BindSearchQuery(frame), frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
-            IsPage = true,
+            HasLargeReply = true,
         },
-        ["mentions"] = new QueryBinding<MessagePage>(
+        ["mentions"] = new UnorderedBinding<MessagePage>(
             AddressRequirement.None,
             (_, frame) => new MentionsRequest(frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
-            IsPage = true,
+            HasLargeReply = true,
         },
-        ["directory"] = new QueryBinding<DirectoryPage>(
+        ["directory"] = new UnorderedBinding<DirectoryPage>(
             AddressRequirement.None,
             (_, frame) => new DirectoryRequest(frame.Text ?? "", frame.Fields.Behind, frame.Limit),
             (json, page, _) => WriteDirectory(json, page)
         )
         {
-            IsPage = true,
+            HasLargeReply = true,
         },
         ["block"] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
             new BlockCommand(user, frame.Fields.IsOff)
         ),
-        ["blocked"] = new QueryBinding<IReadOnlyList<string>>(
+        ["blocked"] = new UnorderedBinding<IReadOnlyList<string>>(
             AddressRequirement.None,
             (_, _) => new BlockedUsersRequest(),
             (json, users, _) => UserFrames.WriteBlocked(json, users)
         ),
-        ["members"] = new QueryBinding<IReadOnlyList<RoomMember>>(
+        ["members"] = new UnorderedBinding<IReadOnlyList<RoomMember>>(
             AddressRequirement.Room,
             (room, frame) =>
                 new MembersRequest(room!, frame.Fields.Behind, frame.Limit) { Invited = frame.Fields.Invited },
@@ -136,27 +139,27 @@ internal static class CommandBindings
         ["file"] = new(AddressRequirement.ChatRoom, frame =>
             RoomFile.IsId(frame.Fields.File) ? null : "the id of one file, as given in the message that carries it"
         ),
-        ["rooms"] = new QueryBinding<OwnRoomsPage>(
+        ["rooms"] = new UnorderedBinding<OwnRoomsPage>(
             AddressRequirement.None,
             (_, frame) => new OwnRoomsRequest(Math.Max(0, frame.After)),
             WriteOwnRooms
         )
         {
-            IsPage = true,
+            HasLargeReply = true,
         },
-        ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(
+        ["presence"] = new UnorderedBinding<IReadOnlyList<PersonPresence>>(
             AddressRequirement.None,
             (_, frame) => new PresenceQuery(frame.Users) { UnknownCount = frame.UnknownUsers.Length },
             WriteOnline
         ),
-        ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
+        ["users"] = new UnorderedBinding<IReadOnlyList<UserProfile>>(
             AddressRequirement.None,
             (_, frame) =>
                 new UsersRequest(frame.Users, frame.Text, frame.Limit) { UnknownCount = frame.UnknownUsers.Length },
             (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)
         ),
         ["renew"] = new(AddressRequirement.None),
-        ["status"] = new QueryBinding<Nothing>(
+        ["status"] = new UnorderedBinding<Nothing>(
             AddressRequirement.None,
             (_, frame) => new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? ""),
             describeMissing: frame =>
@@ -170,12 +173,12 @@ internal static class CommandBindings
         ["reschedule"] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
             new ConferenceCommand.Reschedule(user, frame.Conference!.Plan!.Starts)
         ),
-        ["state"] = new QueryBinding<(ConferenceState State, MembershipStatus Status)>(
+        ["state"] = new UnorderedBinding<(ConferenceState State, MembershipStatus Status)>(
             AddressRequirement.Conference,
             (room, _) => new ConferenceStateRequest(room!),
             WriteState
         ),
-        ["guestLink"] = new QueryBinding<(string Token, DateTimeOffset Expires)>(
+        ["guestLink"] = new UnorderedBinding<(string Token, DateTimeOffset Expires)>(
             AddressRequirement.Conference,
             BindGuestLink,
             WriteGuestLink
@@ -206,7 +209,7 @@ internal static class CommandBindings
 
     public static CommandBinding? Find(string name) => s_bindings.GetValueOrDefault(name);
 
-    private static QueryBinding<MediaReply> MediaCall() =>
+    private static UnorderedBinding<MediaReply> MediaCall() =>
         new(
             AddressRequirement.Conference,
             (room, frame) => new MediaCallRequest(room!, frame.Media!),

@@ -47,7 +47,7 @@ internal sealed record EntityFields(string Kind, string Id)
         if (ClientFrame.TextOf(root, "entity") is not { } id || !EntityLimits.IsName(id))
             return (
                 null,
-                $"an entity: an id of 1 to {EntityLimits.NameCharacters} characters, without control characters"
+                $"an entity: an id of 1 to {EntityLimits.NameCharactersMax} characters, without control characters"
             );
         var fields = new EntityFields(kind, id);
         return command switch

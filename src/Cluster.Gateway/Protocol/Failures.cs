@@ -28,27 +28,28 @@ internal static class Failures
     public static Rejection? ToRejection(Exception cause, bool isDatabaseUnavailable = false) =>
         cause switch
         {
-            HostException failure => new(CodeOf(failure.Kind), failure.ForClients)
+            CallFailedException failure => new(CodeOf(failure.Kind), failure.ForClients)
             {
                 RetryAfterMs = RetryDelayOf(failure, isDatabaseUnavailable),
             },
-            // A newer release wrote an event that this node cannot read. The error is retryable, because another node may already run that release.
+            // A newer release wrote an event that this node cannot read. The error is retryable, because another node
+            // may already run that release.
             InvalidDataException => Unavailable(cause.Message),
             _ => null,
         };
 
     private static Rejection Unavailable(string message) =>
-        new(nameof(HostFailure.Unavailable), message) { RetryAfterMs = AnyRetryDelay };
+        new(nameof(CallFailure.Unavailable), message) { RetryAfterMs = AnyRetryDelay };
 
-    private static string CodeOf(HostFailure kind) =>
-        (kind is HostFailure.NotStarted ? HostFailure.Unavailable : kind).ToString();
+    private static string CodeOf(CallFailure kind) =>
+        (kind is CallFailure.NotStarted ? CallFailure.Unavailable : kind).ToString();
 
-    private static int? RetryDelayOf(HostException failure, bool isDatabaseUnavailable)
+    private static int? RetryDelayOf(CallFailedException failure, bool isDatabaseUnavailable)
     {
         if (!failure.IsRetryable)
             return null;
         if (isDatabaseUnavailable)
             return Rejections.DatabaseUnavailable().RetryAfterMs;
-        return failure.Kind is HostFailure.Busy ? Rejections.RetryDelayMs : AnyRetryDelay;
+        return failure.Kind is CallFailure.Busy ? Rejections.RetryDelayMs : AnyRetryDelay;
     }
 }

@@ -185,7 +185,8 @@ internal sealed class FieldCheck
                 $"{name} would be ignored; only search takes it.",
             ("pinMessage", "off") => "off would be ignored; use unpinMessage.",
 
-            // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to "rooms/messages", which is the route that creates a room called "messages".
+            // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to
+            // "rooms/messages", which is the route that creates a room called "messages".
             ("create", "text") when _command.Room == "messages" =>
                 "text would be ignored; a new room takes a title and a topic.",
             ("create", _) when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>

@@ -53,7 +53,8 @@ internal static class GatewayLimits
     public const int UploadsPerUser = 3;
 
     /// <summary>
-    /// The maximum number of concurrent downloads on a node. It is higher than <see cref="Uploads"/> because a page may show many images.
+    /// The maximum number of concurrent downloads on a node. It is higher than <see cref="Uploads"/> because a page may
+    /// show many images.
     /// </summary>
     public const int Downloads = 128;
     public const int DownloadsPerUser = 16;
@@ -61,7 +62,9 @@ internal static class GatewayLimits
     /// <summary>How long a new WebSocket may take to send its hello frame.</summary>
     public static readonly TimeSpan HelloTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a send may block, or the send queue may stay full, before the client is disconnected.</summary>
+    /// <summary>
+    /// How long a send may block, or the send queue may stay full, before the client is disconnected.
+    /// </summary>
     public static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan PongTimeout = TimeSpan.FromSeconds(30);
@@ -81,7 +84,8 @@ internal static class GatewayLimits
     public static readonly TimeSpan UploadIdleTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Returns the timeout of an upload: the time that it takes at 200 KB per second, but at least 15 minutes and at most <see cref="FileContents.MaxWriteDuration"/>.
+    /// Returns the timeout of an upload: the time that it takes at 200 KB per second, but at least 15 minutes and at
+    /// most <see cref="FileContents.MaxWriteDuration"/>.
     /// </summary>
     public static TimeSpan UploadTimeout(long bytes) =>
         TimeSpan.FromSeconds(Math.Clamp(bytes / 200_000, 15 * 60, (long)FileContents.MaxWriteDuration.TotalSeconds));

@@ -24,7 +24,9 @@ internal static class RoomFrames
     }
 
     /// <summary>
-    /// Writes as many messages as fit the soft frame limit, but at least one. Returns the <c>before</c> value for the next page, or 0 if there is none. <c>room</c> is the address of the room that was searched; null if the messages may come from any room.
+    /// Writes as many messages as fit the soft frame limit, but at least one. Returns the <c>before</c> value for the
+    /// next page, or 0 if there is none. <c>room</c> is the address of the room that was searched; null if the messages
+    /// may come from any room.
     /// </summary>
     public static long WriteFound(Utf8JsonWriter json, MessagePage page, string? room, string user)
     {

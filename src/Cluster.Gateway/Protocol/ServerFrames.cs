@@ -98,7 +98,8 @@ internal static class ServerFrames
     public static byte[] Skip(string room, long after, long at = 0) => CursorMoved("skip", room, after, at);
 
     /// <summary>
-    /// Encodes a notice that the client must discard its items after <paramref name="after"/>. They are not part of the room's history, because the database has reverted to an earlier state.
+    /// Encodes a notice that the client must discard its items after <paramref name="after"/>. They are not part of the
+    /// room's history, because the database has reverted to an earlier state.
     /// </summary>
     public static byte[] Rewind(string room, long after, long at) => CursorMoved("rewind", room, after, at);
 

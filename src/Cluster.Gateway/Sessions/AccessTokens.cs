@@ -25,7 +25,8 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
     private readonly Lazy<RequestDelegate> _signInPipeline = new(() => BuildSignInPipeline(services, options));
 
     /// <summary>
-    /// Moves a bearer token from the offered subprotocols to the <c>Authorization</c> header. Browsers send it as a subprotocol because they cannot set headers on a WebSocket, and a token in the URL would appear in logs.
+    /// Moves a bearer token from the offered subprotocols to the <c>Authorization</c> header. Browsers send it as a
+    /// subprotocol because they cannot set headers on a WebSocket, and a token in the URL would appear in logs.
     /// </summary>
     public static void MoveToHeader(IHeaderDictionary headers)
     {

@@ -7,7 +7,9 @@ namespace ActorCluster.Gateway;
 /// time agree on a single key.
 /// </summary>
 /// <remarks>
-/// A node of release 0.2.1 or older reads the keys only once a day. If two nodes each created a key, such a node could miss one of them, and would reject that key's tokens until its next read. The application's own calls of <see cref="IKeyManager"/> do not pass through here.
+/// A node of release 0.2.1 or older reads the keys only once a day. If two nodes each created a key, such a node could
+/// miss one of them, and would reject that key's tokens until its next read. The application's own calls of
+/// <see cref="IKeyManager"/> do not pass through here.
 /// </remarks>
 internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repository) : IKeyManager
 {
@@ -18,7 +20,8 @@ internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repositor
             var last = repository.LastNumber();
             if (KeyRules.FindEquivalent(manager.GetAllKeys(), activationDate) is { } existing)
                 return existing;
-            // All keys created before that date count as revoked. A key created now would be revoked at once, so every node would keep creating new ones.
+            // All keys created before that date count as revoked. A key created now would be revoked at once, so every
+            // node would keep creating new ones.
             if (repository.GetAllElements().Max(KeyRules.RevokesAllBefore) is { } date && date > DateTimeOffset.UtcNow)
                 throw new InvalidOperationException(
                     $"All keys are revoked until {date:u}, which this node's clock has not reached."

@@ -9,7 +9,8 @@ namespace ActorCluster.Gateway;
 
 /// <summary>Resolves the names that one client uses to room keys and user ids.</summary>
 /// <remarks>
-/// Thread-safe. The asynchronous methods throw <see cref="HostException"/> if a room or the directory does not reply.
+/// Thread-safe. The asynchronous methods throw <see cref="CallFailedException"/> if a room or the directory does not
+/// reply.
 /// </remarks>
 /// <param name="user">The id of the client's user.</param>
 /// <param name="host">The host of the rooms.</param>
@@ -28,7 +29,8 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     private ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>
-    /// The ids of cached partners whose data was erased. Their accounts are probably about to be deleted. If the application gave such an id to a new user, messages sent by the cached id would reach that new user.
+    /// The ids of cached partners whose data was erased. Their accounts are probably about to be deleted. If the
+    /// application gave such an id to a new user, messages sent by the cached id would reach that new user.
     /// </summary>
     private ImmutableHashSet<string> _erased = [];
 
@@ -62,7 +64,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// Resolves and caches the other user of a direct conversation. Returns false if there is no such user.
     /// </summary>
     /// <remarks>
-    /// If the user already has a conversation with a partner whose id equals the name, the name keeps referring to that partner, even if the directory resolves it to another user. This method then returns false, as for a deleted user.
+    /// If the user already has a conversation with a partner whose id equals the name, the name keeps referring to that
+    /// partner, even if the directory resolves it to another user. This method then returns false, as for a deleted
+    /// user.
     /// </remarks>
     public async ValueTask<bool> ResolvePartnerAsync(Caller caller, string room)
     {
@@ -76,8 +80,8 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         if (_partners.Count < PartnersMax)
             ImmutableInterlocked.TryAdd(ref _partners, name, id);
         else if (name != id)
-            throw new HostException(
-                HostFailure.Faulted,
+            throw new CallFailedException(
+                CallFailure.Faulted,
                 $"This connection has reached its limit of {PartnersMax} user names; use their ids, or reconnect."
             );
         return true;
@@ -191,7 +195,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
                         Fields = command.Fields with { Whom = id },
                     }
             );
-        // The directory does not know the name. An invitation or a ban is rejected here. Other actions are passed on unchanged, because the room rejects them unless it knows that exact id. That lets a moderator act on a member whose account was deleted.
+        // The directory does not know the name. An invitation or a ban is rejected here. Other actions are passed on
+        // unchanged, because the room rejects them unless it knows that exact id. That lets a moderator act on a member
+        // whose account was deleted.
         return command is { Conference: null, Fields.Act: RoomAct.Ban } or { Fields.Act: RoomAct.Invite }
             ? UserLookup.Unknown(name)
             : Result.Of(command);

@@ -11,12 +11,14 @@ namespace ActorCluster.Gateway;
 public sealed class ClusterGatewayOptions
 {
     /// <summary>
-    /// The claim that is the user id, 1 to 64 user-perceived characters. Rooms and messages are stored under it, so it must never change for a user. By default it is <c>Identity.Name</c>, or <c>sub</c> for a user without a name.
+    /// The claim that is the user id, 1 to 64 user-perceived characters. Rooms and messages are stored under it, so it
+    /// must never change for a user. By default it is <c>Identity.Name</c>, or <c>sub</c> for a user without a name.
     /// </summary>
     public string? UserIdClaim { get; set; }
 
     /// <summary>
-    /// The claim that is shown to other users; empty for none. By default it is <c>name</c>. If the user id is <c>Identity.Name</c>, the default is none, because that id may be a pseudonym which the real name would expose.
+    /// The claim that is shown to other users; empty for none. By default it is <c>name</c>. If the user id is
+    /// <c>Identity.Name</c>, the default is none, because that id may be a pseudonym which the real name would expose.
     /// </summary>
     public string? DisplayNameClaim { get; set; }
 

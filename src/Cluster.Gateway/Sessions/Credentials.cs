@@ -13,7 +13,9 @@ namespace ActorCluster.Gateway;
 /// <param name="ExpiresAt">When the credentials expire; null if they have no expiry.</param>
 internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? ExpiresAt = null)
 {
-    /// <summary>The claim property in which JwtBearer keeps a claim's original name after mapping it to a long one.</summary>
+    /// <summary>
+    /// The claim property in which JwtBearer keeps a claim's original name after mapping it to a long one.
+    /// </summary>
     private const string ShortTypeProperty =
         "http://schemas.xmlsoap.org/ws/2005/05/identity/claimproperties/ShortTypeName";
 

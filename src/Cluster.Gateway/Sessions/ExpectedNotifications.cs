@@ -5,7 +5,8 @@ namespace ActorCluster.Gateway;
 /// back to it. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The notifications do not identify their cause, so one from another source may be dropped in place of the expected one. That is harmless: the expected one is then sent instead, and makes the client reload its list.
+/// The notifications do not identify their cause, so one from another source may be dropped in place of the expected
+/// one. That is harmless: the expected one is then sent instead, and makes the client reload its list.
 /// </remarks>
 internal sealed class ExpectedNotifications
 {

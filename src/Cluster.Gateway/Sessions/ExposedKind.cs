@@ -19,7 +19,7 @@ internal sealed partial class ExposedKind(
 )
 {
     private static readonly Rejection s_policyUnavailable = new(
-        nameof(HostFailure.Unavailable),
+        nameof(CallFailure.Unavailable),
         "Your permissions could not be checked; try again."
     )
     {
@@ -50,10 +50,10 @@ internal sealed partial class ExposedKind(
     /// </summary>
     public Result<(NamedJson Written, object Command)> ParseCommand(NamedJson sent)
     {
-        if (sent.Json.Length > EntityLimits.MessageBytes)
+        if (sent.Json.Length > EntityLimits.CommandOrEventBytesMax)
             return new Rejection(
                 "DataTooLarge",
-                $"data has {sent.Json.Length} bytes; the limit is {EntityLimits.MessageBytes}."
+                $"data has {sent.Json.Length} bytes; the limit is {EntityLimits.CommandOrEventBytesMax}."
             );
         try
         {
@@ -96,7 +96,7 @@ internal sealed partial class ExposedKind(
     public Rejection ReportFailure(string id, string reason)
     {
         EntityFailed(log, Name, id, reason);
-        return new Rejection(nameof(HostFailure.Faulted), "The entity has failed. The server's log has the cause.");
+        return new Rejection(nameof(CallFailure.Faulted), "The entity has failed. The server's log has the cause.");
     }
 
     [LoggerMessage(

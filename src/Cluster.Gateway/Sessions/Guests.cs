@@ -29,7 +29,9 @@ internal static class Guests
     );
 
     /// <summary>
-    /// Authenticates a header of the form <c>Bearer LINK.SECRET.NAME</c>: the guest link's token, a secret that the guest's client has chosen, and the guest's name in Base64url. The guest's id is derived from that secret, so another holder of the link cannot impersonate them.
+    /// Authenticates a header of the form <c>Bearer LINK.SECRET.NAME</c>: the guest link's token, a secret that the
+    /// guest's client has chosen, and the guest's name in Base64url. The guest's id is derived from that secret, so
+    /// another holder of the link cannot impersonate them.
     /// </summary>
     /// <param name="authorization">The request's <c>Authorization</c> header.</param>
     /// <param name="links">Validates guest links; null if the server admits no guests.</param>

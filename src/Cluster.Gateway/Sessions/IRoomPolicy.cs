@@ -15,7 +15,8 @@ namespace ActorCluster.Gateway;
 public interface IRoomPolicy
 {
     /// <summary>
-    /// Decides whether a user may create a room, join it or post in it (<see cref="RoomWish.Speak"/>). The default <see cref="AuthorizeAsync"/> calls it for these three actions only.
+    /// Decides whether a user may create a room, join it or post in it (<see cref="RoomWish.Speak"/>). The default
+    /// <see cref="AuthorizeAsync"/> calls it for these three actions only.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
     /// <param name="wish">The requested action.</param>
@@ -24,7 +25,9 @@ public interface IRoomPolicy
     ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room);
 
     /// <summary>
-    /// Decides whether a user may perform one action. A request may involve several, such as creating and joining a room. Later releases may add values to <see cref="RoomWish"/>. By default it asks <see cref="WhyNotAsync"/> about creating, joining and speaking, and allows everything else.
+    /// Decides whether a user may perform one action. A request may involve several, such as creating and joining a
+    /// room. Later releases may add values to <see cref="RoomWish"/>. By default it asks <see cref="WhyNotAsync"/>
+    /// about creating, joining and speaking, and allows everything else.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
     /// <param name="wish">The requested action.</param>

@@ -47,7 +47,8 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
             async (db, tableName) =>
             {
                 var elements = new List<XElement>();
-                // Rows under an older secret are re-encrypted below, newest first. A revocation is newer than its key, so an interrupted pass never leaves a key readable under the new secret while its revocation is not.
+                // Rows under an older secret are re-encrypted below, newest first. A revocation is newer than its key,
+                // so an interrupted pass never leaves a key readable under the new secret while its revocation is not.
                 var rows = await db.ReadAsync(
                         row => (row.GetInt64(0), row.GetString(1)),
                         $"SELECT number, data FROM {tableName} ORDER BY number DESC"
@@ -84,7 +85,8 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
             {
                 for (var attempt = 0; attempt < (onlyAfter is null ? AttemptsMax : 1); attempt++)
                 {
-                    // The explicit transaction sets the isolation level. If the server's default level is stricter, a row number that a concurrent write has taken would cause an error instead of inserting nothing.
+                    // The explicit transaction sets the isolation level. If the server's default level is stricter, a
+                    // row number that a concurrent write has taken would cause an error instead of inserting nothing.
                     await using var transaction = await db.BeginAsync().ConfigureAwait(false);
                     var last = onlyAfter ?? await db.CountAsync(LastNumberQuery(tableName)).ConfigureAwait(false);
                     var added = await db.RunAsync(
@@ -107,7 +109,8 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
     }
 
     /// <summary>
-    /// Calls <paramref name="create"/>, which must store a key through <see cref="StoreElement"/> on this thread. Returns null, and stores nothing, if any row was added after the row numbered <paramref name="last"/>.
+    /// Calls <paramref name="create"/>, which must store a key through <see cref="StoreElement"/> on this thread.
+    /// Returns null, and stores nothing, if any row was added after the row numbered <paramref name="last"/>.
     /// </summary>
     public static IKey? TryStoreAfter(long last, Func<IKey> create)
     {

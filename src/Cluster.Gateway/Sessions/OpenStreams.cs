@@ -38,7 +38,10 @@ internal sealed class OpenStreams
     public IEnumerable<Subscriber> SubscribersOf(string user) =>
         _open.Select(stream => stream.Value.Subscriber).Where(subscriber => subscriber.User == user);
 
-    /// <summary>Ends the streams whose credentials match, and returns their number. A sign-out also removes the user from the conferences of a hub connection, and stops that client from reconnecting.</summary>
+    /// <summary>
+    /// Ends the streams whose credentials match, and returns their number. A sign-out also removes the user from the
+    /// conferences of a hub connection, and stops that client from reconnecting.
+    /// </summary>
     public int End(Func<Credentials, bool> matches, bool isSignOut = false)
     {
         var found = _open.Where(stream => matches(stream.Value.Credentials)).ToList();

@@ -7,7 +7,8 @@ namespace ActorCluster.Gateway;
 internal sealed class RequestedProfiles
 {
     /// <summary>
-    /// The capacity of each of the two sets. When the recent set is full, it replaces the older one. So at least this many recent users are remembered, and at most twice as many.
+    /// The capacity of each of the two sets. When the recent set is full, it replaces the older one. So at least this
+    /// many recent users are remembered, and at most twice as many.
     /// </summary>
     public const int GenerationSize = 1_000;
 

@@ -4,12 +4,14 @@ using ActorCluster.Commands;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// The base class of a policy that decides about every requested action (<see cref="RoomWish"/>). Register it as <see cref="IRoomPolicy"/>.
+/// The base class of a policy that decides about every requested action (<see cref="RoomWish"/>). Register it as
+/// <see cref="IRoomPolicy"/>.
 /// </summary>
 public abstract class RoomPolicy : IRoomPolicy
 {
     /// <summary>
-    /// Decides whether a user may perform one action. A request may involve several, such as creating and joining a room. Later releases may add values to <see cref="RoomWish"/>.
+    /// Decides whether a user may perform one action. A request may involve several, such as creating and joining a
+    /// room. Later releases may add values to <see cref="RoomWish"/>.
     /// </summary>
     /// <inheritdoc cref="IRoomPolicy.AuthorizeAsync" path="/*[not(self::summary)]" />
     public abstract ValueTask<string?> AuthorizeAsync(

@@ -24,7 +24,8 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         IAsyncDisposable
 {
     /// <summary>
-    /// The maximum number of reloads in one call. A single reload may not be enough: it may have started before the keys changed, and the next one may itself create a key, which outdates its own result.
+    /// The maximum number of reloads in one call. A single reload may not be enough: it may have started before the
+    /// keys changed, and the next one may itself create a key, which outdates its own result.
     /// </summary>
     private const int LoadsMax = 3;
 
@@ -36,7 +37,8 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
     private static readonly TimeSpan s_reloadEvery = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// The minimum interval between database lookups of unknown keys. Any client can send a token with an unknown key, and such requests must not cost a query each.
+    /// The minimum interval between database lookups of unknown keys. Any client can send a token with an unknown key,
+    /// and such requests must not cost a query each.
     /// </summary>
     private static readonly TimeSpan s_lookUpEvery = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_lookUpTimeout = TimeSpan.FromSeconds(3);

@@ -29,7 +29,8 @@ internal enum ReadOutcome
 }
 
 /// <summary>
-/// One user's subscription to the events of one room. It decides which items (events as clients receive them) the user may see, and when the stream ends. Each transport has a subclass that only encodes and sends the items.
+/// One user's subscription to the events of one room. It decides which items (events as clients receive them) the user
+/// may see, and when the stream ends. Each transport has a subclass that only encodes and sends the items.
 /// </summary>
 /// <remarks>
 /// Only one reader at a time may read and move the cursor. Any thread may close the subscription or start a recheck,
@@ -51,8 +52,11 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     private volatile int _pendingRechecks;
     private volatile bool _isClosed;
 
-    /// <summary>How much text of each streamed message was sent, during the membership that began at the sequence number <c>Since</c>; null if none is tracked. A streamed message is called a draft until it is complete.</summary>
-    private (long Since, DraftCursor Cursor)? _growth;
+    /// <summary>
+    /// How much text of each streamed message was sent, during the membership that began at the sequence number
+    /// <c>Since</c>; null if none is tracked. A streamed message is called a draft until it is complete.
+    /// </summary>
+    private (long Since, DraftCursor Cursor)? _draftProgress;
 
     public string Key => key;
 
@@ -77,12 +81,15 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public long After { get; set; } = start.Access.Clamp(start.After);
 
     /// <summary>
-    /// The node's fanout: its single subscription to the room, with a cache of recent events, which all local subscribers share. Null while nothing may be sent: before the subscription opens, during a recheck, and after it closes.
+    /// The node's fanout: its single subscription to the room, with a cache of recent events, which all local
+    /// subscribers share. Null while nothing may be sent: before the subscription opens, during a recheck, and after it
+    /// closes.
     /// </summary>
     public RoomFanout? Fanout => _pendingRechecks == 0 && !_isClosed ? _fanout : null;
 
     /// <summary>
-    /// Like <see cref="Fanout"/>, but also null unless the cached events after the cursor show that the user is still a member. An event that ends the membership may exist although the cursor has not reached it yet.
+    /// Like <see cref="Fanout"/>, but also null unless the cached events after the cursor show that the user is still a
+    /// member. An event that ends the membership may exist although the cursor has not reached it yet.
     /// </summary>
     public RoomFanout? FanoutIfMember =>
         Fanout is { } fanout && fanout.HasNoneFrom(After, EndsMembership) ? fanout : null;
@@ -152,7 +159,9 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// Adds the consecutive items after the cursor to an empty list. The caller must pass each through
     /// <see cref="Take"/>.
     /// </summary>
-    /// <exception cref="InvalidDataException">An item was written by a newer release, and this node cannot read it.</exception>
+    /// <exception cref="InvalidDataException">
+    /// An item was written by a newer release, and this node cannot read it.
+    /// </exception>
     public async ValueTask<ReadOutcome> ReadAsync(List<RoomItem> into, int max)
     {
         if (Fanout is not { } fanout)
@@ -170,10 +179,11 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public RoomItem Take(RoomItem item)
     {
         After = item.Seq;
-        if (_growth is not null && Fanout is { Drafts.IsEmpty: true })
-            _growth = null;
+        if (_draftProgress is not null && Fanout is { Drafts.IsEmpty: true })
+            _draftProgress = null;
 
-        // Report the user's move to another media server as a "placed" item. Clients of older releases also understand that item, and reconnect their media after it.
+        // Report the user's move to another media server as a "placed" item. Clients of older releases also understand
+        // that item, and reconnect their media after it.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
             ? item with
             {
@@ -187,13 +197,13 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// Returns the text that was added to streamed messages since the last call. Call it after sending the items that
     /// were read, and send each result immediately.
     /// </summary>
-    public IEnumerable<DraftUpdate> TakeGrowth()
+    public IEnumerable<DraftUpdate> TakeDraftUpdates()
     {
         if (Fanout?.Drafts is not { IsEmpty: false } drafts)
             yield break;
-        if (_growth?.Since != Access.Since)
-            _growth = (Access.Since, new DraftCursor());
-        var growthCursor = _growth.Value.Cursor;
+        if (_draftProgress?.Since != Access.Since)
+            _draftProgress = (Access.Since, new DraftCursor());
+        var growthCursor = _draftProgress.Value.Cursor;
         growthCursor.KeepOnly(drafts);
         if (FanoutIfMember is null)
             yield break;
@@ -289,14 +299,15 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     {
         try
         {
-            // The item that ended the membership may be among the expired ones, so ask the room whether the user is still a member.
+            // The item that ended the membership may be among the expired ones, so ask the room whether the user is
+            // still a member.
             if (upTo > Access.Head && await CheckMembershipAsync().ConfigureAwait(false) is { } reason)
             {
                 End(reason);
                 return ReadOutcome.Current;
             }
         }
-        catch (HostException)
+        catch (CallFailedException)
         {
             return ReadOutcome.Unavailable;
         }

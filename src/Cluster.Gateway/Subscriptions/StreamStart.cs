@@ -7,7 +7,8 @@ namespace ActorCluster.Gateway;
 /// The last sequence number that the client has seen, <see cref="Now"/> or <see cref="OwnJoin"/>.
 /// </param>
 /// <param name="At">
-/// The time of the item at <c>After</c>, in milliseconds since 1970; 0 if unknown. If the room's item with that sequence number has a different time, the database has reverted to an earlier state.
+/// The time of the item at <c>After</c>, in milliseconds since 1970; 0 if unknown. If the room's item with that
+/// sequence number has a different time, the database has reverted to an earlier state.
 /// </param>
 internal readonly record struct StreamPosition(long After, long At = 0)
 {
@@ -26,7 +27,10 @@ internal readonly record struct StreamPosition(long After, long At = 0)
 /// <summary>The position at which a room's stream actually starts, and the events that it may show.</summary>
 /// <param name="Access">The range of events that the user may read during the current membership.</param>
 /// <param name="After">The sequence number that precedes the first item.</param>
-/// <param name="Rechecks">The value of <see cref="Subscriber.RecheckCount"/> before the application's policy was asked. If the count has changed when the subscription opens, the policy is asked again.</param>
+/// <param name="Rechecks">
+/// The value of <see cref="Subscriber.RecheckCount"/> before the application's policy was asked. If the count has
+/// changed when the subscription opens, the policy is asked again.
+/// </param>
 internal sealed record StreamStart(RoomAccess Access, long After, int Rechecks)
 {
     /// <summary>The time of the item at <see cref="After"/>; 0 if unknown.</summary>

@@ -47,7 +47,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// Checks that the user may read a room, and returns the allowed start position that is closest to the requested
     /// one.
     /// </summary>
-    /// <exception cref="HostException">The room, the database or the policy did not reply.</exception>
+    /// <exception cref="CallFailedException">The room, the database or the policy did not reply.</exception>
     public async Task<Result<StreamStart>> FindStartAsync(string room, StreamPosition from)
     {
         var rechecks = RecheckCount;
@@ -82,7 +82,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <summary>
     /// Returns the user's membership status in a room, or a rejection if the policy does not let them read it.
     /// </summary>
-    /// <exception cref="HostException">The room or the policy did not reply.</exception>
+    /// <exception cref="CallFailedException">The room or the policy did not reply.</exception>
     public ValueTask<Result<MembershipStatus>> MembershipAsync(string room) =>
         services.Dispatcher.DispatchAsync(Caller, new MembershipRequest(room));
 
@@ -110,7 +110,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// The previous credentials are still valid, so subscriptions are neither suspended during the check nor ended if
     /// the policy fails.
     /// </remarks>
-    /// <exception cref="HostException">The policy has failed. The previous credentials stay in use.</exception>
+    /// <exception cref="CallFailedException">The policy has failed. The previous credentials stay in use.</exception>
     public async Task RenewAsync(Caller renewed)
     {
         var previous = _caller;
@@ -128,7 +128,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
                 })
                 .ConfigureAwait(false);
         }
-        catch (HostException)
+        catch (CallFailedException)
         {
             _caller = previous;
             throw;
@@ -152,7 +152,8 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     }
 
     /// <summary>
-    /// Registers a subscription. Returns false if a recheck has started since <paramref name="rechecks"/> was read. That recheck did not include this subscription, so the subscription must recheck itself.
+    /// Registers a subscription. Returns false if a recheck has started since <paramref name="rechecks"/> was read.
+    /// That recheck did not include this subscription, so the subscription must recheck itself.
     /// </summary>
     internal bool Add(RoomSubscription subscription, int rechecks)
     {
@@ -178,7 +179,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         {
             return await services.Dispatcher.AuthorizeAsync(Caller, effects, room).ConfigureAwait(false);
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             return Failures.ToRejection(failure);
         }
@@ -192,9 +193,10 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             await services.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false);
             services.Ids.Release(request.Id);
         }
-        catch (HostException)
+        catch (CallFailedException)
         {
-            // No retry is needed. The conference removes the user once they have been without a connection for long enough.
+            // No retry is needed. The conference removes the user once they have been without a connection for long
+            // enough.
         }
     }
 

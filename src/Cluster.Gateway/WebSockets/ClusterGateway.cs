@@ -65,7 +65,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Files = new FileUrlService(host, files, () => node.Secrets, _time);
         _fanouts = new RoomFanouts(host, log.RoomsUnreadable);
 
-        // The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events. Subscribe after them, so that reconnecting clients do not find an outdated cache.
+        // The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events.
+        // Subscribe after them, so that reconnecting clients do not find an outdated cache.
         host.CommitsLost += ReconnectAllClients;
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
@@ -140,7 +141,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     public int ConnectionsMax => _node.ConnectionsMax;
 
     /// <summary>
-    /// The period, in milliseconds, over which this node's clients should spread their reconnects if it fails. It assumes that the other nodes can handle two reconnects per millisecond.
+    /// The period, in milliseconds, over which this node's clients should spread their reconnects if it fails. It
+    /// assumes that the other nodes can handle two reconnects per millisecond.
     /// </summary>
     public int SpreadMs => SessionCount / 2;
 
@@ -219,7 +221,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     /// Registers a session under its client id after the hello, and closes any older connection with that id.
     /// </summary>
     /// <remarks>
-    /// Either the older connection is dead, or two clients share a session token. In the second case, the client of the older connection reconnects without the token, and gets a new id.
+    /// Either the older connection is dead, or two clients share a session token. In the second case, the client of the
+    /// older connection reconnects without the token, and gets a new id.
     /// </remarks>
     public void RegisterClient(ClientId client, GatewaySession session)
     {
@@ -320,10 +323,12 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
     /// <summary>
-    /// Returns true if this node has no configured client URL and the client connected directly to its listen URL, the address on which its web server listens.
+    /// Returns true if this node has no configured client URL and the client connected directly to its listen URL, the
+    /// address on which its web server listens.
     /// </summary>
     /// <remarks>
-    /// Clients behind a proxy may be unable to reach listen URLs, so only clients that connected directly are told the listen URLs of the other nodes.
+    /// Clients behind a proxy may be unable to reach listen URLs, so only clients that connected directly are told the
+    /// listen URLs of the other nodes.
     /// </remarks>
     private bool CameByListenUrl(Handshake handshake)
     {

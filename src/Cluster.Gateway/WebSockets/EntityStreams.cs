@@ -8,7 +8,8 @@ namespace ActorCluster.Gateway;
 /// Thread-safe.
 /// </summary>
 /// <remarks>
-/// A stream holds only a cursor. It reads further events only while the connection's send queue has capacity, so events do not pile up in memory for a slow client.
+/// A stream holds only a cursor. It reads further events only while the connection's send queue has capacity, so events
+/// do not pile up in memory for a slow client.
 /// </remarks>
 internal sealed class EntityStreams(GatewaySession session)
 {
@@ -156,9 +157,9 @@ internal sealed class EntityStreams(GatewaySession session)
         }
         catch (Exception cause)
         {
-            if (cause is not (HostException or InvalidDataException))
+            if (cause is not (CallFailedException or InvalidDataException))
                 session.Log.SessionFailed(cause, session.User);
-            var isTransient = cause is HostException { IsRetryable: true };
+            var isTransient = cause is CallFailedException { IsRetryable: true };
             End(
                 stream,
                 isTransient ? Failures.ToRejection(cause)! : stream.Kind.ReportFailure(stream.Entity, cause.Message)

@@ -18,7 +18,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
 
     public async Task ReplyAsync()
     {
-        // If this node cannot reach the database, try its cache of recent events first. If the page is not cached, the room is still asked, because the room's own node may be able to reach the database.
+        // If this node cannot reach the database, try its cache of recent events first. If the page is not cached, the
+        // room is still asked, because the room's own node may be able to reach the database.
         if (
             session.Gateway.Host.State is HostState.StoreUnavailable
             && await TryReplyWithoutRoomAsync().ConfigureAwait(false)
@@ -34,15 +35,15 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         catch (Exception cause)
             when (cause
                     is TimeoutException
-                        or HostException { Kind: HostFailure.StoreUnavailable or HostFailure.Timeout }
+                        or CallFailedException { Kind: CallFailure.StoreUnavailable or CallFailure.Timeout }
             )
         {
             if (await TryReplyFromMemoryAsync().ConfigureAwait(false))
                 return;
-            var room = RoomKey.Describe(command.Room!, asBeginning: true);
-            throw cause as HostException
-                ?? new HostException(
-                    HostFailure.Timeout,
+            var room = RoomKey.Describe(command.Room!, capitalize: true);
+            throw cause as CallFailedException
+                ?? new CallFailedException(
+                    CallFailure.Timeout,
                     $"{room} has not answered within {s_roomTimeout.TotalSeconds} s; try again."
                 );
         }
@@ -76,7 +77,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
 
     /// <summary>
-    /// Reads the page in parts of up to 100 items, because messages may be long. Reading stops after the first part that exceeds the frame's size limit.
+    /// Reads the page in parts of up to 100 items, because messages may be long. Reading stops after the first part
+    /// that exceeds the frame's size limit.
     /// </summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
@@ -143,7 +145,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             .TakeWhile((item, i) => (bytes += BytesOf(item)) <= GatewayLimits.FrameBytesSoft || i == 0)
             .Count();
 
-        // "begins" says that no earlier items are available. That is untrue if the earliest items were omitted for size.
+        // "begins" says that no earlier items are available. That is untrue if the earliest items were omitted for
+        // size.
         var isCutShort = range.IsBackwards && bytes > GatewayLimits.FrameBytesSoft;
         var included = page with
         {

@@ -29,13 +29,16 @@ internal sealed class MembershipChange
         _pending = Subscriptions.MembershipReplies.Begin(Room, isLeave);
         _rechecks = session.Subscriber.RecheckCount;
 
-        // The room is still being resumed, so the client may have missed items before this leave. Ask for the membership now, because after the leave the room no longer reports what the user was allowed to read.
+        // The room is still being resumed, so the client may have missed items before this leave. Ask for the
+        // membership now, because after the leave the room no longer reports what the user was allowed to read.
         if (isLeave && Subscriptions.Resumes.Has(Room))
             _beforeLeave = TryMembershipAsync();
     }
 
     /// <summary>
-    /// The device id to send with the command; 0 for none. A conference admits one device of a user at a time, and a join from another device replaces the current one. A connection that already streams the conference sends no id, so that it does not replace itself.
+    /// The device id to send with the command; 0 for none. A conference admits one device of a user at a time, and a
+    /// join from another device replaces the current one. A connection that already streams the conference sends no id,
+    /// so that it does not replace itself.
     /// </summary>
     public ulong Device => _pending.IsLeave || Subscriptions.Has(Room) ? 0 : _session.SignIn.Device;
 
@@ -64,7 +67,9 @@ internal sealed class MembershipChange
         _leaveSeq = reply.Seq;
         var access = before is null ? default : RoomAccess.BeforeLeave(_key, before, reply.Seq);
 
-        // If the leave was already committed when the membership was read, the room cannot tell whether the user had been a member or had only declined an invitation. The user then gets the missed items only if the application's policy would let them join.
+        // If the leave was already committed when the membership was read, the room cannot tell whether the user had
+        // been a member or had only declined an invitation. The user then gets the missed items only if the
+        // application's policy would let them join.
         var needsJoinPermission = access.IsMember && access.Since != before!.JoinedSeq;
         if (
             needsJoinPermission
@@ -79,7 +84,8 @@ internal sealed class MembershipChange
     {
         var access = RoomAccess.Of(Room, reply);
 
-        // The command's "newest" field asks for the stream to start with that many existing items. It is ignored for a room that is already streamed, which continues from its cursor.
+        // The command's "newest" field asks for the stream to start with that many existing items. It is ignored for a
+        // room that is already streamed, which continues from its cursor.
         long? newestAfter =
             _command.Fields.Newest < 0 || Subscriptions.Has(Room)
                 ? null
@@ -109,7 +115,7 @@ internal sealed class MembershipChange
         {
             return (await _session.Subscriber.MembershipAsync(_key).ConfigureAwait(false)).Value;
         }
-        catch (HostException)
+        catch (CallFailedException)
         {
             return null;
         }

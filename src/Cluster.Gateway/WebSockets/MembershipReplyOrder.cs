@@ -56,7 +56,9 @@ internal sealed class MembershipReplyOrder(Lock sessionLock)
             }
             next.Send();
 
-            // Dequeue only after sending. If the room's stream reaches the leave event meanwhile, CountPendingLeaves must still show that this connection requested it, or the client would be told that it left on another connection.
+            // Dequeue only after sending. If the room's stream reaches the leave event meanwhile, CountPendingLeaves
+            // must still show that this connection requested it, or the client would be told that it left on another
+            // connection.
             lock (sessionLock)
                 queue.Waiting.Dequeue();
         }

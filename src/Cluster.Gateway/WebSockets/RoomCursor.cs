@@ -19,12 +19,14 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     public TimeSpan SentAt { get; set; }
 
     /// <summary>
-    /// The monotonic time since which the newest joins and leaves have been held back, so that further ones can be merged into the same digest; null if none is held back.
+    /// The monotonic time since which the newest joins and leaves have been held back, so that further ones can be
+    /// merged into the same digest; null if none is held back.
     /// </summary>
     public TimeSpan? HeldSince { get; set; }
 
     /// <summary>
-    /// True once the stream has passed the end of the user's membership. No items follow unless the user joins again. Guarded by the session's lock.
+    /// True once the stream has passed the end of the user's membership. No items follow unless the user joins again.
+    /// Guarded by the session's lock.
     /// </summary>
     public bool HasLeft { get; set; }
 

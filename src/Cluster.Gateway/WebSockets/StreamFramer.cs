@@ -15,7 +15,10 @@ internal sealed class StreamFramer(GatewaySession session)
     /// <summary>The capacity that the list of items may keep between two frames.</summary>
     private const int IdleCapacityMax = 4;
 
-    /// <summary>The maximum size of a frame that is offered to other sessions. It is limited because the node keeps the last shared frame of each room in memory.</summary>
+    /// <summary>
+    /// The maximum size of a frame that is offered to other sessions. It is limited because the node keeps the last
+    /// shared frame of each room in memory.
+    /// </summary>
     private const int SharedFrameBytes = 16 * 1024;
 
     private readonly List<RoomItem> _items = [];
@@ -40,7 +43,8 @@ internal sealed class StreamFramer(GatewaySession session)
         }
         catch (Exception)
         {
-            // An item cannot be read, typically because a newer release wrote it. The fanout has already logged that. The stream continues once the client connects to a node that runs the newer release.
+            // An item cannot be read, typically because a newer release wrote it. The fanout has already logged that.
+            // The stream continues once the client connects to a node that runs the newer release.
             outcome = ReadOutcome.Unavailable;
         }
 
@@ -74,7 +78,9 @@ internal sealed class StreamFramer(GatewaySession session)
     }
 
     /// <summary>
-    /// Returns true if an item may be part of a digest. Events that were migrated from the classic engine have no member count, so they are never summarized. A conference's joins and leaves are not summarized either, because its clients show each participant.
+    /// Returns true if an item may be part of a digest. Events that were migrated from the classic engine have no
+    /// member count, so they are never summarized. A conference's joins and leaves are not summarized either, because
+    /// its clients show each participant.
     /// </summary>
     private static bool MayDigest(RoomCursor cursor, RoomItem item) =>
         item is { MembersAfter: > GatewayLimits.DigestMemberThreshold, Event: JoinedEvent or LeftEvent }
@@ -82,7 +88,9 @@ internal sealed class StreamFramer(GatewaySession session)
         && !cursor.EndsMembership(item);
 
     /// <summary>
-    /// Offers the encoded frame to the room's other sessions if it has only messages, which are the same for all sessions. Joins and leaves differ between sessions: some sessions summarize them, and a leave ends one user's stream.
+    /// Offers the encoded frame to the room's other sessions if it has only messages, which are the same for all
+    /// sessions. Joins and leaves differ between sessions: some sessions summarize them, and a leave ends one user's
+    /// stream.
     /// </summary>
     private void Share(RoomCursor cursor, long after)
     {
@@ -150,7 +158,8 @@ internal sealed class StreamFramer(GatewaySession session)
     }
 
     /// <summary>
-    /// Returns true while the joins and leaves at the end of the stream should be held back. They are held for a second, so that a burst becomes one digest. A message after them ends the wait immediately.
+    /// Returns true while the joins and leaves at the end of the stream should be held back. They are held for a
+    /// second, so that a burst becomes one digest. A message after them ends the wait immediately.
     /// </summary>
     private bool ShouldHoldBack(RoomCursor cursor)
     {

@@ -24,7 +24,9 @@ internal sealed record BackgroundTask(
     /// </summary>
     public Func<bool> ShouldRunHere { get; init; } = static () => true;
 
-/// <summary>Whether the runner must skip the task's steps for now. During a database outage, it skips them anyway.</summary>
+    /// <summary>
+    /// Whether the runner must skip the task's steps for now. During a database outage, it skips them anyway.
+    /// </summary>
     public Func<bool> IsPaused { get; init; } = static () => false;
 
     /// <summary>
@@ -56,9 +58,9 @@ internal readonly record struct NextStep(TimeSpan? Pause, bool HasMore)
 {
     public static NextStep AfterPeriod => default;
 
-/// <summary>Runs the next step after the given pause.</summary>
+    /// <summary>Runs the next step after the given pause.</summary>
     public static NextStep After(TimeSpan pause) => new(pause, HasMore: false);
 
-/// <summary>Runs the next step soon if more work is waiting, and otherwise after the task's period.</summary>
+    /// <summary>Runs the next step soon if more work is waiting, and otherwise after the task's period.</summary>
     public static NextStep SoonIf(bool hasMore) => new(null, hasMore);
 }

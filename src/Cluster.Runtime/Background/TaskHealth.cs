@@ -11,7 +11,9 @@ namespace ActorCluster.Background;
 
 /// <summary>The successes and failures of one background task on this node. Thread-safe.</summary>
 /// <remarks>
-/// During a database outage the node's database heartbeat fails, and the node itself reports that. So a task's error that looks like an outage, such as a timeout, is not logged at first. If the error persists while the heartbeat works, the problem is this task's own, and it is logged.
+/// During a database outage the node's database heartbeat fails, and the node itself reports that. So a task's error
+/// that looks like an outage, such as a timeout, is not logged at first. If the error persists while the heartbeat
+/// works, the problem is this task's own, and it is logged.
 /// </remarks>
 internal sealed partial class TaskHealth(string name, string consequence, NodeState node, ILogger log)
 {
@@ -36,7 +38,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     public Func<bool> ShouldRunHere { get; init; } = static () => true;
 
     /// <summary>
-/// How long the task has been failing without a success, or how long its hanging step has run; zero while the task works.
+    /// How long the task has been failing without a success, or how long its hanging step has run; zero while the task
+    /// works.
     /// </summary>
     public TimeSpan FailingFor
     {
@@ -92,7 +95,7 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     private bool IsHanging => StepTime > _step?.Max;
 
     private bool IsPersistentFailure =>
-        _failures > 1 && Stopwatch.GetElapsedTime(_failingSince) >= node.Times.TaskFailureLasts;
+        _failures > 1 && Stopwatch.GetElapsedTime(_failingSince) >= node.Times.TaskFailureReportedAfter;
 
     private string Description => $"{consequence}, because the background task {name} fails on {node.Name}: {_error}";
 

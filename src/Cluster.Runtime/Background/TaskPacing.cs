@@ -14,7 +14,8 @@ internal static class TaskPacing
     private static readonly TimeSpan s_busyPauseMax = TimeSpan.FromSeconds(5);
 
     /// <summary>
-/// Returns the pause after a successful step. A task with more work pauses for as long as the step took, up to a limit. It thus runs only about half of the time, and leaves CPU time for the users' messages.
+    /// Returns the pause after a successful step. A task with more work pauses for as long as the step took, up to a
+    /// limit. It thus runs only about half of the time, and leaves CPU time for the users' messages.
     /// </summary>
     public static TimeSpan AfterSuccess(BackgroundTask task, NextStep next, TimeSpan duration) =>
         next.Pause ?? (next.HasMore ? Min(duration, s_busyPauseMax) : Aligned(task, task.Period));

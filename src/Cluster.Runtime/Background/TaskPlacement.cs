@@ -16,14 +16,15 @@ internal static class TaskPlacement
     /// Returns the first candidate that is not draining, or else the first; null if there are no candidates.
     /// </summary>
     /// <param name="candidates">The candidates, in order of preference.</param>
-    /// <param name="allKnowDrains">
-/// Whether all nodes announce <see cref="Capability"/>. Release 0.3.0 and older always choose the first candidate, even if it is draining. While such a node runs, the others must choose the same way.
+    /// <param name="allSkipDrainingMembers">
+    /// Whether all nodes announce <see cref="Capability"/>. Release 0.3.0 and older always choose the first candidate,
+    /// even if it is draining. While such a node runs, the others must choose the same way.
     /// </param>
-    public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allKnowDrains)
+    public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allSkipDrainingMembers)
     {
         if (candidates is not [var first, ..])
             return null;
-        return allKnowDrains ? candidates.FirstOrDefault(member => member.FreeBy is null) ?? first : first;
+        return allSkipDrainingMembers ? candidates.FirstOrDefault(member => member.FreeBy is null) ?? first : first;
     }
 
     /// <inheritdoc cref="Choose" />
@@ -44,7 +45,8 @@ internal static class TaskPlacement
         member is not null && member.Id == node.Membership?.Self.Id;
 
     /// <summary>
-/// Whether this node takes part in work that all nodes share. Only a draining node or a front end stays out of that work, and only while another member with the required roles takes part.
+    /// Whether this node takes part in work that all nodes share. Only a draining node or a front end stays out of that
+    /// work, and only while another member with the required roles takes part.
     /// </summary>
     /// <param name="node">This node.</param>
     /// <param name="roles">The Akka.Cluster roles that the work requires. Null entries are ignored.</param>

@@ -30,7 +30,8 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         node.StoreError is null ? LocalTasks.Select(task => task.Finding).OfType<Finding>() : [];
 
     /// <summary>
-/// Runs the task's steps until <paramref name="stop"/> is cancelled. If the task belongs to a controller, the controller calls this each time it starts on this node.
+    /// Runs the task's steps until <paramref name="stop"/> is cancelled. If the task belongs to a controller, the
+    /// controller calls this each time it starts on this node.
     /// </summary>
     /// <exception cref="OperationCanceledException">The task was stopped.</exception>
     public Task RunAsync(BackgroundTask task, CancellationToken stop) =>
@@ -48,7 +49,9 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         );
 
     /// <summary>
-/// Runs work that has a loop of its own, and lists its health among the background tasks. This is for work that does not fit <see cref="RunAsync"/>, because other code wakes it, or because it must finish something when it is stopped.
+    /// Runs work that has a loop of its own, and lists its health among the background tasks. This is for work that
+    /// does not fit <see cref="RunAsync"/>, because other code wakes it, or because it must finish something when it is
+    /// stopped.
     /// </summary>
     public Task WatchAsync(string name, string consequence, Func<TaskHealth, Task> work) =>
         WatchAsync(new TaskHealth(name, consequence, node, log), work);

@@ -3,7 +3,8 @@ using System.Runtime.InteropServices;
 namespace ActorCluster.Common;
 
 /// <summary>
-/// The current operating system as a value. Code that depends on the system takes this value as an argument, so that a test can run the branch of any system on any machine.
+/// The current operating system as a value. Code that depends on the system takes this value as an argument, so that a
+/// test can run the branch of any system on any machine.
 /// </summary>
 internal static class CurrentSystem
 {

@@ -20,7 +20,9 @@ internal static class DerivedKeys
     > s_cache = new();
 
     /// <summary>Returns the derived key, from the cache if possible.</summary>
-/// <param name="secret">A single secret. During a rotation, <c>Cluster:Secret</c> lists two, and each has its own keys.</param>
+    /// <param name="secret">
+    /// A single secret. During a rotation, <c>Cluster:Secret</c> lists two, and each has its own keys.
+    /// </param>
     /// <param name="purpose">The salt, so that each use has a key of its own.</param>
     /// <param name="rounds">The iterations of HMAC-SHA256.</param>
     /// <param name="length">The key's length in bytes.</param>

@@ -10,7 +10,8 @@ public enum NodeMode
     Worker,
 
     /// <summary>
-/// Like <see cref="Worker"/>, but controllers that have no list of <c>Hosts</c> move to this node as soon as it is up.
+    /// Like <see cref="Worker"/>, but controllers that have no list of <c>Hosts</c> move to this node as soon as it is
+    /// up.
     /// </summary>
     Controller,
 

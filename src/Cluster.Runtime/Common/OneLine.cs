@@ -7,7 +7,8 @@ namespace ActorCluster.Common;
 internal static class OneLine
 {
     /// <summary>
-/// Replaces control, format and line-break characters with spaces. A text is truncated with an ellipsis once <paramref name="lengthMax"/> UTF-16 code units are reached, but never inside a surrogate pair.
+    /// Replaces control, format and line-break characters with spaces. A text is truncated with an ellipsis once
+    /// <paramref name="lengthMax"/> UTF-16 code units are reached, but never inside a surrogate pair.
     /// </summary>
     public static string Sanitize(string text, int lengthMax = 1_000)
     {

@@ -6,7 +6,8 @@ namespace ActorCluster.Common;
 /// <summary>Prevents thread pool starvation by raising the pool's minimum size while its threads are blocked.</summary>
 /// <remarks>
 /// Heartbeats, renewals, timers and sockets all run on the pool, which by itself adds only one or two threads a second.
-/// So a burst of requests that block their threads would delay the heartbeats, and the other nodes would down this node. The pool's minimum goes back to the application's value when the burst is over.
+/// So a burst of requests that block their threads would delay the heartbeats, and the other nodes would down this
+/// node. The pool's minimum goes back to the application's value when the burst is over.
 /// </remarks>
 internal static class ThreadPoolGuard
 {
@@ -123,8 +124,9 @@ internal static class ThreadPoolGuard
                         or IOException
             )
         {
-// Without thread states, assume that the process is not CPU-bound. Too many threads do less harm than a starved pool.
-return 0;
+            // Without thread states, assume that the process is not CPU-bound. Too many threads do less harm than a
+            // starved pool.
+            return 0;
         }
     }
 }

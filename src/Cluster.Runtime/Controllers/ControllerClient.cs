@@ -64,7 +64,7 @@ internal sealed class ControllerClient(NodeState node, ControllerRegistry contro
             lastRow?.Token ?? 0,
             isRequestStored
                 ? $"{name} has not stopped on {lastRow?.Node} within {host.SwitchTimeout.TotalSeconds:0} s. "
-+ $"It moves to {to} as soon as it has stopped."
+                    + $"It moves to {to} as soon as it has stopped."
                 : "The database is unavailable; check the status before you retry."
         );
     }

@@ -10,13 +10,17 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Controllers;
 
 /// <summary>
-/// Hosts all controllers of this node incarnation. A controller is work that runs on one node at a time, and a term is one such run. One loop polls the controllers' rows in the database, and lets each controller's <see cref="ControllerRunner"/> take a step.
+/// Hosts all controllers of this node incarnation. A controller is work that runs on one node at a time, and a term is
+/// one such run. One loop polls the controllers' rows in the database, and lets each controller's
+/// <see cref="ControllerRunner"/> take a step.
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class ControllerHost : IAsyncDisposable
 {
     /// <summary>
-/// In a cluster with more members than this, nodes that run no controller poll half as often. The doubled interval is still shorter than <see cref="ControllerTimes.SuccessionDelay"/>, so the preferred host still sees a free row in time.
+    /// In a cluster with more members than this, nodes that run no controller poll half as often. The doubled interval
+    /// is still shorter than <see cref="ControllerTimes.SuccessionDelay"/>, so the preferred host still sees a free row
+    /// in time.
     /// </summary>
     private const int LargeClusterThreshold = 10;
 
@@ -75,7 +79,8 @@ internal sealed class ControllerHost : IAsyncDisposable
     public ImmutableArray<ControllerRow> Rows { get; private set; } = [];
 
     /// <summary>
-/// How long a switch (an operator's request to move a controller) waits for its result. It is somewhat longer than the time that the controller's work is given to stop.
+    /// How long a switch (an operator's request to move a controller) waits for its result. It is somewhat longer than
+    /// the time that the controller's work is given to stop.
     /// </summary>
     public TimeSpan SwitchTimeout => _times.SwitchTimeout * 1.2;
 
@@ -97,9 +102,9 @@ internal sealed class ControllerHost : IAsyncDisposable
         where
             runner.Plan.WaitsForItsNode(row, _membership.Snapshot)
             && !_membership.Snapshot.Members.Any(entry => entry.Name == row.Node)
-select $"The controller {row.Name} runs nowhere: "
-+ $"because of Cluster:Failover, it waits for {row.Node}. "
-+ "Start that node, or switch the controller to another one.";
+        select $"The controller {row.Name} runs nowhere: "
+            + $"because of Cluster:Failover, it waits for {row.Node}. "
+            + "Start that node, or switch the controller to another one.";
 
     /// <summary>Returns the holder, fencing token and order of succession of each controller, for operators.</summary>
     public ImmutableArray<SingletonStatus> Status()
@@ -168,7 +173,8 @@ select $"The controller {row.Name} runs nowhere: "
             {
                 shouldPause = !await PollAsync().ConfigureAwait(false);
 
-// A leaving node that holds no controller may continue its shutdown. The loop still keeps polling, so that this node's proxies of singleton actors find the next host.
+                // A leaving node that holds no controller may continue its shutdown. The loop still keeps polling, so
+                // that this node's proxies of singleton actors find the next host.
                 if (shouldPause && _isLeaving && _runners.All(runner => runner.IsIdle))
                     _left.TrySetResult();
             }

@@ -36,8 +36,8 @@ internal static partial class ControllerLog
     [LoggerMessage(
         1106,
         LogLevel.Warning,
-"Controller {Name} has not stopped {Seconds:0} s after it was asked to. "
-+ "No other node starts it until it has stopped here",
+        "Controller {Name} has not stopped {Seconds:0} s after it was asked to. "
+            + "No other node starts it until it has stopped here",
         EventName = "DoesNotEnd"
     )]
     public static partial void ControllerNotStopping(this ILogger log, string name, double seconds);

@@ -34,7 +34,8 @@ internal static class ControllerNames
     }
 
     /// <summary>
-/// Whether a word starts at this index. A word starts at a capital that follows a non-capital, or that is followed by a lower-case letter: <c>HTTPProbe</c> becomes <c>http-probe</c>.
+    /// Whether a word starts at this index. A word starts at a capital that follows a non-capital, or that is followed
+    /// by a lower-case letter: <c>HTTPProbe</c> becomes <c>http-probe</c>.
     /// </summary>
     private static bool StartsNewWord(string name, int index)
     {

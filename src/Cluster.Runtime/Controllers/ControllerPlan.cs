@@ -16,7 +16,8 @@ namespace ActorCluster.Controllers;
 internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts, SingletonMode Mode)
 {
     /// <summary>
-/// Whether the controller fails over even if failover is disabled. For example, the controller that reports lost nodes needs this, because otherwise the loss of its own node would go unreported.
+    /// Whether the controller fails over even if failover is disabled. For example, the controller that reports lost
+    /// nodes needs this, because otherwise the loss of its own node would go unreported.
     /// </summary>
     public bool AlwaysFailsOver { get; init; }
 
@@ -27,7 +28,9 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
         Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
 
     /// <summary>
-/// Returns a host's priority tier, of which 0 is the most preferred: 2 if the node drains or is a front end, otherwise 0 in controller mode, and 1 in any other mode. With explicit hosts, all are in tier 0. The controller moves to a host of a more preferred tier whatever its <see cref="SingletonMode"/>.
+    /// Returns a host's priority tier, of which 0 is the most preferred: 2 if the node drains or is a front end,
+    /// otherwise 0 in controller mode, and 1 in any other mode. With explicit hosts, all are in tier 0. The controller
+    /// moves to a host of a more preferred tier whatever its <see cref="SingletonMode"/>.
     /// </summary>
     public int TierOf(Incarnation incarnation)
     {
@@ -75,28 +78,31 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
             : !AlwaysFailsOver && !snapshot.Live.Options.Failover.Enabled;
         if (!isFailoverOff)
             return false;
-// A controller without explicit hosts would move to a member in controller mode anyway. So while there is such a member, the controller waits only for a node that is in controller mode too.
+        // A controller without explicit hosts would move to a member in controller mode anyway. So while there is such
+        // a member, the controller waits only for a node that is in controller mode too.
         return !Hosts.IsEmpty
             || snapshot.Live.Options.Modes.GetValueOrDefault(row.Node) == NodeMode.Controller
             || !snapshot.Members.Any(member => TierOf(member) == 0);
     }
 
-/// <summary>Explains to operators why a node takes over the controller. The text follows "CONTROLLER runs on NODE:".</summary>
+    /// <summary>
+    /// Explains to operators why a node takes over the controller. The text follows "CONTROLLER runs on NODE:".
+    /// </summary>
     /// <param name="newHolder">The node that takes over.</param>
     /// <param name="row">The controller's row before the takeover.</param>
     /// <param name="snapshot">The membership snapshot.</param>
     public string DescribeTakeover(Incarnation newHolder, ControllerRow row, MembershipSnapshot snapshot)
     {
         if (row.Token == 0)
-return "this node was the first that could run the controller";
+            return "this node was the first that could run the controller";
         if (row.RequestedNode == newHolder.Name)
         {
             return Hosts.IsEmpty && newHolder.Mode == NodeMode.Controller
                 ? "it is in controller mode"
-: "it was switched by an operator, moved back to a preferred node, or left a draining node";
+                : "it was switched by an operator, moved back to a preferred node, or left a draining node";
         }
         if (row.IncarnationId == 0)
-return "its previous node had stopped, or could not start it";
+            return "its previous node had stopped, or could not start it";
         return snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } previous
             ? $"{previous.Name} is down: {previous.DownReason}"
             : $"{row.Node} did not renew its term";

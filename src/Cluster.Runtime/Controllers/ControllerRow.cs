@@ -17,7 +17,8 @@ namespace ActorCluster.Controllers;
 /// The name of the node that the controller should move to; empty if no move is requested.
 /// </param>
 /// <param name="Timeline">
-/// The database's timeline when the last term began or was renewed. The timeline is a value that changes when a PostgreSQL standby is promoted.
+/// The database's timeline when the last term began or was renewed. The timeline is a value that changes when a
+/// PostgreSQL standby is promoted.
 /// </param>
 internal sealed record ControllerRow(
     string Name,
@@ -29,7 +30,9 @@ internal sealed record ControllerRow(
     string Timeline = ""
 )
 {
-/// <summary>The ids of the incarnations whose application includes this controller, and that are ready to run it.</summary>
+    /// <summary>
+    /// The ids of the incarnations whose application includes this controller, and that are ready to run it.
+    /// </summary>
     public ImmutableArray<long> Hosts { get; init; } = [];
 
     /// <summary>

@@ -74,7 +74,8 @@ internal static class ControllerRule
             return ownTerm.HeldFor >= times.MinHoldTime ? observed.Succession[0] : null;
         return mode switch
         {
-// The holder must have held the controller for the settling time too, so that an operator's switch to a less preferred node is not undone at once.
+            // The holder must have held the controller for the settling time too, so that an operator's switch to a
+            // less preferred node is not undone at once.
             SingletonMode.PreferFirst when observed.IsFailbackAllowed && ownTerm.HeldFor >= times.SettledAfter =>
                 observed
                     .Succession.TakeWhile(host => host.IncarnationId != observed.Self)

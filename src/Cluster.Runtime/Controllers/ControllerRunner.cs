@@ -172,7 +172,8 @@ internal sealed class ControllerRunner(
 
     private async Task<bool> TakeAsync(ControllerRow row, MembershipSnapshot snapshot)
     {
-// The term's duration counts from before the database call. Other nodes count from when they read the changed row, which is later, so the term expires here before they consider the row free.
+        // The term's duration counts from before the database call. Other nodes count from when they read the changed
+        // row, which is later, so the term expires here before they consider the row free.
         var requestedAt = Now;
         var token = row.NextToken(store.Timeline);
         if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false))

@@ -9,7 +9,9 @@ namespace ActorCluster.Controllers;
 /// the first wins.
 /// </summary>
 /// <remarks>
-/// Thread-safe. It does not share the membership table's connection, on which a call may take seconds. In the SQL, <c>life</c> is an incarnation's id, <c>wanted</c> is the target node of a move request, and the state <c>'In'</c> means that an incarnation is up.
+/// Thread-safe. It does not share the membership table's connection, on which a call may take seconds. In the SQL,
+/// <c>life</c> is an incarnation's id, <c>wanted</c> is the target node of a move request, and the state <c>'In'</c>
+/// means that an incarnation is up.
 /// </remarks>
 internal sealed class ControllerStore : IAsyncDisposable
 {
@@ -31,7 +33,9 @@ internal sealed class ControllerStore : IAsyncDisposable
     }
 
     /// <summary>
-/// The timeline of the database that replied last; empty if the database does not report one. The timeline changes when a standby is promoted. A promotion breaks every connection, so it is enough to read the timeline once per connection.
+    /// The timeline of the database that replied last; empty if the database does not report one. The timeline changes
+    /// when a standby is promoted. A promotion breaks every connection, so it is enough to read the timeline once per
+    /// connection.
     /// </summary>
     public string Timeline { get; private set; } = "";
 

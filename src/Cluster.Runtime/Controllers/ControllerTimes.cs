@@ -16,7 +16,10 @@ internal sealed record ControllerTimes
     public static readonly ControllerTimes Default = new();
 
     /// <summary>
-/// The timing on PostgreSQL. There, a running process is mistaken for crashed if it loses its database session and its links to other nodes at the same time. Renewals are therefore more frequent than <see cref="FreeAfterCrash"/>: the holder's next renewal fails and ends its term before another node takes the row.
+    /// The timing on PostgreSQL. There, a running process is mistaken for crashed if it loses its database session and
+    /// its links to other nodes at the same time. Renewals are therefore more frequent than
+    /// <see cref="FreeAfterCrash"/>: the holder's next renewal fails and ends its term before another node takes the
+    /// row.
     /// </summary>
     public static readonly ControllerTimes Postgres = new()
     {
@@ -58,7 +61,9 @@ internal sealed record ControllerTimes
     public TimeSpan NoHostWarningAfter { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-/// How long a new holder keeps the controller before it hands it to a host of a more preferred tier (see <see cref="ControllerPlan.TierOf"/>). By then the holder has read the current node modes, so it does not hand the controller back because of outdated ones.
+    /// How long a new holder keeps the controller before it hands it to a host of a more preferred tier (see
+    /// <see cref="ControllerPlan.TierOf"/>). By then the holder has read the current node modes, so it does not hand
+    /// the controller back because of outdated ones.
     /// </summary>
     public TimeSpan MinHoldTime { get; init; } = TimeSpan.FromSeconds(2);
 

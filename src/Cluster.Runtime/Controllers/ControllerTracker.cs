@@ -30,7 +30,8 @@ internal sealed class ControllerTracker(ControllerPlan plan, ControllerTimes tim
     /// The timeline of the database that the row was read from. It changes with a failover.
     /// </param>
     /// <param name="now">
-/// The elapsed time, taken after the read has returned. An earlier time could precede the holder's last renewal, and the row would then count as free too soon.
+    /// The elapsed time, taken after the read has returned. An earlier time could precede the holder's last renewal,
+    /// and the row would then count as free too soon.
     /// </param>
     public void Observe(ControllerRow row, MembershipSnapshot snapshot, string timeline, TimeSpan now)
     {

@@ -4,7 +4,8 @@ using ActorCluster.Controller;
 namespace ActorCluster.Controllers;
 
 /// <summary>
-/// Runs a controller's work for one term, which is one run of the controller on one node. A watchdog thread cancels the work when the term expires, and terminates the process if the work does not stop. Thread-safe.
+/// Runs a controller's work for one term, which is one run of the controller on one node. A watchdog thread cancels the
+/// work when the term expires, and terminates the process if the work does not stop. Thread-safe.
 /// </summary>
 internal sealed class ControllerWork
 {
@@ -68,7 +69,7 @@ internal sealed class ControllerWork
             Interlocked.Exchange(ref _expiresAtTicks, (requestedAt + _times.TermDuration).Ticks);
     }
 
-/// <summary>Asks the work to stop. The term continues until the work has ended.</summary>
+    /// <summary>Asks the work to stop. The term continues until the work has ended.</summary>
     public void Stop() => _ = _stop.CancelAsync(); // Not awaited, because cancellation callbacks may be slow.
 
     /// <summary>Ends the term at once, because another node holds the row or may soon take it.</summary>
@@ -118,7 +119,9 @@ internal sealed class ControllerWork
         _isLost ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Clamp(TimeLeft.Ticks, 0, CheckInterval.Ticks));
 
     /// <summary>
-/// Waits for the work to end, and returns false on a timeout. Each wait counts for at most two check intervals, however long it took. So a pause of the whole process does not use up the timeout, and the work still gets time to stop afterwards.
+    /// Waits for the work to end, and returns false on a timeout. Each wait counts for at most two check intervals,
+    /// however long it took. So a pause of the whole process does not use up the timeout, and the work still gets time
+    /// to stop afterwards.
     /// </summary>
     private bool WaitForEnd()
     {

@@ -1,7 +1,8 @@
 namespace ActorCluster.Controller;
 
 /// <summary>
-/// Work that must run on one node of the cluster at a time. One run on one node is called a term. An instance is created for each term, in its own service scope and with constructor injection.
+/// Work that must run on one node of the cluster at a time. One run on one node is called a term. An instance is
+/// created for each term, in its own service scope and with constructor injection.
 /// </summary>
 public interface IController
 {
@@ -13,7 +14,8 @@ public interface IController
     /// to targets that can reject an older one.
     /// </param>
     /// <param name="stop">
-/// Cancelled when the work must stop. No other node starts the controller before the work has stopped here. If the work continues although its term could not be renewed, the process is terminated.
+    /// Cancelled when the work must stop. No other node starts the controller before the work has stopped here. If the
+    /// work continues although its term could not be renewed, the process is terminated.
     /// </param>
     Task RunAsync(ControllerTerm term, CancellationToken stop);
 }

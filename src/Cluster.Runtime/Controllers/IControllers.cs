@@ -11,12 +11,15 @@ public interface IControllers
     IReadOnlyList<SingletonStatus> Status { get; }
 
     /// <summary>
-/// Moves a controller to another node, and waits for the outcome. This takes a few tenths of a second. If the controller's work does not stop, the call reports a failure after 12 s, but the move still happens once the work has stopped.
+    /// Moves a controller to another node, and waits for the outcome. This takes a few tenths of a second. If the
+    /// controller's work does not stop, the call reports a failure after 12 s, but the move still happens once the work
+    /// has stopped.
     /// </summary>
     /// <param name="name">The controller's name, as in <see cref="Status"/>.</param>
     /// <param name="to">The name of the node that should run the controller.</param>
     /// <param name="term">
-/// The fencing token of the controller's current term (one run on one node), as in <see cref="Status"/>. A retry with the same value has no effect and reports the outcome of the first call.
+    /// The fencing token of the controller's current term (one run on one node), as in <see cref="Status"/>. A retry
+    /// with the same value has no effect and reports the outcome of the first call.
     /// </param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The outcome and its reason. The state of the cluster never causes an exception.</returns>

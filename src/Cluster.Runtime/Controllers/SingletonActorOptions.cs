@@ -9,7 +9,8 @@ namespace ActorCluster.Controller;
 public sealed class SingletonActorOptions
 {
     /// <summary>
-/// The names of the nodes that may run the actor, separated by commas, the preferred one first. Empty, the default, allows all nodes.
+    /// The names of the nodes that may run the actor, separated by commas, the preferred one first. Empty, the default,
+    /// allows all nodes.
     /// </summary>
     public string Hosts { get; set; } = "";
 
@@ -23,7 +24,9 @@ public sealed class SingletonActorOptions
     public int BufferSize { get; set; } = 1_000;
 
     /// <summary>
-/// The message that the actor receives in a graceful hand-over, after all other messages that were delivered to it. The actor must then stop. The default is <see cref="PoisonPill"/>. If the node could not renew its right to run the actor in the database, the actor is stopped without this message.
+    /// The message that the actor receives in a graceful hand-over, after all other messages that were delivered to it.
+    /// The actor must then stop. The default is <see cref="PoisonPill"/>. If the node could not renew its right to run
+    /// the actor in the database, the actor is stopped without this message.
     /// </summary>
     public object TerminationMessage { get; set; } = PoisonPill.Instance;
 }

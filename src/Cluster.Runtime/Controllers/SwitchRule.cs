@@ -4,7 +4,9 @@ using ActorCluster.Membership;
 namespace ActorCluster.Controllers;
 
 /// <summary>
-/// The pure rules for a switch, which is an operator's request to move a controller to another node. A request names the term (one run on one node) that it ends. A term can end only once, so a retry moves nothing and finds the outcome of the first request.
+/// The pure rules for a switch, which is an operator's request to move a controller to another node. A request names
+/// the term (one run on one node) that it ends. A term can end only once, so a retry moves nothing and finds the
+/// outcome of the first request.
 /// </summary>
 internal static class SwitchRule
 {

@@ -39,7 +39,8 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
     public const string Task = "task";
 
     /// <summary>
-/// The kinds that are sent to operators' notification channels by default. <see cref="Task"/> is left out, because receivers that were written for earlier releases may not expect it.
+    /// The kinds that are sent to operators' notification channels by default. <see cref="Task"/> is left out, because
+    /// receivers that were written for earlier releases may not expect it.
     /// </summary>
     public static readonly string[] SentKinds = [Joined, Left, Lost, Link, Failover, Store, Checker, Schedule];
 

@@ -17,7 +17,8 @@ internal sealed class EventTable(StoreAddress store, StoreSession db)
 
     /// <summary>Returns the statement that creates the table.</summary>
     /// <remarks>
-/// The index is declared as a UNIQUE constraint. On PostgreSQL, a separate CREATE INDEX IF NOT EXISTS would lock the table even if the index exists, and so block writers until the starting node's transaction ends.
+    /// The index is declared as a UNIQUE constraint. On PostgreSQL, a separate CREATE INDEX IF NOT EXISTS would lock
+    /// the table even if the index exists, and so block writers until the starting node's transaction ends.
     /// </remarks>
     public static string Statement(StoreAddress store) =>
         $"""
@@ -40,7 +41,7 @@ internal sealed class EventTable(StoreAddress store, StoreSession db)
             ("inputs", OneLine.Sanitize(clusterEvent.Inputs))
         );
 
-/// <summary>Deletes all but the newest events.</summary>
+    /// <summary>Deletes all but the newest events.</summary>
     public Task<int> TrimAsync() =>
         db.RunAsync(
             $"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {EventsKept})"

@@ -24,7 +24,10 @@ internal sealed record Home(
 /// The table that has a <see cref="Home"/> for each shard of rooms, each media room and each controller. An instance
 /// handles the rows of one of these kinds.
 /// </summary>
-/// <remarks>A media room is the part of a conference that runs on a media server; its kind is <see cref="Conference"/>. The column <c>life</c> is the incarnation's id, <c>why</c> the reason, and <c>former</c> the previous node.</remarks>
+/// <remarks>
+/// A media room is the part of a conference that runs on a media server; its kind is <see cref="Conference"/>. The
+/// column <c>life</c> is the incarnation's id, <c>why</c> the reason, and <c>former</c> the previous node.
+/// </remarks>
 internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind)
 {
     public const string Name = "ac_home";

@@ -7,7 +7,8 @@ namespace ActorCluster.Leases;
 /// <param name="Lease">The lease's name, owner and timeouts.</param>
 /// <param name="Token">The fencing token of this acquisition.</param>
 /// <param name="RenewedAt">
-/// The <see cref="Stopwatch"/> timestamp from just before the last renewal was sent. The database counts the lease's duration from a later moment, so the lease expires here first.
+/// The <see cref="Stopwatch"/> timestamp from just before the last renewal was sent. The database counts the lease's
+/// duration from a later moment, so the lease expires here first.
 /// </param>
 /// <param name="Lock">The lock that showed, at that renewal, that this process is running.</param>
 /// <param name="OnLost">Called once if the lease ends without having been released.</param>
@@ -33,7 +34,9 @@ internal sealed record HeldLease(
     private TimeoutSettings Times => Lease.TimeoutSettings;
 
     /// <summary>
-/// Returns how long after its last renewal a lease stays valid on PostgreSQL if the holder's liveness lock is free. A free lock does not end the lease at once, because a running process loses the lock too when its database session breaks.
+    /// Returns how long after its last renewal a lease stays valid on PostgreSQL if the holder's liveness lock is free.
+    /// A free lock does not end the lease at once, because a running process loses the lock too when its database
+    /// session breaks.
     /// </summary>
     public static TimeSpan DurationWithoutLock(TimeoutSettings times) =>
         TimeSpan.FromTicks(Math.Min(3 * times.HeartbeatInterval.Ticks, times.HeartbeatTimeout.Ticks));

@@ -16,7 +16,7 @@ namespace ActorCluster.Leases;
 /// </summary>
 internal sealed class LeaseRenewer
 {
-/// <summary>The interval at which leases are checked for renewal and expiry.</summary>
+    /// <summary>The interval at which leases are checked for renewal and expiry.</summary>
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
     private const int QueuedRequestsMax = 100_000;
@@ -122,7 +122,7 @@ internal sealed class LeaseRenewer
     /// Dequeues requests in order, and stops before the second one for the same lease. Also returns all held leases if
     /// any of them is due for renewal.
     /// </summary>
-private (List<LeaseRequest> Requests, List<LeaseSettings> Due) TakeNextBatch()
+    private (List<LeaseRequest> Requests, List<LeaseSettings> Due) TakeNextBatch()
     {
         lock (_lock)
         {

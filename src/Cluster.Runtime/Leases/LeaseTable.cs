@@ -26,7 +26,8 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
 
     /// <summary>
     /// The start of each statement. It turns the JSON parameter <c>@asked</c> into a table with a row for each lease:
-/// its name (<c>lease</c>), its owner (<c>holder</c>), its duration (<c>lasts</c>) and its <see cref="LockGracePeriod"/> (<c>doubt</c>). Both times are in milliseconds.
+    /// its name (<c>lease</c>), its owner (<c>holder</c>), its duration (<c>lasts</c>) and its
+    /// <see cref="LockGracePeriod"/> (<c>doubt</c>). Both times are in milliseconds.
     /// </summary>
     private readonly string _withRequestedLeases = $"""
         WITH asked(lease, holder, lasts, doubt) AS (
@@ -39,18 +40,24 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     protected StoreAddress Store { get; } = store;
 
     /// <summary>
-/// The SQL expression for the column <c>server</c>. That column identifies the run of the PostgreSQL server, from its start to its stop, in which the holder took its <see cref="LivenessLock"/>.
+    /// The SQL expression for the column <c>server</c>. That column identifies the run of the PostgreSQL server, from
+    /// its start to its stop, in which the holder took its <see cref="LivenessLock"/>.
     /// </summary>
     protected abstract string ServerValue { get; }
 
-/// <summary>Whether a statement that this process has given up on after a timeout may still run in the database later.</summary>
+    /// <summary>
+    /// Whether a statement that this process has given up on after a timeout may still run in the database later.
+    /// </summary>
     protected abstract bool HasLateStatements { get; }
 
     public static LeaseTable Create(StoreAddress store) =>
         store.IsPostgres ? new PostgresLeaseTable(store) : new SqliteLeaseTable(store);
 
     /// <summary>
-/// Returns the statements that create the table. <c>life</c> is the id of the holder's incarnation (one run of its process), and <c>until</c> the expiry. From the time <c>doubted</c> on, the holder counts as crashed if its <see cref="LivenessLock"/> is free and the database server has not restarted since (column <c>server</c>). Times are milliseconds since 1970. Rows are never deleted, so that fencing tokens keep growing.
+    /// Returns the statements that create the table. <c>life</c> is the id of the holder's incarnation (one run of its
+    /// process), and <c>until</c> the expiry. From the time <c>doubted</c> on, the holder counts as crashed if its
+    /// <see cref="LivenessLock"/> is free and the database server has not restarted since (column <c>server</c>). Times
+    /// are milliseconds since 1970. Rows are never deleted, so that fencing tokens keep growing.
     /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
@@ -93,7 +100,8 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
             .ConfigureAwait(false);
         foreach (var incarnationId in holders.Values.Distinct())
             await FreeIfEndedAsync(incarnationId).ConfigureAwait(false);
-// NOT EXISTS filters out the leases that other processes hold. ON CONFLICT would lock their rows, and so delay their renewals.
+        // NOT EXISTS filters out the leases that other processes hold. ON CONFLICT would lock their rows, and so delay
+        // their renewals.
         return await RunAsync(
                 leases,
                 $"""
@@ -125,7 +133,9 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
 
     /// <summary>Releases the leases that this incarnation holds.</summary>
     /// <remarks>
-/// On PostgreSQL, a release that has timed out may reach the server after the lease was acquired again, and would then release the new acquisition. So the statement runs in a transaction: after a timeout no commit is sent, and nothing is released.
+    /// On PostgreSQL, a release that has timed out may reach the server after the lease was acquired again, and would
+    /// then release the new acquisition. So the statement runs in a transaction: after a timeout no commit is sent, and
+    /// nothing is released.
     /// </remarks>
     public Task ReleaseAsync(IReadOnlyCollection<LeaseSettings> leases) =>
         RunAsync(
@@ -152,7 +162,8 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     protected abstract Task<LivenessLock> TakeLockAsync(long incarnationId);
 
     /// <summary>
-/// Returns the SQL conditions, each beginning with AND, that a row must also meet to prove its holder's crash. It is empty if the crash is already proved, and null if the holder is known to be running.
+    /// Returns the SQL conditions, each beginning with AND, that a row must also meet to prove its holder's crash. It
+    /// is empty if the crash is already proved, and null if the holder is known to be running.
     /// </summary>
     protected abstract string? CrashCondition(long incarnationId);
 

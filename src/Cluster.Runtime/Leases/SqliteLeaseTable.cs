@@ -5,7 +5,8 @@ using Akka.Coordination;
 namespace ActorCluster.Leases;
 
 /// <summary>
-/// The lease table on SQLite. The holder of leases shows that it is running by locking a file beside the database. A running process cannot lose that lock, so a free lock proves a crash at once.
+/// The lease table on SQLite. The holder of leases shows that it is running by locking a file beside the database. A
+/// running process cannot lose that lock, so a free lock proves a crash at once.
 /// </summary>
 internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
 {
@@ -23,7 +24,7 @@ internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
         var file = Open(incarnationId);
         var liveness = new LivenessLock(0);
         liveness.Released.Register(file.Dispose);
-// The file is locked at this point, so it appears free only if the file system does not enforce locks.
+        // The file is locked at this point, so it appears free only if the file system does not enforce locks.
         if (!IsFree(incarnationId))
             return Task.FromResult(liveness);
         liveness.Dispose();

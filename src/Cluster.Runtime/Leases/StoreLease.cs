@@ -25,8 +25,10 @@ public sealed class StoreLease : Lease
         }
         """;
 
-/// <summary>The maximum length of a name in UTF-16 code units. An entry of a PostgreSQL index has at most 2,700 bytes.</summary>
-private const int NameMax = 500;
+    /// <summary>
+    /// The maximum length of a name in UTF-16 code units. An entry of a PostgreSQL index has at most 2,700 bytes.
+    /// </summary>
+    private const int NameMax = 500;
 
     private readonly LeaseRenewer _renewer;
 

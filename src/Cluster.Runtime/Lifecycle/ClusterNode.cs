@@ -9,7 +9,8 @@ using Microsoft.Extensions.Configuration;
 namespace ActorCluster.Lifecycle;
 
 /// <summary>
-/// The ActorCluster node of one actor system: its state, and the list of its features (see <see cref="NodeFeature"/>). A .NET host runs the node only once. To rejoin the cluster, the application builds another host.
+/// The ActorCluster node of one actor system: its state, and the list of its features (see <see cref="NodeFeature"/>).
+/// A .NET host runs the node only once. To rejoin the cluster, the application builds another host.
 /// </summary>
 internal sealed class ClusterNode
 {

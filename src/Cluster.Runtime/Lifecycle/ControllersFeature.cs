@@ -5,7 +5,9 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Runs the node's controllers (work that runs on one node at a time), from when the node is ready until it stops.</summary>
+/// <summary>
+/// Runs the node's controllers (work that runs on one node at a time), from when the node is ready until it stops.
+/// </summary>
 internal sealed class ControllersFeature(NodeState node, ControllerRegistry controllers) : NodeFeature
 {
     public override IEnumerable<string?> Warnings => controllers.Host?.Warnings ?? [];

@@ -61,7 +61,9 @@ internal static class ExistingCluster
                 + "the application runs this cluster, with its own Akka.NET settings. Remove it."
         );
 
-// The startup action runs after all of the application's actors and shard regions have started. It does not await the node's start, which waits for cluster membership: the application may form its cluster only after this action has returned.
+        // The startup action runs after all of the application's actors and shard regions have started. It does not
+        // await the node's start, which waits for cluster membership: the application may form its cluster only after
+        // this action has returned.
         akka.AddHocon(StoreLease.DefaultSettings, HoconAddMode.Append)
             .AddStartup(
                 (system, registry) =>

@@ -80,8 +80,8 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
     {
         const string Key = "akka.remote.dot-netty.tcp.maximum-frame-size";
         return Node.System?.Settings.Config.GetByteSize(Key, null) is < FrameBytesMin and var bytes
-? $"{Key} is {bytes} bytes, so Akka.Remote drops ActorCluster's larger messages. "
-+ $"Give {FrameBytesMin}b or more."
+            ? $"{Key} is {bytes} bytes, so Akka.Remote drops ActorCluster's larger messages. "
+                + $"Give {FrameBytesMin}b or more."
             : null;
     }
 }

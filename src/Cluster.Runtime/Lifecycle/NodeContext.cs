@@ -34,7 +34,9 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     public required Action<string> Restart { get; init; }
 
     /// <summary>
-/// Work that must be done before this node's shard regions can start. In a cluster that ActorCluster runs, the node joins other members only after these tasks have completed, because shard coordinators wait for a new member's regions from the moment that it joins.
+    /// Work that must be done before this node's shard regions can start. In a cluster that ActorCluster runs, the node
+    /// joins other members only after these tasks have completed, because shard coordinators wait for a new member's
+    /// regions from the moment that it joins.
     /// </summary>
     public List<Task> WarmUps { get; } = [];
 

@@ -29,13 +29,13 @@ internal abstract class NodeFeature
     /// <exception cref="ClusterStartException">The node must not start.</exception>
     public virtual void Configure(NodeContext context) { }
 
-/// <summary>Runs before the database is migrated.</summary>
+    /// <summary>Runs before the database is migrated.</summary>
     public virtual Task BeforeDatabaseAsync(NodeContext context) => Task.CompletedTask;
 
     /// <summary>Returns the feature's work in the transaction that applies the migrations; null for none.</summary>
     public virtual IPreparationStep? Schema(NodeContext context) => null;
 
-/// <summary>Runs after the database was migrated, and before the node registers in the membership table.</summary>
+    /// <summary>Runs after the database was migrated, and before the node registers in the membership table.</summary>
     public virtual Task BeforeJoiningAsync(NodeContext context) => Task.CompletedTask;
 
     /// <summary>Runs when the incarnation exists, just before it looks for the other nodes.</summary>
@@ -44,10 +44,10 @@ internal abstract class NodeFeature
     /// <summary>Runs when the node has become a member.</summary>
     public virtual Task JoinedAsync(NodeContext context, MembershipAgent membership) => Task.CompletedTask;
 
-/// <summary>Starts the feature's shard regions of Akka.Cluster.Sharding.</summary>
+    /// <summary>Starts the feature's shard regions of Akka.Cluster.Sharding.</summary>
     public virtual Task StartRegionsAsync(NodeContext context) => Task.CompletedTask;
 
-/// <summary>Runs when all features have started their shard regions.</summary>
+    /// <summary>Runs when all features have started their shard regions.</summary>
     public virtual Task RegionsStartedAsync(NodeContext context, MembershipAgent membership) => Task.CompletedTask;
 
     /// <summary>
@@ -63,7 +63,8 @@ internal abstract class NodeFeature
     public virtual void Serve(NodeContext context, MembershipAgent membership) { }
 
     /// <summary>
-/// Hands clients and work to other nodes, while this one is still a member. This stage runs concurrently for all features.
+    /// Hands clients and work to other nodes, while this one is still a member. This stage runs concurrently for all
+    /// features.
     /// </summary>
     public virtual Task StopServingAsync() => Task.CompletedTask;
 

@@ -115,7 +115,9 @@ internal sealed class NodeStages
         }
         catch (Exception cause) when (!_node.OwnsCluster)
         {
-// In a cluster that the application runs, no caller awaits this start, so the error must stop the application here. A member that stayed without its shard regions would block the shard coordinators for all other members.
+            // In a cluster that the application runs, no caller awaits this start, so the error must stop the
+            // application here. A member that stayed without its shard regions would block the shard coordinators for
+            // all other members.
             if (IsApplicationStopping || _node.IsStopping)
                 return;
             _context!.Log.NodeLoopFailed(cause);
@@ -206,8 +208,9 @@ internal sealed class NodeStages
     }
 
     /// <summary>
-    /// Runs the readiness probes. Clients are admitted only after every region has replied, because the first call is
-/// Runs the readiness probes. Clients are admitted only after every shard region has replied to a probe. The first call to a region is the slowest, and it gets no reply at all while the region has no shard coordinator.
+    /// Runs the readiness probes. Clients are admitted only after every shard region has replied to a probe. The first
+    /// call to a region is the slowest, and it gets no reply at all while the region has no shard coordinator.
+    /// </summary>
     /// <returns>False if the probe has timed out, so that this node must restart.</returns>
     private async Task<bool> ProbeAsync(NodeContext context, MembershipAgent membership)
     {
@@ -270,7 +273,8 @@ internal sealed class NodeStages
         var shutdown = CoordinatedShutdown.Get(system);
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorcluster-stop-serving", async () =>
         {
-// Akka.Cluster's gossip may tell this node that it is down before the node has read that in the membership table.
+            // Akka.Cluster's gossip may tell this node that it is down before the node has read that in the membership
+            // table.
             if (_node.End is null && shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
                 EndWith(new NodeEnd(ExitCodes.Down, "other members downed it while it was running", Restarts: true));
             await StopServingAsync().ConfigureAwait(false);
@@ -311,7 +315,8 @@ internal sealed class NodeStages
     }
 
     /// <summary>
-/// Stops the node when its incarnation ends. A downed node stops at once, without a graceful hand-over, because the other nodes already take over its rooms.
+    /// Stops the node when its incarnation ends. A downed node stops at once, without a graceful hand-over, because the
+    /// other nodes already take over its rooms.
     /// </summary>
     private async Task EndWithTheIncarnationAsync(ActorSystem system, MembershipAgent membership)
     {

@@ -30,7 +30,9 @@ public static class SingletonActorExtensions
     /// </param>
     /// <param name="options">Null for the defaults.</param>
     /// <remarks>
-/// Delivery is at most once, as between any actors. If the database is unreachable for 3 s the actor is stopped, and if it has not stopped 1 s later the process is terminated. So the actor must not block, in a handler or in <c>PostStop</c>.
+    /// Delivery is at most once, as between any actors. If the database is unreachable for 3 s the actor is stopped,
+    /// and if it has not stopped 1 s later the process is terminated. So the actor must not block, in a handler or in
+    /// <c>PostStop</c>.
     /// </remarks>
     /// <exception cref="InvalidOperationException">
     /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.

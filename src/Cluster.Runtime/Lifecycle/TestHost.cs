@@ -4,7 +4,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Lifecycle;
 
 /// <summary>
-/// Recognizes a .NET host that is run by a test. A test sees neither the exit code nor the error stream, so a rejected start must throw an exception there.
+/// Recognizes a .NET host that is run by a test. A test sees neither the exit code nor the error stream, so a rejected
+/// start must throw an exception there.
 /// </summary>
 /// <remarks>Registering an instance of this class as a service also marks a host as a test host.</remarks>
 internal sealed class TestHost
@@ -13,7 +14,9 @@ internal sealed class TestHost
     private const string WebServerTypeName =
         "Microsoft.AspNetCore.Hosting.Server.IServer, Microsoft.AspNetCore.Hosting.Server.Abstractions";
 
-/// <summary>Whether the host has an instance of this class among its services, or uses ASP.NET Core's test server.</summary>
+    /// <summary>
+    /// Whether the host has an instance of this class among its services, or uses ASP.NET Core's test server.
+    /// </summary>
     public static bool IsTestHost(IServiceProvider services) =>
         services.GetService<TestHost>() is not null
         || (

@@ -9,7 +9,9 @@ namespace ActorCluster.Lifecycle;
 /// </summary>
 /// <remarks>
 /// ASP.NET Core registers its server last, when the host is built, and offers no way to move it. Starting all services
-/// concurrently would break those that rely on their order. So this class reorders the host's array of hosted services in place, which works because the container caches that array. It restores the order after the start, so that the services stop in the usual order.
+/// concurrently would break those that rely on their order. So this class reorders the host's array of hosted services
+/// in place, which works because the container caches that array. It restores the order after the start, so that the
+/// services stop in the usual order.
 /// </remarks>
 internal sealed class WebServerFirst(IServiceProvider services) : HostLifecycle
 {

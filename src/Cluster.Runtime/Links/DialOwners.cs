@@ -5,10 +5,15 @@ using Akka.Remote;
 namespace ActorCluster.Links;
 
 /// <summary>
-/// Detects when the Akka.Remote actor that requested an outbound link (the link's owner) has stopped, because Akka.Remote does not tell the transport. A link that is established after its owner has stopped would exchange heartbeats forever, while no actor reads its messages. The other node would keep using that link, and read from no other.
+/// Detects when the Akka.Remote actor that requested an outbound link (the link's owner) has stopped, because
+/// Akka.Remote does not tell the transport. A link that is established after its owner has stopped would exchange
+/// heartbeats forever, while no actor reads its messages. The other node would keep using that link, and read from no
+/// other.
 /// </summary>
 /// <remarks>
-/// Thread-safe. It handles Akka.Remote's events on the publisher's thread instead of through a mailbox. A queued event that one owner has stopped could arrive after the next owner has dialled, and would be mistaken for the end of that next owner.
+/// Thread-safe. It handles Akka.Remote's events on the publisher's thread instead of through a mailbox. A queued event
+/// that one owner has stopped could arrive after the next owner has dialled, and would be mistaken for the end of that
+/// next owner.
 /// </remarks>
 internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
 {

@@ -18,11 +18,14 @@ internal sealed class Dialler(Connector connector, LinkRoutes routes, Cancellati
     /// one attempt.
     /// </summary>
     /// <remarks>
-/// The retries hide failures from Akka.Remote. When it learns that a dial has failed, it resets the sequence numbers of its system messages. If the other end has not reset its own, the next system message, perhaps days later, is dropped or makes one node quarantine the other.
+    /// The retries hide failures from Akka.Remote. When it learns that a dial has failed, it resets the sequence
+    /// numbers of its system messages. If the other end has not reset its own, the next system message, perhaps days
+    /// later, is dropped or makes one node quarantine the other.
     /// </remarks>
     /// <param name="peer">The node to connect to.</param>
     /// <param name="timeout">
-/// The timeout after which Akka.Remote gives up. This method gives up a little earlier, because Akka.Remote would never close a connection that is returned too late.
+    /// The timeout after which Akka.Remote gives up. This method gives up a little earlier, because Akka.Remote would
+    /// never close a connection that is returned too late.
     /// </param>
     /// <param name="abandoned">Completes when the connection is no longer needed.</param>
     /// <exception cref="InvalidAssociationException">

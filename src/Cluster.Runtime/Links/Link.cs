@@ -27,7 +27,8 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     private long _lastReceivedAt = Environment.TickCount64;
 
     /// <summary>
-/// Whether this node has opened the link. Only then does the remote address identify the peer: for an inbound link, it is just the socket's source address.
+    /// Whether this node has opened the link. Only then does the remote address identify the peer: for an inbound link,
+    /// it is just the socket's source address.
     /// </summary>
     public bool IsOutbound { get; init; }
 
@@ -116,10 +117,10 @@ internal sealed class Link(Connection connection, Address local, Address remote)
         catch (Exception cause) when (cause is TimeoutException || Connection.IsConnectionFailure(cause))
         {
             if (cause is InvalidDataException)
-warn(
-$"The link with {RemoteAddress} is closed: {cause.Message}. "
-+ "Give all nodes the same maximum-frame-size."
-);
+                warn(
+                    $"The link with {RemoteAddress} is closed: {cause.Message}. "
+                        + "Give all nodes the same maximum-frame-size."
+                );
         }
         finally
         {

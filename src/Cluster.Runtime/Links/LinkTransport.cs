@@ -111,7 +111,7 @@ internal sealed class LinkTransport : Transport
                 if (_handshakeSlots.CurrentCount == 0)
                     Warn(
                         $"{HandshakesMax} connections to this node's link port have not authenticated, "
-+ "and connections from other nodes must wait. Let only cluster nodes reach the port."
+                            + "and connections from other nodes must wait. Let only cluster nodes reach the port."
                     );
                 // This wait needs no token: a stop ends all handshakes, which releases their slots.
                 await _handshakeSlots.WaitAsync().ConfigureAwait(false);
@@ -156,8 +156,8 @@ internal sealed class LinkTransport : Transport
         {
             if (cause is AuthenticationException)
                 Warn(
-$"A link from {from.Address} is refused; if that is a node, "
-+ $"check that it has the same Cluster:Secret as this one. {cause.Message}"
+                    $"A link from {from.Address} is rejected; if that is a node, "
+                        + $"check that it has the same Cluster:Secret as this one. {cause.Message}"
                 );
         }
 

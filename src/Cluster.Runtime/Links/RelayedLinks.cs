@@ -94,7 +94,8 @@ internal sealed partial class RelayedLinks(
             && await FindIntermediateAsync(peer, [current.Through]).ConfigureAwait(false) is not null
         )
             return;
-// The direct probe is checked again, because it may have succeeded in the meantime. On a node that is short of CPU, its result can arrive after the timeout although the link works.
+        // The direct probe is checked again, because it may have succeeded in the meantime. On a node that is short of
+        // CPU, its result can arrive after the timeout although the link works.
         if (
             await FindIntermediateAsync(peer, candidates).ConfigureAwait(false) is { } through
             && !HasSucceeded(directProbe)
@@ -128,7 +129,9 @@ internal sealed partial class RelayedLinks(
         );
         routes.RouteThrough(AddressOf(peer), AddressOf(through));
         membership.ExpectRecovery(peer);
-// Close the silent links to the peer, so that Akka.Remote reconnects by the new route. A working link is never silent for two heartbeat intervals. The transport does not know which peer an inbound link belongs to, so all silent inbound links are closed.
+        // Close the silent links to the peer, so that Akka.Remote reconnects by the new route. A working link is never
+        // silent for two heartbeat intervals. The transport does not know which peer an inbound link belongs to, so all
+        // silent inbound links are closed.
         var silentLinks = transport.Links.Where(link =>
             link.SilentFor > 2 * heartbeat && (!link.IsOutbound || IsLinkTo(link, peer))
         );
@@ -168,7 +171,7 @@ internal sealed partial class RelayedLinks(
 
     private string Describe(RelayedLink relayed) =>
         $"{membership.Self.Name} reaches {relayed.To.Name} only through {relayed.Through.Name}. "
-+ "Fix the network between the first two nodes before you stop the third.";
+        + "Fix the network between the first two nodes before you stop the third.";
 
     private static bool IsLinkTo(Link link, Incarnation to) =>
         LinkRoutes.KeyOf(link.RemoteAddress) == LinkRoutes.KeyOf(AddressOf(to));

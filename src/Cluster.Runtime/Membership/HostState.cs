@@ -10,7 +10,8 @@ internal enum HostState
     Serving,
 
     /// <summary>
-/// The database is unavailable: writes are rejected, and pages of message history come from memory, marked as stale.
+    /// The database is unavailable: writes are rejected, and pages of message history come from memory, marked as
+    /// stale.
     /// </summary>
     StoreUnavailable,
 }

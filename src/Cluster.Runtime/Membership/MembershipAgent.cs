@@ -310,7 +310,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
         // In a larger cluster, each node checks a suspect less often.
         if (_suspects.AnyIn(snapshot))
             return SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5);
-// The sides of a network partition wait for times that differ by only a second, and the first to act survives. With one step a second, chance would decide which side is first.
+        // The sides of a network partition wait for times that differ by only a second, and the first to act survives.
+        // With one step a second, chance would decide which side is first.
         var isAnyFailing = snapshot.Members.Any(row =>
             _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval
         );
@@ -373,7 +374,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
         if (!_joined.Task.IsCompleted && _joiner.SuspendsDowning(snapshot, _decider.Monitor, Now))
             return RecordDowned(snapshot);
         var self = snapshot.Find(Self.Id)!;
-// If this node is up in the table but not in Akka.Cluster, all other nodes look unreachable to it, even healthy ones. So it must not down any.
+        // If this node is up in the table but not in Akka.Cluster, all other nodes look unreachable to it, even healthy
+        // ones. So it must not down any.
         if (
             self.State == IncarnationState.Up
             && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting)
@@ -459,7 +461,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         {
             _joined.TrySetResult();
             var others = snapshot.Members.Where(other => other.Id != Self.Id).Select(other => other.Name);
-var ifAlone = FollowsAkka ? "no other member that runs ActorCluster" : "no other member";
+            var ifAlone = FollowsAkka ? "no other member that runs ActorCluster" : "no other member";
             _log.NodeJoined(Self.Name, string.Join(", ", others.DefaultIfEmpty(ifAlone)));
             return TimeSpan.Zero; // The row has changed, so it is read again at once.
         }
@@ -470,7 +472,9 @@ var ifAlone = FollowsAkka ? "no other member that runs ActorCluster" : "no other
 
     /// <summary>
     /// Whether an incarnation is reachable according to this node's failure detector. An incarnation that is up in the
-/// table but not a member of Akka.Cluster counts as unreachable. A member of Akka.Cluster that is not up in the table yet is monitored too, because while any member is unreachable, Akka.Cluster lets no node finish joining or leaving.
+    /// table but not a member of Akka.Cluster counts as unreachable. A member of Akka.Cluster that is not up in the
+    /// table yet is monitored too, because while any member is unreachable, Akka.Cluster lets no node finish joining or
+    /// leaving.
     /// </summary>
     public bool IsReachable(Incarnation incarnation)
     {
@@ -498,7 +502,7 @@ var ifAlone = FollowsAkka ? "no other member that runs ActorCluster" : "no other
                     Restarts: false
                 )
             );
-// Even later retries come soon, because rooms reject calls until this loop has reached the database again.
+        // Even later retries come soon, because rooms reject calls until this loop has reached the database again.
         return isFirst ? SuspicionInterval : JoiningInterval;
     }
 

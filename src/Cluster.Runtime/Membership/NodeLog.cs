@@ -9,7 +9,7 @@ internal static partial class NodeLog
     [LoggerMessage(
         1001,
         LogLevel.Information,
-"Node {Name} starts on {Store}; other nodes reach it at {Address}",
+        "Node {Name} starts on {Store}; other nodes reach it at {Address}",
         EventName = "Starts"
     )]
     public static partial void NodeStarting(this ILogger log, string name, string store, string address);
@@ -64,7 +64,7 @@ internal static partial class NodeLog
     [LoggerMessage(
         1012,
         LogLevel.Warning,
-"The witness {Witness} is unreachable, and does not count in a network partition: {Answer}",
+        "The witness {Witness} is unreachable, and does not count in a network partition: {Answer}",
         EventName = "WitnessMissed"
     )]
     public static partial void WitnessUnreachable(this ILogger log, string witness, string answer);
@@ -104,7 +104,7 @@ internal static partial class NodeLog
         1018,
         LogLevel.Warning,
         "The member at {Address} has no row in this node's database and is downed. "
-+ "Its Cluster:Store probably names a copy of the cluster's database",
+            + "Its Cluster:Store probably names a copy of the cluster's database",
         EventName = "Stranger"
     )]
     public static partial void UnregisteredMemberDowned(this ILogger log, string address);
@@ -123,7 +123,7 @@ internal static partial class NodeLog
         1060,
         LogLevel.Warning,
         "The journal's sequence was behind its rows, as after a move by logical replication, "
-+ "and was raised to {Position}. Check the database's other sequences too"
+            + "and was raised to {Position}. Check the database's other sequences too"
     )]
     public static partial void SequenceRaised(this ILogger log, long position);
 
@@ -140,7 +140,7 @@ internal static partial class NodeLog
     [LoggerMessage(
         1021,
         LogLevel.Warning,
-"The database may have lost commits, as after a fail-over. Rooms and clients reload their state",
+        "The database may have lost commits, as after a fail-over. Rooms and clients reload their state",
         EventName = "WentBack"
     )]
     public static partial void CommitsPossiblyLost(this ILogger log);

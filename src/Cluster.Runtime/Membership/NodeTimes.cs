@@ -2,8 +2,14 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Membership;
 
-/// <summary>How long a node waits before it considers other nodes failed, and the intervals of its periodic checks. Tests shorten these times.</summary>
-/// <remarks>A heartbeat here is the database heartbeat, which each node writes once a second. Each node also holds a lock while it runs, so a free lock proves a crash.</remarks>
+/// <summary>
+/// How long a node waits before it considers other nodes failed, and the intervals of its periodic checks. Tests
+/// shorten these times.
+/// </summary>
+/// <remarks>
+/// A heartbeat here is the database heartbeat, which each node writes once a second. Each node also holds a lock while
+/// it runs, so a free lock proves a crash.
+/// </remarks>
 internal sealed record NodeTimes
 {
     /// <summary>The times for the default options on SQLite.</summary>
@@ -32,7 +38,7 @@ internal sealed record NodeTimes
     /// <summary>The time that the failure detector needs to detect a network partition.</summary>
     public required TimeSpan UnreachableAfter { get; init; }
 
-/// <summary>The time from the detection of a network partition until the first side may down the others.</summary>
+    /// <summary>The time from the detection of a network partition until the first side may down the others.</summary>
     public required TimeSpan StableAfter { get; init; }
 
     /// <summary>
@@ -50,7 +56,7 @@ internal sealed record NodeTimes
     public TimeSpan FileStoreInterval { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>A background task that has been failing for this time is reported by the diagnostics.</summary>
-    public TimeSpan TaskFailureLasts { get; init; } = TimeSpan.FromSeconds(15);
+    public TimeSpan TaskFailureReportedAfter { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>A node that takes longer to bootstrap a cluster is downed.</summary>
     public TimeSpan BootstrapMax { get; init; } = TimeSpan.FromSeconds(15);

@@ -51,7 +51,8 @@ internal sealed class PeerMonitor
 
     /// <summary>
     /// Restarts the time for which an incarnation has been unreachable, because a relayed connection to it was found.
-/// This works only once until the incarnation is reachable again, so that relayed links which deliver nothing cannot postpone downing forever.
+    /// This works only once until the incarnation is reachable again, so that relayed links which deliver nothing
+    /// cannot postpone downing forever.
     /// </summary>
     public void ExpectRecovery(long incarnationId)
     {

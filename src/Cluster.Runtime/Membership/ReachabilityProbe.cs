@@ -21,7 +21,8 @@ internal sealed class ReachabilityProbe(ActorSystem system)
     private static readonly TimeSpan ReconnectsAfter = 3 * ReplyTimeout;
 
     /// <summary>
-/// How many times <see cref="ReconnectsAfter"/> doubles while a member does not reply. On an overloaded machine a handshake takes longer, and each reconnection adds to the load.
+    /// How many times <see cref="ReconnectsAfter"/> doubles while a member does not reply. On an overloaded machine a
+    /// handshake takes longer, and each reconnection adds to the load.
     /// </summary>
     private const int DoublingsMax = 2;
 

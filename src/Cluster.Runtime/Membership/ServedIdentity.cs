@@ -3,7 +3,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// A database's identity as its running nodes know it. On SQLite the identity is the file's path, so it can differ from this process's view: the command-line tool may reach the file by another path, for example from outside a container.
+/// A database's identity as its running nodes know it. On SQLite the identity is the file's path, so it can differ from
+/// this process's view: the command-line tool may reach the file by another path, for example from outside a container.
 /// </summary>
 /// <param name="Identity">The identity that the running nodes use, or else the one that this process sees.</param>
 /// <param name="IsCertain">

@@ -33,7 +33,8 @@ internal sealed class StandaloneJoiner(
             }
             if (snapshot.Members.FirstOrDefault(row => monitor.UnreachableFor(row) is not null) is { } other)
             {
-// If the unreachable member's process has ended, it is downed within the time below. If its row is still up after that, it is running in another cluster that uses the same table.
+                // If the unreachable member's process has ended, it is downed within the time below. If its row is
+                // still up after that, it is running in another cluster that uses the same table.
                 _unreachableSince ??= now;
                 return now - _unreachableSince < times.SilentAfter + times.UnresponsiveAfter
                     ? default

@@ -136,7 +136,9 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 )
                 .Select(m => m.UniqueAddress)
                 .ToList();
-// The unreachable nodes may still reach the database, and down this member without its knowledge. In a plain actor system, nothing would then keep its actors from running beside their replacements, so it stops itself.
+            // The unreachable nodes may still reach the database, and down this member without its knowledge. In a
+            // plain actor system, nothing would then keep its actors from running beside their replacements, so it
+            // stops itself.
             if (
                 unreachable.Count > 0
                 && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter

@@ -48,7 +48,9 @@ public sealed class StoreDowningProvider : IDowningProvider
     public Props DowningActorProps { get; }
 
     /// <summary>
-/// Computes the default margin. A node stops once it has detected the loss of both the database and a member, but the others may have downed it long before. So the margin is the longer of those two detection times, less the second that it takes to remove the node from the cluster.
+    /// Computes the default margin. A node stops once it has detected the loss of both the database and a member, but
+    /// the others may have downed it long before. So the margin is the longer of those two detection times, less the
+    /// second that it takes to remove the node from the cluster.
     /// </summary>
     private static TimeSpan MarginFor(Config config, StandaloneOptions options)
     {

@@ -49,7 +49,7 @@ internal abstract class SqlDialect
     /// <summary>Returns a table's name, qualified and quoted for use in SQL.</summary>
     public abstract string Table(string schema, string name);
 
-/// <summary>An expression for a random integer from 0 to <paramref name="bound"/> minus one.</summary>
+    /// <summary>An expression for a random integer from 0 to <paramref name="bound"/> minus one.</summary>
     public abstract string RandomBelow(long bound);
 
     public abstract string IsFalse(string column);
@@ -92,7 +92,8 @@ internal abstract class SqlDialect
     public abstract IReadOnlyList<string> ReplicateWithoutKey(string table);
 
     /// <summary>
-/// The statements that serialize transactions on a table: a transaction that runs them waits until every other one that has run them has ended. Other reads and writes of the table are not blocked.
+    /// The statements that serialize transactions on a table: a transaction that runs them waits until every other one
+    /// that has run them has ended. Other reads and writes of the table are not blocked.
     /// </summary>
     public abstract IReadOnlyList<StoreStatement> RunAloneOn(string table);
 }

@@ -12,7 +12,8 @@ internal abstract class StoreEngine
     public abstract SqlDialect Sql { get; }
 
     /// <summary>
-/// Whether only one transaction writes at a time, so that rows become visible in the order of their auto-generated keys.
+    /// Whether only one transaction writes at a time, so that rows become visible in the order of their auto-generated
+    /// keys.
     /// </summary>
     public abstract bool HasOneWriter { get; }
 
@@ -33,7 +34,10 @@ internal abstract class StoreEngine
         Func<DbDataReader, Task<T>> read
     );
 
-/// <summary>Returns a text that identifies the database: the real path of a SQLite file, or PostgreSQL's system identifier, database and schema. It does not depend on the host name or symbolic link by which a node reaches the database.</summary>
+    /// <summary>
+    /// Returns a text that identifies the database: the real path of a SQLite file, or PostgreSQL's system identifier,
+    /// database and schema. It does not depend on the host name or symbolic link by which a node reaches the database.
+    /// </summary>
     public abstract Task<string> IdentityAsync(StoreSession db, StoreAddress store);
 
     /// <summary>
@@ -43,7 +47,8 @@ internal abstract class StoreEngine
     public abstract Task<string> TimelineAsync(StoreSession db);
 
     /// <summary>
-/// Opens a session for migrations and runs <paramref name="prepare"/> on it. Before that, it creates a SQLite file if necessary, or checks that PostgreSQL is not behind a proxy that pools transactions.
+    /// Opens a session for migrations and runs <paramref name="prepare"/> on it. Before that, it creates a SQLite file
+    /// if necessary, or checks that PostgreSQL is not behind a proxy that pools transactions.
     /// </summary>
     public abstract Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare);
 

@@ -64,7 +64,8 @@ internal static class StoreErrors
     }
 
     /// <summary>
-/// Returns a sentence of advice to append to a failure's text; empty if there is none. It examines the text instead of an exception, because the failure may come from another node.
+    /// Returns a sentence of advice to append to a failure's text; empty if there is none. It examines the text instead
+    /// of an exception, because the failure may come from another node.
     /// </summary>
     public static string AdviceOn(string failure) =>
         failure.Contains("database is locked", StringComparison.Ordinal)
@@ -103,7 +104,8 @@ internal static class StoreErrors
                 is PostgresErrorCodes.ReadOnlySqlTransaction
                     or PostgresErrorCodes.QueryCanceled,
             NpgsqlException => true,
-// Drivers also report a broken connection by this exception type. Its Source property tells that apart from a bug in this code.
+            // Drivers also report a broken connection by this exception type. Its Source property tells that apart from
+            // a bug in this code.
             InvalidOperationException { Source: "Npgsql" or "Microsoft.Data.Sqlite" } => true,
             _ => false,
         };

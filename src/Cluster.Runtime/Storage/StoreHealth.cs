@@ -18,7 +18,9 @@ internal sealed class StoreHealth
     private long _raisedTo;
     private (string? Text, long At) _lastError;
 
-/// <summary>Why the last write probe, a test write that follows a failed one, did not succeed; null if it did.</summary>
+    /// <summary>
+    /// Why the last write probe, a test write that follows a failed one, did not succeed; null if it did.
+    /// </summary>
     public string? ProbeFailure { get; set; }
 
     /// <summary>Why nothing can be written; null while writes succeed.</summary>
@@ -60,7 +62,10 @@ internal sealed class StoreHealth
     /// <summary>Returns whether a write probe is due, and clears the flag that <see cref="Suspect"/> has set.</summary>
     public bool TakeSuspicion() => Interlocked.Exchange(ref _isSuspect, 0) == 1 || ProbeFailure is not null;
 
-/// <summary>Records that the journal's PostgreSQL sequence was behind the stored rows and was raised, so that this is logged later.</summary>
+    /// <summary>
+    /// Records that the journal's PostgreSQL sequence was behind the stored rows and was raised, so that this is logged
+    /// later.
+    /// </summary>
     public void SequenceRaised(long position) => Volatile.Write(ref _raisedTo, position);
 
     /// <summary>The position to which the journal's sequence was raised since the last call; 0 if it was not.</summary>

@@ -18,12 +18,14 @@ internal sealed record StoreOrigin(string CurrentIdentity, string? RecordedIdent
 
     public string? Warning =>
         HasMoved
-? "The database is a copy, or was moved: nodes last used it in another location. "
+            ? "The database is a copy, or was moved: nodes last used it in another location. "
                 + "If the original still runs, these are two clusters, "
                 + "and both run the jobs that were queued. Stop this node unless that is intended."
             : null;
 
-/// <summary>Returns the statements that create the table. Its column <c>place</c> holds the recorded identity.</summary>
+    /// <summary>
+    /// Returns the statements that create the table. Its column <c>place</c> holds the recorded identity.
+    /// </summary>
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [
             $"""

@@ -1,7 +1,8 @@
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// A transaction that is rolled back unless it is committed. Unlike the driver's own transaction, it never cancels its commit; <see cref="PostgresSession"/> explains why.
+/// A transaction that is rolled back unless it is committed. Unlike the driver's own transaction, it never cancels its
+/// commit; <see cref="PostgresSession"/> explains why.
 /// </summary>
 internal sealed class StoreTransaction(StoreSession db) : IAsyncDisposable
 {
@@ -24,7 +25,8 @@ internal sealed class StoreTransaction(StoreSession db) : IAsyncDisposable
         }
         catch (Microsoft.Data.Sqlite.SqliteException)
         {
-// After an error such as a full disk, SQLite has already rolled back, so this ROLLBACK fails. Ignore that, so that the original error reaches the caller.
+            // After an error such as a full disk, SQLite has already rolled back, so this ROLLBACK fails. Ignore that,
+            // so that the original error reaches the caller.
         }
     }
 }

@@ -10,7 +10,7 @@ namespace ActorCluster.Sample.SignIn;
 internal sealed class SignInOptions
 {
     private const string Section = "SignIn";
-    private const string MustBeSwitch = "give true or false";
+    private const string BooleanHint = "give true or false";
 
     /// <summary>Whether this server has its own accounts with passwords.</summary>
     public bool Accounts { get; private set; } = true;
@@ -60,22 +60,23 @@ internal sealed class SignInOptions
     /// <summary>Applies one setting. Returns null if it is valid, and otherwise a hint on how to fix it.</summary>
     private string? Apply(string key, string value)
     {
-        // The entries of a configuration array have keys such as Oidc:Scopes:0. Remove the index, so that each entry is applied like a value of the setting itself.
+        // The entries of a configuration array have keys such as Oidc:Scopes:0. Remove the index, so that each entry is
+        // applied like a value of the setting itself.
         switch (key.ToUpperInvariant().TrimEnd("0123456789:".ToCharArray()))
         {
             case "ACCOUNTS":
                 if (TypedValues.ParseBoolean(value) is not { } accounts)
-                    return MustBeSwitch;
+                    return BooleanHint;
                 Accounts = accounts;
                 return null;
             case "REGISTER":
                 if (TypedValues.ParseBoolean(value) is not { } register)
-                    return MustBeSwitch;
+                    return BooleanHint;
                 Register = register;
                 return null;
             case "GUESTS":
                 if (TypedValues.ParseBoolean(value) is not { } guests)
-                    return MustBeSwitch;
+                    return BooleanHint;
                 Guests = guests;
                 return null;
             case "DOMAIN":

@@ -20,7 +20,9 @@ internal static class SignInSetup
 {
     public const string Cookie = CookieAuthenticationDefaults.AuthenticationScheme;
 
-    /// <summary>The purpose string with which the stored cookie keys are encrypted. Changing it makes them unreadable.</summary>
+    /// <summary>
+    /// The purpose string with which the stored cookie keys are encrypted. Changing it makes them unreadable.
+    /// </summary>
     public const string KeyPurpose = "actorcluster sample cookies v1";
 
     /// <summary>Registers the sign-in services and the cookie authentication.</summary>
@@ -72,7 +74,8 @@ internal static class SignInSetup
                     context
                         .HttpContext.RequestServices.GetRequiredService<SessionCheck>()
                         .EndReplacedAsync(context.HttpContext);
-                // Only the control centre's page is redirected to the sign-in page. Programs need a status code, and the scripts of the other pages navigate to the sign-in page themselves.
+                // Only the control centre's page is redirected to the sign-in page. Programs need a status code, and
+                // the scripts of the other pages navigate to the sign-in page themselves.
                 cookie.Events.OnRedirectToLogin = context =>
                     context.Request.Path.Value is "/cluster" or "/cluster/"
                         ? Results.Redirect("/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)

@@ -127,7 +127,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         if (!closeSent.IsCompletedSuccessfully)
             connection.Features.Get<IConnectionLifetimeFeature>()?.Abort();
-        // Abort() would make SignalR send a close message of its own, which forbids reconnecting. So a client that may reconnect is closed with RequestClose() instead.
+        // Abort() would make SignalR send a close message of its own, which forbids reconnecting. So a client that may
+        // reconnect is closed with RequestClose() instead.
         if (allowReconnect && connection.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime)
             lifetime.RequestClose();
         else
@@ -153,7 +154,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             }
             catch (Exception)
             {
-                // The client has missed a message, so abort its connection, as SignalR does when one of its own writes fails.
+                // The client has missed a message, so abort its connection, as SignalR does when one of its own writes
+                // fails.
                 connection.Abort();
             }
             if (rented is not null)

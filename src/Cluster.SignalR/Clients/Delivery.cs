@@ -17,7 +17,9 @@ internal sealed class Delivery(ClientQueue? caller)
 
     /// <summary>Registers a recipient's queue.</summary>
     /// <returns>
-    /// True if the sender will flush this queue. The sender always flushes the calling client's queue. It flushes all other queues too if <paramref name="isQuiet"/> is true, which means that the node's message rate is too low for batching.
+    /// True if the sender will flush this queue. The sender always flushes the calling client's queue. It flushes all
+    /// other queues too if <paramref name="isQuiet"/> is true, which means that the node's message rate is too low for
+    /// batching.
     /// </returns>
     public bool ClaimFlush(ClientQueue queue, bool isQuiet)
     {

@@ -19,7 +19,9 @@ public sealed class ClusterBackplaneOptions
 
     /// <summary>
     /// The maximum number of bytes queued for one other node: at least <see cref="MaxMessageBytes"/>, by default 64
-    /// MiB. Above the limit, sends throw if the other node is responsive. If it is not, the queued messages are dropped. When that node is reachable again, it closes its clients' connections, because they may have missed messages.
+    /// MiB. Above the limit, sends throw if the other node is responsive. If it is not, the queued messages are
+    /// dropped. When that node is reachable again, it closes its clients' connections, because they may have missed
+    /// messages.
     /// </summary>
     public int MaxNodeBacklogBytes { get; set; } = 64 * Mebibyte;
 
@@ -31,7 +33,8 @@ public sealed class ClusterBackplaneOptions
 
     /// <summary>
     /// How long a busy node may hold messages back, to write several to a client at once: 0 to 1 second, by default 40
-    /// milliseconds. There is no delay up to 500 messages per second per CPU core. The delay then rises linearly, and reaches this value at 2,000 messages per second per core.
+    /// milliseconds. There is no delay up to 500 messages per second per CPU core. The delay then rises linearly, and
+    /// reaches this value at 2,000 messages per second per core.
     /// </summary>
     public TimeSpan MaxBatchDelay { get; set; } = TimeSpan.FromMilliseconds(40);
 

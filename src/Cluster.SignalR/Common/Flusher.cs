@@ -9,7 +9,8 @@ internal interface IFlushable
 
 /// <summary>Flushes buffered output on the thread pool, one pass at a time. Thread-safe.</summary>
 /// <remarks>
-/// A pass goes to the end of the thread pool's global queue. On an idle node it therefore runs immediately. On a busy node more output accumulates first, and is written as a batch.
+/// A pass goes to the end of the thread pool's global queue. On an idle node it therefore runs immediately. On a busy
+/// node more output accumulates first, and is written as a batch.
 /// </remarks>
 /// <param name="delay">Returns the additional time to collect output before the next pass.</param>
 internal sealed class Flusher(Func<TimeSpan> delay) : IThreadPoolWorkItem

@@ -3,7 +3,10 @@ namespace ActorCluster.SignalR;
 /// <summary>
 /// A queue of tasks that each complete when a stream reaches a position, or when a deadline passes. Not thread-safe.
 /// </summary>
-/// <remarks>Only the first waiter is examined, so each call to <see cref="Add"/> must pass a position and a deadline that are not below those of the previous call.</remarks>
+/// <remarks>
+/// Only the first waiter is examined, so each call to <see cref="Add"/> must pass a position and a deadline that are
+/// not below those of the previous call.
+/// </remarks>
 internal sealed class Waiters
 {
     private readonly Queue<(long Position, TimeSpan Deadline, TaskCompletionSource Done)> _waiting = [];

@@ -202,7 +202,9 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
     }
 
     /// <summary>
-    /// Removes the calling connection if it was aborted. Normally a callback on <c>ConnectionAborted</c> removes it. But if two threads abort a connection, SignalR may run the hub's <c>OnDisconnectedAsync</c> before that callback has finished, and the hub would still find the connection in <see cref="IHubDirectory{THub}"/>.
+    /// Removes the calling connection if it was aborted. Normally a callback on <c>ConnectionAborted</c> removes it.
+    /// But if two threads abort a connection, SignalR may run the hub's <c>OnDisconnectedAsync</c> before that callback
+    /// has finished, and the hub would still find the connection in <see cref="IHubDirectory{THub}"/>.
     /// </summary>
     public void RemoveCallerIfAborted()
     {
@@ -229,7 +231,8 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
             published = _backplane.IsLeaving
                 ? throw new InvalidOperationException(Readiness.Stopped)
                 : Local.AddAsync(connection);
-        // Remove the connection as soon as it is aborted. SignalR aborts it before calling the hub's OnDisconnectedAsync, so that method no longer finds the connection in IHubDirectory.
+        // Remove the connection as soon as it is aborted. SignalR aborts it before calling the hub's
+        // OnDisconnectedAsync, so that method no longer finds the connection in IHubDirectory.
         aborted.UnsafeRegister(_ => Remove(connection), null);
         await published.ConfigureAwait(false);
     }

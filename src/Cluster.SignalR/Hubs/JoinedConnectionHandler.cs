@@ -23,10 +23,10 @@ internal sealed class JoinedConnectionHandler<THub>(
 ) : HubConnectionHandler<THub>(lifetimeManager, protocols, allHubs, thisHub, loggers, userIds, scopes)
     where THub : Hub
 {
-    private readonly bool _isLocal = lifetimeManager is not ClusterHubLifetimeManager<THub>;
+    private readonly bool _bypassesBackplane = lifetimeManager is not ClusterHubLifetimeManager<THub>;
 
     public override Task OnConnectedAsync(ConnectionContext connection) =>
-        _isLocal || backplane.Readiness.IsDecided
+        _bypassesBackplane || backplane.Readiness.IsDecided
             ? base.OnConnectedAsync(connection)
             : ServeOnceJoinedAsync(connection);
 

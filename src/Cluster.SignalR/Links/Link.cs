@@ -5,13 +5,19 @@ namespace ActorCluster.SignalR;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Not thread-safe. The stream is a sequence of entries, each of which is one encoded <see cref="Notice"/>. If a frame is lost, the receiver reports the gap, and the sender resends everything that is unacknowledged.
+/// Not thread-safe. The stream is a sequence of entries, each of which is one encoded <see cref="Notice"/>. If a frame
+/// is lost, the receiver reports the gap, and the sender resends everything that is unacknowledged.
 /// </para>
 /// <para>
-/// Each node has a copy of the peer's connections, and uses it to skip the messages for which the peer has no recipient. It may trust that copy only while it holds a lease. Without a lease, it sends the peer every message.
+/// Each node has a copy of the peer's connections, and uses it to skip the messages for which the peer has no
+/// recipient. It may trust that copy only while it holds a lease. Without a lease, it sends the peer every message.
 /// </para>
 /// <para>
-/// Every frame carries a timestamp, the ping, and echoes the last ping received. A node gets a lease when the peer has echoed one of its pings, and it has applied everything that the peer wrote before that echo. The lease lasts for <see cref="Lease"/> from the time of the ping. So when a node changes its own connections, it waits until the peer has acknowledged the change, or until the peer's lease must have expired. Either way, the peer no longer routes by an outdated copy.
+/// Every frame carries a timestamp, the ping, and echoes the last ping received. A node gets a lease when the peer has
+/// echoed one of its pings, and it has applied everything that the peer wrote before that echo. The lease lasts for
+/// <see cref="Lease"/> from the time of the ping. So when a node changes its own connections, it waits until the peer
+/// has acknowledged the change, or until the peer's lease must have expired. Either way, the peer no longer routes by
+/// an outdated copy.
 /// </para>
 /// </remarks>
 internal sealed class Link(long self, long peer)
@@ -74,7 +80,8 @@ internal sealed class Link(long self, long peer)
 
     /// <summary>
     /// Completes when the peer has applied the entry that was just written, or can no longer hold a lease from before
-    /// that entry. A suspended link has dropped the entry, so it waits for a position that only the restarted stream reaches.
+    /// that entry. A suspended link has dropped the entry, so it waits for a position that only the restarted stream
+    /// reaches.
     /// </summary>
     public Task WaitUntilAppliedAsync(TimeSpan now) =>
         now - _lastFrameAt >= Lease
@@ -147,7 +154,8 @@ internal sealed class Link(long self, long peer)
     {
         _out.Acknowledge(frame.Received);
         _waiters.Release(frame.Received);
-        // If the echoed ping is not later than the last resend, the peer saw this gap before the resent bytes could arrive. Do not resend again.
+        // If the echoed ping is not later than the last resend, the peer saw this gap before the resent bytes could
+        // arrive. Do not resend again.
         if (!frame.HasGap || frame.Echo <= _resentAtPing)
             return;
         _out.Rewind();
@@ -155,7 +163,9 @@ internal sealed class Link(long self, long peer)
     }
 
     /// <summary>
-    /// Renews the lease once the peer's stream has arrived up to the end that a frame announced. A busy peer announces a later end with every frame, which the received bytes might never reach. So a pending renewal is not replaced by a later one that is still out of reach.
+    /// Renews the lease once the peer's stream has arrived up to the end that a frame announced. A busy peer announces
+    /// a later end with every frame, which the received bytes might never reach. So a pending renewal is not replaced
+    /// by a later one that is still out of reach.
     /// </summary>
     private void RenewLease(Frame frame, bool isRestart)
     {

@@ -66,7 +66,10 @@ internal sealed class Outbox
         _firstSegmentAt = Acknowledged = Sent = End;
     }
 
-    /// <summary>Starts a new stream one position after the end of the previous one. The higher <see cref="Start"/> shows the receiver that bytes were discarded.</summary>
+    /// <summary>
+    /// Starts a new stream one position after the end of the previous one. The higher <see cref="Start"/> shows the
+    /// receiver that bytes were discarded.
+    /// </summary>
     public void Restart()
     {
         Start = ++End;

@@ -143,7 +143,8 @@ internal sealed class Backplane
     {
         await CloseClientsAsync().ConfigureAwait(false);
         Task acknowledged;
-        // Publishing makes the peers acknowledge immediately, and their acknowledgements cover all earlier messages. Cancelling a call that does not exist has no other effect.
+        // Publishing makes the peers acknowledge immediately, and their acknowledgements cover all earlier messages.
+        // Cancelling a call that does not exist has no other effect.
         lock (Node.Gate)
             acknowledged = Mesh.PublishAsync(new Notice.Cancel(""));
         await acknowledged.WaitAsync(s_drainTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

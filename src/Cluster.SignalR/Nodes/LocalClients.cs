@@ -1,7 +1,9 @@
 namespace ActorCluster.SignalR;
 
 /// <summary>
-/// Manages this node's connections and delivers messages to them. A method that changes a connection or its groups returns a task, which completes when the other nodes' routing reflects the change. Callers must hold <see cref="NodeContext.Gate"/>.
+/// Manages this node's connections and delivers messages to them. A method that changes a connection or its groups
+/// returns a task, which completes when the other nodes' routing reflects the change. Callers must hold
+/// <see cref="NodeContext.Gate"/>.
 /// </summary>
 internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watchers)
 {
@@ -29,7 +31,9 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     }
 
     /// <summary>
-    /// Adds a connection to a group or removes it. The change is published even if the local table already has it. An earlier call may have made the same change and may still be waiting for the other nodes, and this call must not complete sooner.
+    /// Adds a connection to a group or removes it. The change is published even if the local table already has it. An
+    /// earlier call may have made the same change and may still be waiting for the other nodes, and this call must not
+    /// complete sooner.
     /// </summary>
     public Task SetGroupAsync(Connection connection, string group, bool isMember)
     {
@@ -109,7 +113,10 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     private Task CloseAsync(Connection connection, string? reason, bool allowReconnect) =>
         Close(connection, reason, allowReconnect).Removed;
 
-    /// <summary>Closes a connection. <c>Removed</c> completes when no node routes to it any more, and <c>Notified</c> when its close message has been sent or has timed out.</summary>
+    /// <summary>
+    /// Closes a connection. <c>Removed</c> completes when no node routes to it any more, and <c>Notified</c> when its
+    /// close message has been sent or has timed out.
+    /// </summary>
     private (Task Removed, Task Notified) Close(Connection connection, string? reason, bool allowReconnect)
     {
         if (connection.IsClosing)

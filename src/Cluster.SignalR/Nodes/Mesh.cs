@@ -40,7 +40,8 @@ internal sealed class Mesh(NodeContext node) : IFlushable
     public void Post(Peer peer, Notice notice) => Write(peer, _writer.Encode(notice), node.Now);
 
     /// <summary>
-    /// Publishes a change of this node's connections to all other nodes. Completes when each of them has applied it, or has stopped routing by its copy of the connections (see <see cref="Link"/>).
+    /// Publishes a change of this node's connections to all other nodes. Completes when each of them has applied it, or
+    /// has stopped routing by its copy of the connections (see <see cref="Link"/>).
     /// </summary>
     public Task PublishAsync(Notice change)
     {

@@ -11,7 +11,10 @@ internal sealed record Peer(long Uid, string Name, Link Link, NodeTable Table, A
     /// <summary>Whether this node was already serving clients when it discovered the peer.</summary>
     public bool IsLatecomer { get; init; }
 
-    /// <summary>The number of bytes in the link's backlog that may belong to the snapshot of this node's connections. They do not count against <see cref="ClusterBackplaneOptions.MaxNodeBacklogBytes"/>.</summary>
+    /// <summary>
+    /// The number of bytes in the link's backlog that may belong to the snapshot of this node's connections. They do
+    /// not count against <see cref="ClusterBackplaneOptions.MaxNodeBacklogBytes"/>.
+    /// </summary>
     public long SnapshotBytes { get; set; }
 
     /// <summary>

@@ -9,7 +9,8 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
     private readonly Dictionary<string, (Peer Peer, TaskCompletionSource<Notice.Reply?> Reply)> _pending = [];
 
     /// <summary>
-    /// Returns a call id that is unique across nodes. It also serves as a SignalR invocation id, so it must not collide with the numeric ids that clients give their own streams.
+    /// Returns a call id that is unique across nodes. It also serves as a SignalR invocation id, so it must not collide
+    /// with the numeric ids that clients give their own streams.
     /// </summary>
     public static string NewId() => Guid.NewGuid().ToString("N");
 
@@ -27,7 +28,8 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
     }
 
     /// <summary>
-    /// Calls the nodes that are known to have a connection of the target, and waits for their replies. If this node's copy of a peer's connections may be outdated, that peer gets the notice too, but its reply is not awaited.
+    /// Calls the nodes that are known to have a connection of the target, and waits for their replies. If this node's
+    /// copy of a peer's connections may be outdated, that peer gets the notice too, but its reply is not awaited.
     /// </summary>
     public Task CallOwnersAsync(Target target, Func<string, Notice> createCall)
     {

@@ -33,7 +33,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     private long Uid => _cluster.SelfUniqueAddress.Uid;
 
     /// <summary>The members for which no probe has shown yet whether they run a backplane.</summary>
-    private IEnumerable<long> Unanswered =>
+    private IEnumerable<long> UndeterminedMembers =>
         _members.Keys.Where(uid => !_peers.Contains(uid) && !_withoutBackplane.Contains(uid));
 
     protected override void PreStart()
@@ -54,9 +54,10 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 break;
             case Tick:
                 backplane.Tick();
-                Probe(++_ticks % ProbeAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : Unanswered);
+                Probe(++_ticks % ProbeAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : UndeterminedMembers);
                 break;
-            // A probe has two steps. The first, whose id is the member's uid as a string, has found the member's system guardian. The second, whose id is the uid as a number, looks for its backplane.
+            // A probe has two steps. The first, whose id is the member's uid as a string, has found the member's system
+            // guardian. The second, whose id is the uid as a number, looks for its backplane.
             case ActorIdentity { MessageId: string uidText, Subject: { } guardian }:
                 Context
                     .ActorSelection(guardian.Path / Name)
@@ -74,13 +75,15 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 else
                     RemoveMember(member.UniqueAddress.Uid);
                 break;
-            // One gossip round raises several events, and this node's own MemberUp may come before the events of other members. Acting on single events could make this node ready before it knows those members, so request the whole state.
+            // One gossip round raises several events, and this node's own MemberUp may come before the events of other
+            // members. Acting on single events could make this node ready before it knows those members, so request the
+            // whole state.
             case ClusterEvent.IMemberEvent:
                 _cluster.SendCurrentClusterState(Self);
                 break;
             case ClusterEvent.CurrentClusterState state:
                 Update(state);
-                Probe(Unanswered);
+                Probe(UndeterminedMembers);
                 break;
         }
         if (!_isReady)
@@ -107,7 +110,8 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     }
 
     /// <summary>
-    /// Probes members for a backplane. Akka.Remote replies "no such actor" for a node that it cannot reach, which would look like a node without a backplane. So the first step asks for the system guardian, which always exists.
+    /// Probes members for a backplane. Akka.Remote replies "no such actor" for a node that it cannot reach, which would
+    /// look like a node without a backplane. So the first step asks for the system guardian, which always exists.
     /// </summary>
     private void Probe(IEnumerable<long> members)
     {
@@ -118,7 +122,8 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     }
 
     /// <summary>
-    /// Adds a member as a peer. A node that is not yet known as a member is ignored, because it sends another frame on its next tick.
+    /// Adds a member as a peer. A node that is not yet known as a member is ignored, because it sends another frame on
+    /// its next tick.
     /// </summary>
     private void AddPeer(long uid, IActorRef actor)
     {
@@ -130,7 +135,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
 
     private void CheckReadiness()
     {
-        var awaited = Unanswered
+        var awaited = UndeterminedMembers
             .Concat(_peers.Where(uid => !backplane.IsEstablished(uid)))
             .Where(_members.ContainsKey)
             .ToList();

@@ -40,7 +40,8 @@ public static class ClusterBackplaneExtensions
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IValidateOptions<ClusterBackplaneOptions>, OptionsCheck>()
         );
-        // The leases between nodes (see Link) must expire in real time, so ignore any TimeProvider that the application has registered.
+        // The leases between nodes (see Link) must expire in real time, so ignore any TimeProvider that the application
+        // has registered.
         services.TryAddSingleton(provider => new Backplane(
             provider.GetRequiredService<IOptions<ClusterBackplaneOptions>>(),
             provider.GetRequiredService<ILoggerFactory>(),

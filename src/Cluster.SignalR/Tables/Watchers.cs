@@ -5,7 +5,9 @@ namespace ActorCluster.SignalR;
 /// <summary>The subscribers to joins and leaves of connections. Each has a bounded queue. Not thread-safe.</summary>
 internal sealed class Watchers
 {
-    /// <summary>The number of unread changes that a subscriber may have. One more ends its watch with an error.</summary>
+    /// <summary>
+    /// The number of unread changes that a subscriber may have. One more ends its watch with an error.
+    /// </summary>
     public const int BacklogMax = 100_000;
 
     private readonly Dictionary<(long Hub, string? Group), HashSet<Channel<HubChange>>> _watching = [];

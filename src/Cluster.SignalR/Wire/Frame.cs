@@ -16,7 +16,10 @@ internal sealed record Frame(long From, long To) : IDeadLetterSuppression
     /// </summary>
     public const int DataBytesMax = 28_000;
 
-    /// <summary>The value of <see cref="End"/> while the sender has suspended the link and discards its messages to the receiver. The sender does so when the receiver is unresponsive and the backlog exceeds its limit.</summary>
+    /// <summary>
+    /// The value of <see cref="End"/> while the sender has suspended the link and discards its messages to the
+    /// receiver. The sender does so when the receiver is unresponsive and the backlog exceeds its limit.
+    /// </summary>
     public const long Suspended = long.MaxValue;
 
     /// <summary>The sender's clock in ticks. It increases with each frame.</summary>
@@ -44,7 +47,10 @@ internal sealed record Frame(long From, long To) : IDeadLetterSuppression
     /// </summary>
     public long Received { get; init; }
 
-    /// <summary>Whether the sender has found a gap in the receiver's stream, before the frame that <see cref="Echo"/> refers to. The receiver then resends all unacknowledged bytes.</summary>
+    /// <summary>
+    /// Whether the sender has found a gap in the receiver's stream, before the frame that <see cref="Echo"/> refers to.
+    /// The receiver then resends all unacknowledged bytes.
+    /// </summary>
     public bool HasGap { get; init; }
 
     /// <summary>Whether the sender is waiting for an acknowledgement, which must then be sent immediately.</summary>

@@ -1,10 +1,14 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>One entry in the stream from one node to another. In the derived records, <c>Hub</c> is a hub's key, <c>Connection</c> a connection id, and <c>Call</c> the id that matches a request with its <see cref="Reply"/>.</summary>
+/// <summary>
+/// One entry in the stream from one node to another. In the derived records, <c>Hub</c> is a hub's key,
+/// <c>Connection</c> a connection id, and <c>Call</c> the id that matches a request with its <see cref="Reply"/>.
+/// </summary>
 internal abstract record Notice
 {
     /// <summary>
-    /// The sender was serving clients before it discovered the receiver. If that is true of both nodes, each has sent messages that the other's clients never got, so both make their clients reconnect.
+    /// The sender was serving clients before it discovered the receiver. If that is true of both nodes, each has sent
+    /// messages that the other's clients never got, so both make their clients reconnect.
     /// </summary>
     public sealed record Serving : Notice;
 

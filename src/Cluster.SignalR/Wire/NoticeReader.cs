@@ -23,7 +23,12 @@ internal ref struct NoticeReader
             NoticeKind.Send => new Notice.Send(ReadTarget(), ReadPayloads()),
             NoticeKind.Connected => new Notice.Connected(ReadInt64(), ReadString(), ReadOptionalString()),
             NoticeKind.Disconnected => new Notice.Disconnected(ReadInt64(), ReadString()),
-            NoticeKind.Grouped => new Notice.GroupChanged(ReadInt64(), ReadString(), ReadString(), ReadByte() != 0),
+            NoticeKind.GroupChanged => new Notice.GroupChanged(
+                ReadInt64(),
+                ReadString(),
+                ReadString(),
+                ReadByte() != 0
+            ),
             NoticeKind.SetGroup => new Notice.SetGroup(
                 ReadString(),
                 ReadInt64(),

@@ -10,7 +10,7 @@ internal enum NoticeKind : byte
 {
     Connected = 1,
     Disconnected = 2,
-    Grouped = 3,
+    GroupChanged = 3,
     Send = 4,
     SetGroup = 5,
     Close = 6,
@@ -46,7 +46,7 @@ internal sealed class NoticeWriter
             Notice.Send n => Kind(NoticeKind.Send).Target(n.Target).Payloads(n.Payloads),
             Notice.Connected n => Kind(NoticeKind.Connected).Long(n.Hub).Text(n.Connection).Text(n.User),
             Notice.Disconnected n => Kind(NoticeKind.Disconnected).Long(n.Hub).Text(n.Connection),
-            Notice.GroupChanged n => Kind(NoticeKind.Grouped)
+            Notice.GroupChanged n => Kind(NoticeKind.GroupChanged)
                 .Long(n.Hub)
                 .Text(n.Connection)
                 .Text(n.Group)

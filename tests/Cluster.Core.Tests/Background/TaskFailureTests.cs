@@ -94,7 +94,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            Times = times => times with { TaskFailureLasts = TimeSpan.Zero },
+            Times = times => times with { TaskFailureReportedAfter = TimeSpan.Zero },
             Settings = (_, options) =>
             {
                 options.Backup.Folder = Path.Combine(options.Data, "backups");
@@ -153,7 +153,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         {
             With = akka =>
                 akka.WithEntities("wallet", new Wallets()).WithJob<Idle>("idle").WithFeedHandler<Idle>("audit"),
-            Times = times => times with { TaskFailureLasts = lasts ?? times.TaskFailureLasts },
+            Times = times => times with { TaskFailureReportedAfter = lasts ?? times.TaskFailureReportedAfter },
             Settings = (_, options) =>
             {
                 options.Node.Clock = clock;

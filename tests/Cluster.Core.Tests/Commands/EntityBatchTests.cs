@@ -128,7 +128,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
                     mail => mail.Items.Count > 0,
                     TimeSpan.FromSeconds(1)
                 );
-                Assert.Equal(HostFailure.Unavailable, ((CallReplies)mail.Items[0]).Items[0].Failure?.Kind);
+                Assert.Equal(CallFailure.Unavailable, ((CallReplies)mail.Items[0]).Items[0].Failure?.Kind);
             },
             Soon
         );

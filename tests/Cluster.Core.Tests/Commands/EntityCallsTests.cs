@@ -54,7 +54,7 @@ public sealed class EntityCallsTests : TestKit
         _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         var first = await ExpectMsgAsync<RoomCall>();
-        Answer(Failed(await ExpectMsgAsync<RoomCall>(), HostFailure.Busy));
+        Answer(Failed(await ExpectMsgAsync<RoomCall>(), CallFailure.Busy));
         Answer(new CallReply(first.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
     }
@@ -65,27 +65,27 @@ public sealed class EntityCallsTests : TestKit
         _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         var call = await ExpectMsgAsync<RoomCall>();
-        Answer(Failed(call, HostFailure.Unavailable));
+        Answer(Failed(call, CallFailure.Unavailable));
         Assert.Equal(call, await ExpectMsgAsync<RoomCall>(TimeSpan.FromMilliseconds(200)));
         Answer(new CallReply(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         await reply;
     }
 
     [Theory]
-    [InlineData(HostFailure.StoreUnavailable, HostFailure.StoreUnavailable)]
-    [InlineData(null, HostFailure.Timeout)]
-    [InlineData(HostFailure.Busy, HostFailure.Busy)]
-    [InlineData(HostFailure.TooOld, HostFailure.TooOld)]
-    [InlineData(HostFailure.Faulted, HostFailure.Faulted)]
-    [InlineData(HostFailure.OutOfOrder, HostFailure.OutOfOrder)]
-    internal async Task A_call_ends_in_what_it_met_with(HostFailure? answer, HostFailure told)
+    [InlineData(CallFailure.StoreUnavailable, CallFailure.StoreUnavailable)]
+    [InlineData(null, CallFailure.Timeout)]
+    [InlineData(CallFailure.Busy, CallFailure.Busy)]
+    [InlineData(CallFailure.TooOld, CallFailure.TooOld)]
+    [InlineData(CallFailure.Faulted, CallFailure.Faulted)]
+    [InlineData(CallFailure.OutOfOrder, CallFailure.OutOfOrder)]
+    internal async Task A_call_ends_in_what_it_met_with(CallFailure? answer, CallFailure told)
     {
         _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         while (!reply.IsCompleted)
             if (await ReceiveOneAsync(TimeSpan.FromMilliseconds(100)) is RoomCall call && answer is { } kind)
                 Answer(Failed(call, kind));
-        Assert.Equal(told, (await Assert.ThrowsAsync<HostException>(() => reply)).Kind);
+        Assert.Equal(told, (await Assert.ThrowsAsync<CallFailedException>(() => reply)).Kind);
     }
 
     [Fact]
@@ -97,8 +97,8 @@ public sealed class EntityCallsTests : TestKit
             SayAsync(after: 1)
         );
         var (early, late) = (await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>());
-        Answer(Failed(late, HostFailure.OutOfOrder));
-        Answer(Failed(late, HostFailure.OutOfOrder));
+        Answer(Failed(late, CallFailure.OutOfOrder));
+        Answer(Failed(late, CallFailure.OutOfOrder));
         Answer(new CallReply(early.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         await first;
         Assert.Equal(late, await FishForMessageAsync(m => m is RoomCall c && c.Number == late.Number));
@@ -112,7 +112,7 @@ public sealed class EntityCallsTests : TestKit
         _host.Start(Sys, Region(), null);
         for (var i = 0; i < 3; i++)
             _ = SayAsync();
-        Assert.Equal(HostFailure.Busy, (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Kind);
+        Assert.Equal(CallFailure.Busy, (await Assert.ThrowsAsync<CallFailedException>(() => SayAsync())).Kind);
     }
 
     [Fact]
@@ -166,12 +166,12 @@ public sealed class EntityCallsTests : TestKit
 
         Assert.Contains(
             "write lock",
-            (await Assert.ThrowsAsync<HostException>(() => reply)).Message,
+            (await Assert.ThrowsAsync<CallFailedException>(() => reply)).Message,
             StringComparison.Ordinal
         );
         Assert.DoesNotContain(
             "write lock",
-            (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Message,
+            (await Assert.ThrowsAsync<CallFailedException>(() => SayAsync())).Message,
             StringComparison.Ordinal
         );
     }
@@ -194,7 +194,7 @@ public sealed class EntityCallsTests : TestKit
         _store.Dispose();
     }
 
-    private static CallReply Failed(RoomCall call, HostFailure kind) =>
+    private static CallReply Failed(RoomCall call, CallFailure kind) =>
         new(call.Number, null, new EntityFailure(kind, "so"));
 
     private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) =>

@@ -173,7 +173,7 @@ public sealed class MeetingTests
             ["join", var user] => new JoinCommand(user),
             ["guest", var user, var link] => new JoinCommand(user)
             {
-                GuestLink = long.Parse(link, System.Globalization.CultureInfo.InvariantCulture),
+                GuestLinkGeneration = long.Parse(link, System.Globalization.CultureInfo.InvariantCulture),
             },
             ["laptop", var user] => new JoinCommand(user) { Device = 11 },
             ["phone", var user] => new JoinCommand(user) { Device = 22 },

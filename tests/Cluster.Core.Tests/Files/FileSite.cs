@@ -28,7 +28,7 @@ internal sealed class FileSite : IAsyncDisposable
                 times with
                 {
                     DiagnosticsInterval = TimeSpan.FromSeconds(1),
-                    TaskFailureLasts = TimeSpan.Zero,
+                    TaskFailureReportedAfter = TimeSpan.Zero,
                     FileStoreInterval = StoreInterval ?? times.FileStoreInterval,
                 },
             Services = (_, services) =>

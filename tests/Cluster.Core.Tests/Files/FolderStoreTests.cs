@@ -43,7 +43,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
                 StringComparison.Ordinal
             );
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
-        await Assert.ThrowsAsync<HostException>(site.TidyAsync);
+        await Assert.ThrowsAsync<CallFailedException>(site.TidyAsync);
         Assert.Contains("not mounted", (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
         Assert.Equal(1, (await site.ToolAsync("backup", Path.Combine(site.Folder, "backups"))).Code);
         await site.RunAsync("backup", Path.Combine(site.Folder, "backups"), "--without-files");
@@ -369,7 +369,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.RunAsync("files", "move", "--to", "folder");
         Directory.Move(Share, $"{Share} away");
 
-        await Assert.ThrowsAsync<HostException>(site.TidyLaterAsync);
+        await Assert.ThrowsAsync<CallFailedException>(site.TidyLaterAsync);
 
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.ExpectAsync(file.Id, 5);
@@ -390,7 +390,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
             """
         );
 
-        await Assert.ThrowsAsync<HostException>(site.TidyLaterAsync);
+        await Assert.ThrowsAsync<CallFailedException>(site.TidyLaterAsync);
 
         await site.RunAsync("files", "forget", "s3", "--yes");
         await site.TidyLaterAsync();

@@ -188,7 +188,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var file = await site.SendAsync(5);
         Directory.Delete(Share, recursive: true);
 
-        var failure = await Assert.ThrowsAsync<HostException>(() =>
+        var failure = await Assert.ThrowsAsync<CallFailedException>(() =>
             site.Node.Get<IRoomFiles>().OpenAsync(file.Id, 0, 5, default)
         );
 

@@ -55,7 +55,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await retired.StartAsync();
         await retired.Rooms.DeleteAsync("lobby", "ann", first.Seq);
         await retired.WarnsAsync("has adopted");
-        await Assert.ThrowsAsync<HostException>(retired.TidyAsync);
+        await Assert.ThrowsAsync<CallFailedException>(retired.TidyAsync);
 
         await heir.ExpectAsync(first.Id, 5);
         await heir.ExpectAsync(later.Id, 6);

@@ -54,7 +54,9 @@ public sealed class S3ConnectionTests
         };
         contents.Stores.Configure(new() { S3 = s3 }, new S3Support(options => new S3FileStore(options)), []);
 
-        var failure = await Assert.ThrowsAsync<HostException>(contents.Stores.External.Single().BeginMarkingAsync);
+        var failure = await Assert.ThrowsAsync<CallFailedException>(
+            contents.Stores.External.Single().BeginMarkingAsync
+        );
 
         Assert.Contains("remote certificate is invalid", failure.Message, StringComparison.Ordinal);
         Assert.Contains("trusts its certificate", failure.Message, StringComparison.Ordinal);

@@ -187,7 +187,7 @@ public abstract class TakeOverTests(PostgresServer? postgres)
                 );
                 var turn = memory.Handle(new SayCommand("nobody", ""), id, IRoomHost.Unordered, item.At);
                 if (place >= CommandWindow.PerClientMax)
-                    Assert.Equal(HostFailure.TooOld, turn.Failure?.Kind);
+                    Assert.Equal(CallFailure.TooOld, turn.Failure?.Kind);
                 else
                     Assert.Equal(
                         new RoomReply(

@@ -159,7 +159,7 @@ internal static class WireSamples
         .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(
             room => new RoomQuery(room, 35, "ann", true)
         ),
-        new EntitySubscribe("raku", true) { Attending = ["ann"] },
+        new EntitySubscribe("raku", true) { UsersRemovedOnDisconnect = ["ann"] },
         new RoomTyping("raku", "ann"),
         new EntitySubscribed("raku", 36, 37),
         new CallReplies([
@@ -169,7 +169,7 @@ internal static class WireSamples
                 )
                 .Select(refusal => new CallReply(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
             new CallReply(43, new MembershipStatus(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
-            .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
+            .. Each<CallFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
                 .Select(kind => new CallReply(48, null, new EntityFailure(kind, "why"))),
         ]),
         new EntityEvents(
@@ -249,7 +249,7 @@ internal static class WireSamples
             Data = "[73]",
             Device = 74,
         },
-        new JoinCommand("bob") { Device = 75, GuestLink = 76 },
+        new JoinCommand("bob") { Device = 75, GuestLinkGeneration = 76 },
         new SayCommand("ann", "text")
         {
             Type = "order",
@@ -369,9 +369,9 @@ internal static class WireSamples
             FingerprintAsSent = 143,
             HasIdempotencyKey = true,
         },
-        new AppendCommand("ann", 144, new Piece(145, 146, "text")) { IsStored = true },
+        new AppendCommand("ann", 144, new Piece(145, 146, "text")) { WaitsUntilStored = true },
         new EndStreamCommand("ann", 147, StreamState.Complete) { Version = 148 },
-        new ManageCommand("ann", RoomAct.Invite, "bob") { Renews = true },
+        new ManageCommand("ann", RoomAct.Invite, "bob") { ReplacesInvitation = true },
     ];
 
     /// <summary>Never changed: <c>promise/releases/5bcfbd38/wire.txt</c> has a line for each.</summary>
@@ -407,7 +407,7 @@ internal static class WireSamples
             },
         },
         new RoomQuery("raku", 155, "ann", true) { Part = new StatePart(true, "after") },
-        new EntitySubscribe("raku", false) { Watching = ["ann"] },
+        new EntitySubscribe("raku", false) { UsersKeptPresent = ["ann"] },
         s_draft,
         new DraftWanted("raku", 156),
         new CallReplies([

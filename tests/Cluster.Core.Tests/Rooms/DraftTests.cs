@@ -59,7 +59,7 @@ public sealed class DraftTests
         var early = new DraftChanged("r", MessageSeq: 2, Head: 4, new Piece(1, 0, "secret"));
         window.Drafts.TryApply(early);
 
-        window.Subscribed(head: 5, count: 1);
+        window.OnSubscribed(head: 5, count: 1);
         window.Drafts.TryApply(early);
 
         Assert.Empty(window.Drafts.All);
@@ -80,7 +80,7 @@ public sealed class DraftTests
 
         Assert.Equal(RoomRefusal.TooManyOpen, room.Decide(say).Refusal);
         Assert.Empty(drafts.Review());
-        time.Advance(RoomDrafts.SilenceMax);
+        time.Advance(RoomDrafts.IdleTimeout);
         drafts.Append(new AppendCommand("ann", 2, new Piece(1, Piece.KeepAll, "")));
         time.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(

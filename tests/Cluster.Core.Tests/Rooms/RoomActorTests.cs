@@ -65,7 +65,7 @@ public sealed class RoomActorTests : TestKit
         _turnstile.Leave();
 
         var answers = await AnswersAsync(4);
-        Assert.All(answers, a => Assert.Equal(HostFailure.StoreUnavailable, a.Failure?.Kind));
+        Assert.All(answers, a => Assert.Equal(CallFailure.StoreUnavailable, a.Failure?.Kind));
         await ExpectTerminatedAsync(room);
         _store.Execute("DROP TRIGGER full");
         Assert.Equal(2, (await AskAsync(Start(), 2, new SayCommand("ann", "hi"))).Reply?.Seq);
@@ -81,7 +81,7 @@ public sealed class RoomActorTests : TestKit
         room.Tell(new EntityCallBundle([Say(3), Say(2), Say(5)]), TestActor);
 
         var failures = (await AnswersAsync(3)).OrderBy(answer => answer.Number).Select(answer => answer.Failure?.Kind);
-        Assert.Equal([null, HostFailure.Unavailable, HostFailure.OutOfOrder], failures);
+        Assert.Equal([null, CallFailure.Unavailable, CallFailure.OutOfOrder], failures);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class RoomActorTests : TestKit
         _journal.IsUnavailable = () => true;
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END"); // A write would end it.
         Assert.Equal(
-            HostFailure.StoreUnavailable,
+            CallFailure.StoreUnavailable,
             (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Failure?.Kind
         );
 
@@ -167,7 +167,7 @@ public sealed class RoomActorTests : TestKit
         await AskAsync(Start(), 2, new JoinCommand("bob"));
 
         await WatchAsync(former);
-        Assert.Equal(HostFailure.Unavailable, (await AskAsync(former, 3, new SayCommand("bob", "hi"))).Failure?.Kind);
+        Assert.Equal(CallFailure.Unavailable, (await AskAsync(former, 3, new SayCommand("bob", "hi"))).Failure?.Kind);
         await ExpectTerminatedAsync(former);
     }
 
@@ -183,7 +183,7 @@ public sealed class RoomActorTests : TestKit
         Tell(former, 3, new SayCommand("ann", "one"));
         Tell(former, 4, new SayCommand("ann", "two"));
         _turnstile.Leave();
-        Assert.All(await AnswersAsync(2), a => Assert.Equal(HostFailure.Unavailable, a.Failure?.Kind));
+        Assert.All(await AnswersAsync(2), a => Assert.Equal(CallFailure.Unavailable, a.Failure?.Kind));
         await ExpectTerminatedAsync(former);
         Assert.Equal(
             [new CreatedEvent("ann") { IsOwned = true }, new JoinedEvent("bob")],
@@ -200,7 +200,7 @@ public sealed class RoomActorTests : TestKit
         _store.Execute("DELETE FROM ac_journal WHERE sequence_number > 1");
 
         await WatchAsync(room);
-        Assert.Equal(HostFailure.Unavailable, (await AskAsync(room, 4, new SayCommand("u1", "hi"))).Failure?.Kind);
+        Assert.Equal(CallFailure.Unavailable, (await AskAsync(room, 4, new SayCommand("u1", "hi"))).Failure?.Kind);
         await ExpectTerminatedAsync(room);
         Assert.Equal(2, (await AskAsync(Start(), 4, new SayCommand("u1", "hi"))).Reply?.Seq);
     }
@@ -255,7 +255,7 @@ public sealed class RoomActorTests : TestKit
         );
 
         var answer = await AskAsync(Start(), 2, new SayCommand("ann", "hi"));
-        Assert.Equal(HostFailure.Faulted, answer.Failure?.Kind);
+        Assert.Equal(CallFailure.Faulted, answer.Failure?.Kind);
         Assert.Contains("room.future.v1", answer.Failure!.Text, StringComparison.Ordinal);
         Assert.Equal(2L, _store.Execute("SELECT count(*) FROM ac_journal"));
     }
@@ -350,7 +350,7 @@ public sealed class RoomActorTests : TestKit
 
         var answer = await AskAsync(Start(), 2, new SayCommand("ann", "hi"));
 
-        Assert.Equal(HostFailure.Faulted, answer.Failure?.Kind);
+        Assert.Equal(CallFailure.Faulted, answer.Failure?.Kind);
         Assert.StartsWith("Room raku cannot be read", answer.Failure!.Text, StringComparison.Ordinal);
     }
 

@@ -55,7 +55,7 @@ public class RoomMemoryTests
                     new ManageCommand("ann", RoomAct.Ban, "bob"),
                 ],
                 (RoomCommand other) =>
-                    Assert.Equal(HostFailure.IdUsed, room.Handle(other, new CommandId(Client, 2), 0, 0).Failure?.Kind)
+                    Assert.Equal(CallFailure.IdUsed, room.Handle(other, new CommandId(Client, 2), 0, 0).Failure?.Kind)
             );
             Assert.Equal(
                 [true, false, true],
@@ -80,7 +80,7 @@ public class RoomMemoryTests
     [Fact]
     public void A_command_waits_for_the_one_before_it()
     {
-        Assert.Equal(HostFailure.OutOfOrder, Take(2, 1, new JoinCommand("ann")).Failure?.Kind);
+        Assert.Equal(CallFailure.OutOfOrder, Take(2, 1, new JoinCommand("ann")).Failure?.Kind);
         Take(1, 0, new JoinCommand("ann"));
         Assert.NotNull(Take(2, 1, new SayCommand("ann", "hi")).Stored);
     }
@@ -97,7 +97,7 @@ public class RoomMemoryTests
     {
         Take(1, 0, new SayCommand("ann", "refused"));
         Take(2, 1, new JoinCommand("ann"));
-        Assert.Equal(HostFailure.TooOld, Take(1, 0, new SayCommand("ann", "late")).Failure?.Kind);
+        Assert.Equal(CallFailure.TooOld, Take(1, 0, new SayCommand("ann", "late")).Failure?.Kind);
         Assert.NotNull(Take(1, IRoomHost.Unordered, new SayCommand("ann", "late")).Stored);
     }
 

@@ -135,7 +135,7 @@ public class RoomWireTests
             new CallReplies([
                 new CallReply(1, new RoomReply(RoomRefusal.NotInRoom, 0, 3)),
                 new CallReply(2, new MembershipStatus(1, 12, 3)),
-                new CallReply(3, null, new EntityFailure(HostFailure.Busy, "full")),
+                new CallReply(3, null, new EntityFailure(CallFailure.Busy, "full")),
             ])
         ),
         ["room.news.v1"] = (
@@ -238,7 +238,7 @@ public class RoomWireTests
         );
         Same(new StoredEvent(new ConferenceEvent.Placed(new("n", 2, "why") { HasRelays = true }), 3, default, 4));
         Same(new RoomQuery("x", 1, "ann", WithState: true));
-        Same(new EntitySubscribe("x") { Attending = ["ann", "bob"] });
+        Same(new EntitySubscribe("x") { UsersRemovedOnDisconnect = ["ann", "bob"] });
         Same(new CallReplies([new CallReply(1, new MembershipStatus(1, 2, 3, state))]));
         Same(new StoredEvent(new JoinedEvent("ann") { IsAttended = true }, At, Id, 1));
     }

@@ -222,7 +222,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await using var line = new StoreConnection(_store.Address);
 
         await IndexAsync(_sizes);
-        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.Release]));
+        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.ReleaseHolds]));
 
         Assert.Equal(1, Convert.ToInt32(_store.Execute(_tables.CountOutdated)));
         Assert.Equal([2], await FindAsync("needle"));
@@ -240,7 +240,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await using var line = new StoreConnection(_store.Address);
         await using var indexer = new SearchIndexer(_store.Address, _sizes);
 
-        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.Release]));
+        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.ReleaseHolds]));
         Assert.Equal(2, Outdated());
         await IndexAsync(_sizes);
         Assert.Equal(1, Outdated());

@@ -80,9 +80,9 @@ internal sealed class TestStore : IDisposable
                     .. new MentionTables(Address).Statements,
                     .. RoomSchema.ForConversations(Address),
                     .. FileTables.Statements(Address),
-                    .. FileTables.ForStores(Address),
-                    .. FileTables.ForHashes(Address),
-                    .. FileTables.ForGivenUp(Address),
+                    .. FileTables.StatementsForStores(Address),
+                    .. FileTables.StatementsForHashes(Address),
+                    .. FileTables.StatementsForGivenUp(Address),
                     .. PresenceStore.Statements(Address),
                     .. SearchFeature
                         .Tables.Concat(UserDataFeature.Tables)

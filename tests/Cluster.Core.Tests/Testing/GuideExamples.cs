@@ -12,7 +12,7 @@ namespace ActorCluster.Tests.Testing;
 public sealed class GuideExamples(ITestOutputHelper output)
 {
     [Fact]
-    public async Task An_order_is_told_once_although_its_node_crashes()
+    public async Task A_message_is_posted_once_although_its_node_crashes()
     {
         await using var cluster = new TestCluster(output);
         var nodes = await cluster.StartInOrderAsync("ann", "bob");
@@ -27,7 +27,7 @@ public sealed class GuideExamples(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task The_referee_outlasts_a_cut_and_the_other_comes_back()
+    public async Task The_referee_survives_a_partition_and_the_other_node_rejoins()
     {
         await using var cluster = new TestCluster(output)
         {
@@ -36,7 +36,7 @@ public sealed class GuideExamples(ITestOutputHelper output)
         var nodes = await cluster.StartInOrderAsync("ann", "bob");
 
         await nodes[0].CutAsync(nodes[1]);
-        await TestCluster.UntilAsync("ann begins anew", () => nodes[0].Lives, lives => lives == 2);
+        await TestCluster.UntilAsync("ann restarts", () => nodes[0].Lives, lives => lives == 2);
         await nodes[0].HealAsync();
 
         await TestCluster.ServeAsync(nodes);

@@ -133,7 +133,7 @@ public sealed class EraseCommandTests
             ["create", var user] => new CreateCommand(user),
             ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
             ["join", var user] => new JoinCommand(user),
-            ["visit", var user] => new JoinCommand(user) { GuestLink = 0 },
+            ["visit", var user] => new JoinCommand(user) { GuestLinkGeneration = 0 },
             ["leave", var user] => new LeaveCommand(user),
             ["say", var user] => new SayCommand(user, "hi"),
             ["block", var user] => new BlockCommand(user),

@@ -37,7 +37,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
     [Fact]
     public void No_transport_tells_a_client_the_path_of_a_store_that_fails()
     {
-        var failure = HostException.OfFileStore("folder", "/mnt/chat does not exist.");
+        var failure = CallFailedException.OfFileStore("folder", "/mnt/chat does not exist.");
 
         Assert.All([FileRejection.From(failure).Message, Failures.ToRejection(failure)!.Message], told =>
             Assert.Equal(failure.ForClients, told)

@@ -78,7 +78,9 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
 
     private Task<T> Do<T>(Func<T> act) =>
         cluster.IsStoreAway
-            ? Task.FromException<T>(new HostException(HostFailure.StoreUnavailable, "The database is unavailable."))
+            ? Task.FromException<T>(
+                new CallFailedException(CallFailure.StoreUnavailable, "The database is unavailable.")
+            )
             : Task.FromResult(act());
 
     private sealed record Entry(RoomFile File, string Room, string User)

@@ -251,9 +251,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
         cluster.TellWatchers(user);
     }
 
-    private HostException? FailureOf(bool isHosted) =>
-        !isHosted ? new HostException(HostFailure.NotHosted, "This program hosts no such thing.")
+    private CallFailedException? FailureOf(bool isHosted) =>
+        !isHosted ? new CallFailedException(CallFailure.NotHosted, "This program hosts no such thing.")
         : cluster.IsStoreAway
-            ? new HostException(HostFailure.StoreUnavailable, "The store is out of reach; send again later.")
+            ? new CallFailedException(CallFailure.StoreUnavailable, "The store is out of reach; send again later.")
         : null;
 }

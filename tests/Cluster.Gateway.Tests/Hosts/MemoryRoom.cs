@@ -148,8 +148,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         if (after > 0 && !client.HasHandled(after))
             return () =>
                 answer.SetException(
-                    new HostException(
-                        HostFailure.OutOfOrder,
+                    new CallFailedException(
+                        CallFailure.OutOfOrder,
                         $"Room {name} has not seen the client's command {after}, which must come first; send it again, then this one."
                     )
                 );
@@ -212,8 +212,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
 
         void TooOld() =>
             answer.SetException(
-                new HostException(
-                    HostFailure.TooOld,
+                new CallFailedException(
+                    CallFailure.TooOld,
                     $"Command {id.Sequence} to room {name} is older than the last 256 commands of its client; whether an earlier copy took effect is not known any more."
                 )
             );

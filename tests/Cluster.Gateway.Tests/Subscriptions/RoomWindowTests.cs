@@ -8,7 +8,7 @@ public class RoomWindowTests
     public void Nothing_is_readable_before_the_owner_has_answered()
     {
         var stream = new RoomWindow();
-        stream.Committed(Items(5, 5));
+        stream.OnCommitted(Items(5, 5));
         Assert.False(stream.IsLive);
         Assert.False(stream.IsBehind);
         Assert.False(stream.TryRead(0, [], 10));
@@ -18,10 +18,10 @@ public class RoomWindowTests
     public void A_stream_begins_at_the_owners_newest_item_and_sends_those_behind_it_to_the_journal()
     {
         var stream = new RoomWindow();
-        stream.Subscribed(head: 10, count: 3);
+        stream.OnSubscribed(head: 10, count: 3);
         Assert.False(stream.TryRead(9, [], 10));
         Assert.Empty(Read(stream, 10));
-        stream.Committed(Items(11, 12));
+        stream.OnCommitted(Items(11, 12));
         Assert.Equal([11, 12], Read(stream, 10));
     }
 
@@ -32,8 +32,8 @@ public class RoomWindowTests
     public void A_node_with_many_rooms_keeps_fewer_items_of_each_once_readers_have_had_their_turn(int rooms, int kept)
     {
         var stream = new RoomWindow();
-        stream.Subscribed(0, 3);
-        stream.Committed(Items(1, 1_000));
+        stream.OnSubscribed(0, 3);
+        stream.OnCommitted(Items(1, 1_000));
 
         stream.Shrink(rooms);
         Assert.Equal(0, stream.Before);
@@ -47,8 +47,8 @@ public class RoomWindowTests
     public void A_push_with_a_gap_before_it_is_read_from_the_journal()
     {
         var stream = new RoomWindow();
-        stream.Subscribed(10, 3);
-        stream.Committed(Items(13, 14));
+        stream.OnSubscribed(10, 3);
+        stream.OnCommitted(Items(13, 14));
         Assert.True(stream.IsBehind);
         Assert.Empty(Read(stream, 10));
         stream.Append(Items(11, 12));
@@ -62,8 +62,8 @@ public class RoomWindowTests
     public void A_renewed_subscription_finds_what_was_pushed_to_nobody()
     {
         var stream = new RoomWindow();
-        stream.Subscribed(10, 3);
-        stream.Subscribed(12, 3);
+        stream.OnSubscribed(10, 3);
+        stream.OnSubscribed(12, 3);
         Assert.True(stream.IsBehind);
         stream.Append(Items(11, 12));
         Assert.Equal([11, 12], Read(stream, 10));
@@ -73,9 +73,9 @@ public class RoomWindowTests
     public void A_former_owner_that_speaks_late_changes_nothing()
     {
         var stream = new RoomWindow();
-        stream.Subscribed(10, 3);
-        stream.Subscribed(9, 2);
-        stream.Committed(Items(9, 10));
+        stream.OnSubscribed(10, 3);
+        stream.OnSubscribed(9, 2);
+        stream.OnCommitted(Items(9, 10));
         Assert.False(stream.IsBehind);
         Assert.Equal((10, 3), (stream.Last, stream.Members));
     }
@@ -89,8 +89,8 @@ public class RoomWindowTests
     public void A_cursor_at_or_beyond_the_end_reads_nothing(long after)
     {
         var stream = new RoomWindow();
-        stream.Subscribed(5, 0);
-        stream.Committed(Items(6, 10));
+        stream.OnSubscribed(5, 0);
+        stream.OnCommitted(Items(6, 10));
         Assert.Empty(Read(stream, after));
     }
 
@@ -119,18 +119,18 @@ public class RoomWindowTests
                             Append(journal, members, random);
                         sent.Add([.. journal[first..].Select(Copy)]);
                         if (random.Next(3) > 0)
-                            stream.Committed(sent[^1]);
+                            stream.OnCommitted(sent[^1]);
                         break;
                     case 3 when sent.Count > 0:
-                        stream.Committed(sent[random.Next(sent.Count)]);
+                        stream.OnCommitted(sent[random.Next(sent.Count)]);
                         break;
                     case 4:
                         heads.Add((journal.Count, members[^1]));
-                        stream.Subscribed(journal.Count, members[^1]);
+                        stream.OnSubscribed(journal.Count, members[^1]);
                         break;
                     case 5 when heads.Count > 0:
                         var (head, count) = heads[random.Next(heads.Count)];
-                        stream.Subscribed(head, count);
+                        stream.OnSubscribed(head, count);
                         break;
                     case 6 when stream.IsBehind:
                         Fill(random.Next(1, 8));
@@ -144,7 +144,7 @@ public class RoomWindowTests
                         break;
                 }
             }
-            stream.Subscribed(journal.Count, members[^1]);
+            stream.OnSubscribed(journal.Count, members[^1]);
             while (stream.IsBehind)
                 Fill(100);
             Assert.True(
@@ -214,8 +214,8 @@ public class RoomWindowTests
     public void A_deletion_removes_the_content_of_an_edit_whose_message_is_older_than_the_window()
     {
         var stream = new RoomWindow();
-        stream.Subscribed(head: 2_000, count: 3);
-        stream.Committed([
+        stream.OnSubscribed(head: 2_000, count: 3);
+        stream.OnCommitted([
             new RoomItem(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1),
             new RoomItem(2_002, new DeletedEvent("ada", 10), 2),
         ]);

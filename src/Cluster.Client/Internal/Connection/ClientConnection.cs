@@ -165,7 +165,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     }
 
     /// <summary>
-    /// Passes the token as a subprotocol, because a browser cannot set WebSocket headers. A browser cannot read the HTTP status of the upgrade either, so the server reports a rejected sign-in in a frame.
+    /// Passes the token as a subprotocol, because a browser cannot set WebSocket headers. A browser cannot read the
+    /// HTTP status of the upgrade either, so the server reports a rejected sign-in in a frame.
     /// </summary>
     private void PrepareInBrowser(string accessToken)
     {

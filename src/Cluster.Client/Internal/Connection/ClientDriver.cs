@@ -397,7 +397,9 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs every second, and aborts the connection if the session finds that the node has stopped replying.</summary>
+    /// <summary>
+    /// Runs every second, and aborts the connection if the session finds that the node has stopped replying.
+    /// </summary>
     private void Tick(ClientConnection connection)
     {
         lock (_gate)

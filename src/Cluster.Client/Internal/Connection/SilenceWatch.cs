@@ -13,7 +13,7 @@ internal sealed class SilenceWatch : IDisposable
     private readonly TimeSpan _limit;
     private readonly Action _ping;
     private readonly ITimer _timer;
-    private int _reads;
+    private int _readCountAtLastCheck;
     private int _silentChecks;
 
     public SilenceWatch(ClientConnection connection, ClusterClientOptions options, Action ping)
@@ -26,11 +26,12 @@ internal sealed class SilenceWatch : IDisposable
 
     public void Dispose() => _timer.Dispose();
 
-    // Silence is measured in checks, not in elapsed time. After a pause of this process, the elapsed time could exceed the limit although frames are waiting in the socket. Counting checks leaves time to read those frames.
+    // Silence is measured in checks, not in elapsed time. After a pause of this process, the elapsed time could exceed
+    // the limit although frames are waiting in the socket. Counting checks leaves time to read those frames.
     private void Check()
     {
         var reads = _connection.ReadCount;
-        if (Interlocked.Exchange(ref _reads, reads) != reads || !_connection.IsReading)
+        if (Interlocked.Exchange(ref _readCountAtLastCheck, reads) != reads || !_connection.IsReading)
         {
             Volatile.Write(ref _silentChecks, 0);
             return;

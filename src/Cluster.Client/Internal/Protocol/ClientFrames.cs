@@ -20,7 +20,9 @@ internal static class ClientFrames
     public const int HeaderBytesMax = 80;
 
     /// <summary>
-    /// Returns the <c>hello</c> frame, which opens a session, or resumes the one that <paramref name="token"/> identifies. It requests at most <paramref name="newestMax"/> missed items per room, or all if that is null. Conferences are exempt from the limit, because their state is built from all their items.
+    /// Returns the <c>hello</c> frame, which opens a session, or resumes the one that <paramref name="token"/>
+    /// identifies. It requests at most <paramref name="newestMax"/> missed items per room, or all if that is null.
+    /// Conferences are exempt from the limit, because their state is built from all their items.
     /// </summary>
     public static byte[] Hello(string? token, IEnumerable<RoomSubscription> rooms, int? newestMax, bool wantsReads) =>
         Write(json =>

@@ -36,7 +36,7 @@ internal static class RoomItemReader
         var members = 0;
         var edited = false;
         var deleted = false;
-        var isTakenBack = false;
+        var isRemoved = false;
         var act = "";
         var whom = "";
         List<string>? media = null;
@@ -81,7 +81,7 @@ internal static class RoomItemReader
             else if (json.TryMoveToValue("deleted"u8))
                 deleted = json.GetBoolean();
             else if (json.TryMoveToValue("off"u8))
-                isTakenBack = json.GetBoolean();
+                isRemoved = json.GetBoolean();
             else if (json.TryMoveToValue("reactions"u8))
                 reactions = ReadReactions(ref json);
             else if (json.TryMoveToValue("files"u8))
@@ -107,7 +107,7 @@ internal static class RoomItemReader
             Files = files!,
             Of = targetSeq,
             IsSuperseded = kind == RoomItemKind.Edited && text is null,
-            IsTakenBack = isTakenBack,
+            IsTakenBack = isRemoved,
             Type = type,
             Data = data,
             IsSystem = isSystem,

@@ -4,7 +4,8 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// Parses a frame from the server and holds its fields, which are named as in the protocol (docs/client-protocol.md).
-/// One instance is reused for all frames. A field has the same name and type in almost every kind of frame, so the fields are read in any order, without first looking for <c>op</c>, which names the kind. Unknown fields are skipped.
+/// One instance is reused for all frames. A field has the same name and type in almost every kind of frame, so the
+/// fields are read in any order, without first looking for <c>op</c>, which names the kind. Unknown fields are skipped.
 /// </summary>
 internal sealed class ServerFrame
 {
@@ -19,12 +20,12 @@ internal sealed class ServerFrame
     private List<RoomMember>? _memberList;
     private List<OwnRoom>? _rooms;
     private List<PersonStatus> _statuses = [];
-    private List<FoundMessage>? _found;
+    private List<FoundMessage>? _foundMessages;
     private ConferenceState? _state;
     private List<string>? _unknownUsers;
     private List<UserDescription>? _profiles;
-    private List<ListedRoom>? _listed;
-    private IReadOnlyList<string>? _blocked;
+    private List<ListedRoom>? _listedRooms;
+    private IReadOnlyList<string>? _blockedUsers;
     private string? _nextPageCursor;
     private bool _isPartial;
     private bool _isAdmin;
@@ -123,12 +124,15 @@ internal sealed class ServerFrame
         {
             CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
             CommandKind.History => new HistoryPage(TakeItems(), Head, Stale) { Begins = Begins },
-            CommandKind.Search or CommandKind.Pinned or CommandKind.Mentions => new SearchPage(_found ?? [], Before)
+            CommandKind.Search or CommandKind.Pinned or CommandKind.Mentions => new SearchPage(
+                _foundMessages ?? [],
+                Before
+            )
             {
                 IsPartial = _isPartial,
             },
-            CommandKind.Directory => new DirectoryPage(_listed ?? [], _nextPageCursor),
-            CommandKind.Blocked => _blocked ?? [],
+            CommandKind.Directory => new DirectoryPage(_listedRooms ?? [], _nextPageCursor),
+            CommandKind.Blocked => _blockedUsers ?? [],
             CommandKind.Members => _memberList ?? [],
             CommandKind.Attach or CommandKind.File => Url,
             CommandKind.Rooms => new OwnRoomsPage(_rooms ?? [], After ?? 0),
@@ -212,8 +216,8 @@ internal sealed class ServerFrame
         _readSeq = _unread = _mentions = 0;
         _unknownUsers = null;
         _profiles = null;
-        _listed = null;
-        _blocked = null;
+        _listedRooms = null;
+        _blockedUsers = null;
         _nextPageCursor = null;
         _isPartial = false;
         _isAdmin = false;
@@ -221,7 +225,7 @@ internal sealed class ServerFrame
         _online = null;
         _memberList = null;
         _rooms = null;
-        _found = null;
+        _foundMessages = null;
         _state = null;
         Id = Seq = TargetSeq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
         AfterMs = SpreadMs = -1;
@@ -263,7 +267,7 @@ internal sealed class ServerFrame
         else if (json.TryMoveToValue("before"u8))
             Before = json.GetInt64();
         else if (json.TryMoveToValue("found"u8))
-            _found = FrameListReader.ReadFound(ref json);
+            _foundMessages = FrameListReader.ReadFound(ref json);
         else if (json.TryMoveToValue("user"u8))
             User = StringPool.Get(ref json);
         else if (json.TryMoveToValue("stale"u8))
@@ -317,11 +321,11 @@ internal sealed class ServerFrame
         else if (json.TryMoveToValue("users"u8))
             Users = RoomItemReader.ReadStrings(ref json);
         else if (json.TryMoveToValue("listed"u8))
-            _listed = FrameListReader.ReadListedRooms(ref json);
+            _listedRooms = FrameListReader.ReadListedRooms(ref json);
         else if (json.TryMoveToValue("behind"u8))
             _nextPageCursor = json.GetString();
         else if (json.TryMoveToValue("blocked"u8))
-            _blocked = RoomItemReader.ReadStrings(ref json);
+            _blockedUsers = RoomItemReader.ReadStrings(ref json);
         else if (json.TryMoveToValue("title"u8))
             _title = json.GetString() ?? "";
         else if (json.TryMoveToValue("topic"u8))

@@ -15,7 +15,8 @@ namespace ActorCluster.Client;
 internal sealed class ClientSession
 {
     /// <summary>
-    /// A connection that breaks within this time counts as a failed attempt, so that clients back off from a failing node.
+    /// A connection that breaks within this time counts as a failed attempt, so that clients back off from a failing
+    /// node.
     /// </summary>
     private static readonly TimeSpan StableConnectionTime = TimeSpan.FromSeconds(1);
     private const int SpreadMaxMs = 60_000;
@@ -87,7 +88,9 @@ internal sealed class ClientSession
     /// <summary>The number of successful connections after the first.</summary>
     public int FailOvers { get; private set; }
 
-    /// <summary>The size of the largest frame that the server accepts. It is 64 KiB until a welcome states it.</summary>
+    /// <summary>
+    /// The size of the largest frame that the server accepts. It is 64 KiB until a welcome states it.
+    /// </summary>
     public int FrameBytesMax { get; private set; } = 1 << 16;
 
     /// <summary>The lifetime that the sign-in had left at the last welcome; null if it does not expire.</summary>
@@ -106,7 +109,8 @@ internal sealed class ClientSession
     /// <summary>Returns the host to try next, with the delay and the timeout for the attempt.</summary>
     public HostAttempt NextHost()
     {
-        // The random delay that keeps a lost node's clients from reconnecting all at once applies only to the first attempt after the loss.
+        // The random delay that keeps a lost node's clients from reconnecting all at once applies only to the first
+        // attempt after the loss.
         var spread = _wasLastConnectionWelcomed ? _reconnectSpread : TimeSpan.Zero;
         _wasLastConnectionWelcomed = false;
         return _hosts.Next(spread);
@@ -466,7 +470,8 @@ internal sealed class ClientSession
         }
         else if (_frame.Code == ErrorCodes.IdUsed)
         {
-            // Another client has resumed this session and has used the command's id, so this command did not take effect. Dropping the resume token gets a new client id, under which the command is resent.
+            // Another client has resumed this session and has used the command's id, so this command did not take
+            // effect. Dropping the resume token gets a new client id, under which the command is resent.
             command.WasSent = false;
             _resumeToken = null;
             Disconnect("Another client has resumed this client's session, so a new session is started.", effects);

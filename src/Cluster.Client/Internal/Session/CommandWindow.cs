@@ -2,10 +2,12 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// The send window of a session. It tracks commands from submission to reply, assigns their ids, keeps their order and
-/// retries them. A command waits in a queue without an id while the window is full or closed, and then stays in <c>_unanswered</c>, which is sorted by id.
+/// retries them. A command waits in a queue without an id while the window is full or closed, and then stays in
+/// <c>_unanswered</c>, which is sorted by id.
 /// </summary>
 /// <remarks>
-/// The window limits how many commands may be unanswered at once. An ordered command (<see cref="PendingCommand.IsOrdered"/>) must take effect after the earlier commands to the same room.
+/// The window limits how many commands may be unanswered at once. An ordered command
+/// (<see cref="PendingCommand.IsOrdered"/>) must take effect after the earlier commands to the same room.
 /// </remarks>
 internal sealed class CommandWindow(int unansweredMax)
 {
@@ -21,8 +23,8 @@ internal sealed class CommandWindow(int unansweredMax)
     private Queue<PendingCommand> _waiting = new();
     private bool _isOpen;
     private long _lastId;
-    private int _quietTicks;
-    private int _serverMax = int.MaxValue;
+    private int _silentTicks;
+    private int _serverUnansweredMax = int.MaxValue;
 
     public int UnansweredCount => _unanswered.Count;
 
@@ -38,9 +40,9 @@ internal sealed class CommandWindow(int unansweredMax)
     /// <param name="effects">Receives the frames to send.</param>
     public void Open(int serverMax, List<ClientEffect> effects)
     {
-        _serverMax = serverMax > 0 ? serverMax : int.MaxValue;
+        _serverUnansweredMax = serverMax > 0 ? serverMax : int.MaxValue;
         _isOpen = true;
-        _quietTicks = 0;
+        _silentTicks = 0;
         foreach (var command in _unanswered)
             SendNow(command, effects);
         Advance(effects);
@@ -72,7 +74,9 @@ internal sealed class CommandWindow(int unansweredMax)
     }
 
     /// <summary>
-    /// Restarts the command ids after the server has issued a new client id. The server can then no longer recognise a retry, so the room and entity commands that were already sent fail with an unknown outcome. All other commands are queued again and get new ids.
+    /// Restarts the command ids after the server has issued a new client id. The server can then no longer recognise a
+    /// retry, so the room and entity commands that were already sent fail with an unknown outcome. All other commands
+    /// are queued again and get new ids.
     /// </summary>
     public void ResetForNewClientId(List<ClientEffect> effects)
     {
@@ -128,7 +132,7 @@ internal sealed class CommandWindow(int unansweredMax)
     }
 
     /// <summary>Records that the node has sent a frame, and is therefore alive.</summary>
-    public void OnFrameReceived() => _quietTicks = 0;
+    public void OnFrameReceived() => _silentTicks = 0;
 
     /// <summary>Returns the unanswered command with this id, or null if there is none.</summary>
     public PendingCommand? FindUnanswered(long id)
@@ -203,17 +207,18 @@ internal sealed class CommandWindow(int unansweredMax)
 
     /// <summary>
     /// Counts one second in which commands are unanswered and the node is silent, and sends a ping after
-    /// <see cref="PingAfterTicks"/> such seconds. It counts calls, not elapsed time, so that a pause of this process does not make the node seem silent while its frames are waiting in the socket.
+    /// <see cref="PingAfterTicks"/> such seconds. It counts calls, not elapsed time, so that a pause of this process
+    /// does not make the node seem silent while its frames are waiting in the socket.
     /// </summary>
     /// <returns>False if the ping got no reply either, and the connection must be closed.</returns>
     public bool Tick(List<ClientEffect> effects)
     {
         if (_unanswered.Count == 0)
             return true;
-        _quietTicks++;
-        if (_quietTicks == PingAfterTicks)
+        _silentTicks++;
+        if (_silentTicks == PingAfterTicks)
             SendPing(effects);
-        return _quietTicks < 2 * PingAfterTicks;
+        return _silentTicks < 2 * PingAfterTicks;
     }
 
     /// <summary>Sends a ping, even if the window is full. The ping is not tracked as a command.</summary>
@@ -226,13 +231,14 @@ internal sealed class CommandWindow(int unansweredMax)
     public bool IsLeaving(string room) => _unanswered.Exists(c => c.Kind == CommandKind.Leave && c.Room == room);
 
     /// <summary>
-    /// Moves queued commands into the window until it is full, and sends them. An ordered command to a room that is backing off is sent later, when the backoff ends.
+    /// Moves queued commands into the window until it is full, and sends them. An ordered command to a room that is
+    /// backing off is sent later, when the backoff ends.
     /// </summary>
     public void Advance(List<ClientEffect> effects)
     {
         while (
             _isOpen
-            && _unanswered.Count < Math.Min(unansweredMax, _serverMax)
+            && _unanswered.Count < Math.Min(unansweredMax, _serverUnansweredMax)
             && (_priorityQueue.TryDequeue(out var command) || _waiting.TryDequeue(out command))
         )
         {

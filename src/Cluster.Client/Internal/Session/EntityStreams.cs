@@ -1,7 +1,9 @@
 namespace ActorCluster.Client;
 
 /// <summary>
-/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. Its task fails when the server ends the subscription or the client ends. The session only returns an effect for that, and the task is completed outside the session's lock.
+/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. Its task fails
+/// when the server ends the subscription or the client ends. The session only returns an effect for that, and the task
+/// is completed outside the session's lock.
 /// </summary>
 internal sealed class EntitySubscription(
     CommandFields address,
@@ -97,7 +99,8 @@ internal sealed class EntityStreams(CommandWindow commands)
     }
 
     /// <summary>
-    /// Delivers an event. If its sequence number was already delivered, the database has lost events, so the subscriber is first told to rewind.
+    /// Delivers an event. If its sequence number was already delivered, the database has lost events, so the subscriber
+    /// is first told to rewind.
     /// </summary>
     public void OnEvent(ServerFrame frame, List<ClientEffect> effects)
     {

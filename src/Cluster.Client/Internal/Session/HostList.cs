@@ -42,8 +42,12 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     {
         var isNewRound = _attempts > 0 && _attempts % _hosts.Count == 0;
         var halfPause = isNewRound ? Doubled(FirstPause, Rounds - 1, LongestPause) / 2 : TimeSpan.Zero;
-        var silentRounds = Math.Max(0, _attempts - _answeredAttempts) / _hosts.Count;
-        var limit = Doubled(connectTimeout, silentRounds, connectTimeout > MaxTimeout ? connectTimeout : MaxTimeout);
+        var unansweredRounds = Math.Max(0, _attempts - _answeredAttempts) / _hosts.Count;
+        var limit = Doubled(
+            connectTimeout,
+            unansweredRounds,
+            connectTimeout > MaxTimeout ? connectTimeout : MaxTimeout
+        );
         Current = _hosts[_next];
         _attempts++;
         _next = (_next + 1) % _hosts.Count;
@@ -51,7 +55,8 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     }
 
     /// <summary>
-    /// Makes the next attempt use the same host, without counting the last attempt. The session calls it when the host has rejected only the resume token, which the next attempt omits.
+    /// Makes the next attempt use the same host, without counting the last attempt. The session calls it when the host
+    /// has rejected only the resume token, which the next attempt omits.
     /// </summary>
     public void RetrySameHost()
     {

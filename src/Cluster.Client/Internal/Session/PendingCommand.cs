@@ -55,7 +55,8 @@ internal enum CommandKind
     Unfollow,
 
     /// <summary>
-    /// A history request that fills a gap in a room's stream. It needs no retry on a new connection, because the <c>hello</c> frame requests all items after the last delivered one.
+    /// A history request that fills a gap in a room's stream. It needs no retry on a new connection, because the
+    /// <c>hello</c> frame requests all items after the last delivered one.
     /// </summary>
     Fill,
 }

@@ -2,7 +2,8 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// A session's subscriptions to rooms. It fills gaps in their streams with history requests. Those requests are dropped
-/// with their connection, because the <c>hello</c> frame of the next connection requests all items after each room's cursor, which is the last delivered sequence number.
+/// with their connection, because the <c>hello</c> frame of the next connection requests all items after each room's
+/// cursor, which is the last delivered sequence number.
 /// </summary>
 internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 {
@@ -19,7 +20,9 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     }
 
     /// <summary>
-    /// Drops the inactive subscriptions after the server has issued a new client id, because their joins will get no reply. A room whose leave got no reply stays subscribed. If that leave did take effect, the server ends the room's stream.
+    /// Drops the inactive subscriptions after the server has issued a new client id, because their joins will get no
+    /// reply. A room whose leave got no reply stays subscribed. If that leave did take effect, the server ends the
+    /// room's stream.
     /// </summary>
     public void ResetForNewClientId()
     {
@@ -48,7 +51,8 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 
     public void OnLeft(string name)
     {
-        // If the user has already sent another join, it may have taken effect before a fail-over, and the items after it may have been delivered. Keep the cursor in that case, so that those items are not delivered twice.
+        // If the user has already sent another join, it may have taken effect before a fail-over, and the items after
+        // it may have been delivered. Keep the cursor in that case, so that those items are not delivered twice.
         if (!commands.IsOpening(name))
             _rooms.Remove(name);
         else if (_rooms.TryGetValue(name, out var room))
@@ -71,7 +75,8 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
             if (!commands.IsOpening(name))
                 return; // These are late items of a room that the user has left.
 
-            // These items have overtaken the reply to the join. The inactive subscription records only their highest sequence number, and they are fetched again after the reply.
+            // These items have overtaken the reply to the join. The inactive subscription records only their highest
+            // sequence number, and they are fetched again after the reply.
             room = GetOrAdd(name);
         }
         Deliver(room, room.Accept(items), effects);

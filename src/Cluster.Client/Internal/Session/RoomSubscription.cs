@@ -20,7 +20,9 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     public long Cursor { get; private set; }
 
     /// <summary>
-    /// The time of the item at the cursor in Unix milliseconds; 0 if it is unknown. The client sends it when it reconnects. The server can then detect that its database has lost that item, even if the sequence number has been reused.
+    /// The time of the item at the cursor in Unix milliseconds; 0 if it is unknown. The client sends it when it
+    /// reconnects. The server can then detect that its database has lost that item, even if the sequence number has
+    /// been reused.
     /// </summary>
     public long CursorAt => _lastKnownItemTime.Seq == Cursor ? _lastKnownItemTime.AtUnixMs : 0;
 

@@ -153,7 +153,7 @@ internal sealed class BackupFiles(string folder)
         {
             await work().ConfigureAwait(false);
         }
-        catch (HostException cause)
+        catch (CallFailedException cause)
         {
             throw new BackupException(cause.Message);
         }

@@ -45,7 +45,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
-    /// <exception cref="HostException">The database or a file store failed.</exception>
+    /// <exception cref="CallFailedException">The database or a file store failed.</exception>
     /// <exception cref="BackupException">A backup's database cannot be read.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
@@ -182,7 +182,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
                 if (await spares.TryPutBackAsync(copy, target, cancel).ConfigureAwait(false))
                     await MarkRecoveredAsync(file).ConfigureAwait(false);
             }
-            catch (HostException cause) when (cause.FileStore is not null)
+            catch (CallFailedException cause) when (cause.FileStore is not null)
             {
                 // Even a restore continues here. The store may only lack its marker, which a node writes, and no node
                 // can start until the restore has finished.
@@ -199,13 +199,13 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
             await MarkRecoveredAsync(file).ConfigureAwait(false);
         }
-        catch (HostException cause) when (cause.FileStore is not null && !IsRestore)
+        catch (CallFailedException cause) when (cause.FileStore is not null && !IsRestore)
         {
             SkipUnwritten(file, cause);
         }
     }
 
-    private void SkipUnwritten(StoredFile file, HostException cause)
+    private void SkipUnwritten(StoredFile file, CallFailedException cause)
     {
         _lost.Remove(file.Id);
         progress.Skip($"The file {file.Id} has a sound copy, but that was not put back. {cause.Message}");

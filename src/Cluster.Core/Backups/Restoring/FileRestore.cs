@@ -5,7 +5,7 @@ namespace ActorCluster.Backups;
 
 /// <summary>
 /// Performs the part of a restore that concerns the files outside the database. Calls throw
-/// <see cref="HostException"/>.
+/// <see cref="CallFailedException"/>.
 /// </summary>
 /// <param name="backup">The backup. Each of its files is verified when it is needed.</param>
 /// <param name="contents">The file contents of the restored database.</param>
@@ -144,7 +144,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             )
                 throw InUseError(store);
         }
-        catch (HostException cause)
+        catch (CallFailedException cause)
         {
             UnneededStoreError = cause.Message;
         }

@@ -27,7 +27,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     /// <summary>
     /// Whether the tables have been restored. A failure then leaves a database that waits for a second run.
     /// </summary>
-    public bool HasBegun { get; private set; }
+    public bool AreTablesRestored { get; private set; }
 
     /// <summary>Restores the tables, unless an earlier run has done so, and then the files.</summary>
     /// <returns>
@@ -60,7 +60,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
         await backup.VerifyDatabaseAsync(cancel).ConfigureAwait(false);
         Progress.Begin("restoring the database");
         var leftOut = hasTables ? [] : await method.RestoreAsync(backup, store, schema, cancel).ConfigureAwait(false);
-        HasBegun = true;
+        AreTablesRestored = true;
         if (Files is not null)
             await BackupFiles.GuardAsync(() => Files.RunAsync(Progress, cancel)).ConfigureAwait(false);
         cancel.ThrowIfCancellationRequested();

@@ -8,10 +8,14 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Commands;
 
 /// <summary>Checks clients' requests against the application's authorization policy. Thread-safe.</summary>
-/// <remarks>If the policy throws or times out, each method throws a retryable <see cref="HostException"/>.</remarks>
+/// <remarks>
+/// If the policy throws or times out, each method throws a retryable <see cref="CallFailedException"/>.
+/// </remarks>
 /// <param name="calls">Runs each call of the policy in its own service scope and with a time limit.</param>
 /// <param name="policyOf">Resolves the policy from a service scope.</param>
-/// <param name="cursors">Makes the cursors of room lists unreadable, because a cursor may name a room that the policy hides from the caller.</param>
+/// <param name="cursors">
+/// Makes the cursors of room lists unreadable, because a cursor may name a room that the policy hides from the caller.
+/// </param>
 /// <param name="log">Receives the policy's failures.</param>
 internal sealed class Authorizer(
     ApplicationCalls calls,
@@ -20,8 +24,8 @@ internal sealed class Authorizer(
     ILogger log
 )
 {
-/// <summary>When a list of rooms is checked, this many share one service scope and one time limit.</summary>
-private const int RoomsPerCall = 16;
+    /// <summary>When a list of rooms is checked, this many share one service scope and one time limit.</summary>
+    private const int RoomsPerCall = 16;
     private const int ConcurrentCallsMax = 8;
 
     private static readonly RoomEffects[] s_effects =
@@ -138,7 +142,7 @@ private const int RoomsPerCall = 16;
         {
             if (calls.IsTimeToReport())
                 log.PolicyFailed(cause);
-            throw new HostException(HostFailure.Unavailable, "Your permissions could not be checked; ask again.");
+            throw new CallFailedException(CallFailure.Unavailable, "Your permissions could not be checked; ask again.");
         }
     }
 }

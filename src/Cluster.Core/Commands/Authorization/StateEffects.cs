@@ -17,11 +17,14 @@ internal sealed class StateEffects(IChatHost host)
 {
     private const int ConversationsMax = 10_000;
 
-/// <summary>The set of direct conversations that are known to exist. Without this cache, each message would need an extra call to its room. The values have no meaning.</summary>
+    /// <summary>
+    /// The set of direct conversations that are known to exist. Without this cache, each message would need an extra
+    /// call to its room. The values have no meaning.
+    /// </summary>
     private readonly ConcurrentDictionary<string, bool> _existingConversations = new(StringComparer.Ordinal);
 
     /// <summary>Returns the effects that the policy must allow for a request.</summary>
-    /// <exception cref="HostException">The room or the database did not reply.</exception>
+    /// <exception cref="CallFailedException">The room or the database did not reply.</exception>
     public async ValueTask<RoomEffects> GetEffectsAsync(Caller caller, Request request)
     {
         if (request is not RoomRequest { Room: { } room, Command: var command })
@@ -57,7 +60,7 @@ internal sealed class StateEffects(IChatHost host)
     private async Task<bool> IsOwnMessageAsync(string room, DeleteCommand delete)
     {
         var items = await host.Store.ReadAsync(room, Math.Max(0, delete.MessageSeq - 1), limit: 1).ConfigureAwait(false)
-            ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
+            ?? throw new CallFailedException(CallFailure.StoreUnavailable, "The database is unavailable.");
         return items is [{ Event: SaidEvent message } item]
             && item.Seq == delete.MessageSeq
             && message.User == delete.User;

@@ -59,7 +59,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         var lacksTarget = whom is null;
         if (Enum.IsDefined(act) && ManageCommand.ConcernsTheRoom(act) != lacksTarget)
             throw new ArgumentException(
-$"{act} {(whom is null ? "concerns a user; name one" : "concerns the room; pass null as whom")}.",
+                $"{act} {(whom is null ? "concerns a user; name one" : "concerns the room; pass null as whom")}.",
                 nameof(whom)
             );
         var command = new ManageCommand(

@@ -51,13 +51,18 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
             node.System!.ActorSelection($"{member.Address}/user/{ProfileNotifier.Name}").Tell(user, ActorRefs.NoSender);
     }
 
-/// <summary>Returns the name of the actor that closes connections. If the node runs in the application's own Akka cluster, the name has a prefix, because the application may have an actor named "sessions".</summary>
+    /// <summary>
+    /// Returns the name of the actor that closes connections. If the node runs in the application's own Akka cluster,
+    /// the name has a prefix, because the application may have an actor named "sessions".
+    /// </summary>
     private static string DisconnectActorName(NodeState node) =>
         node.OwnsCluster ? "sessions" : "actorcluster-sessions";
 
     /// <summary>Returns the name of the actor that rechecks subscriptions.</summary>
     /// <remarks>
-/// Rechecks have their own actor because release 0.2.1 does not support them. Its disconnect actor treats any string as a request to disconnect, and would confirm it. A request to an actor that it lacks stays unconfirmed instead.
+    /// Rechecks have their own actor because release 0.2.1 does not support them. Its disconnect actor treats any
+    /// string as a request to disconnect, and would confirm it. A request to an actor that it lacks stays unconfirmed
+    /// instead.
     /// </remarks>
     private static string RecheckActorName(NodeState node) => $"{DisconnectActorName(node)}-recheck";
 
@@ -88,7 +93,8 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
         CancellationToken cancel
     )
     {
-// The request or its reply may be lost, so it is repeated. Replies to earlier attempts still count, because a slow policy may only have delayed them.
+        // The request or its reply may be lost, so it is repeated. Replies to earlier attempts still count, because a
+        // slow policy may only have delayed them.
         List<Task<int>> asks = [];
         for (
             var startedAt = Stopwatch.GetTimestamp();

@@ -7,8 +7,8 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary>
-/// Uploads and downloads files for code in this process. Thread-safe. Calls throw <see cref="HostException"/> if the
-/// database or the file store fails.
+/// Uploads and downloads files for code in this process. Thread-safe. Calls throw <see cref="CallFailedException"/> if
+/// the database or the file store fails.
 /// </summary>
 internal sealed class FileCalls(IRoomFiles files)
 {
@@ -21,9 +21,9 @@ internal sealed class FileCalls(IRoomFiles files)
         try
         {
             var file = await upload.StoreAsync(files, content, cancel).ConfigureAwait(false)
-                ?? throw new HostException(
-                    HostFailure.Busy,
-$"{upload.User} has uploaded too many files that are not attached to a message; "
+                ?? throw new CallFailedException(
+                    CallFailure.Busy,
+                    $"{upload.User} has uploaded too many files that are not attached to a message; "
                         + "they are removed after a day."
                 );
             return MessageFile.Of(file);
@@ -69,7 +69,7 @@ $"{upload.User} has uploaded too many files that are not attached to a message; 
             // The file may have been deleted during the download.
             if (await FindAsync(room, id).ConfigureAwait(false) is null)
                 return null;
-            throw new HostException(HostFailure.StoreUnavailable, cause.Message);
+            throw new CallFailedException(CallFailure.StoreUnavailable, cause.Message);
         }
     }
 

@@ -90,7 +90,8 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
             if (reusesId)
                 _ids.Release(request.Id);
 
-// Reset ReadsFrom and Remark. They are internal, and must not make replies unequal in the application's code.
+            // Reset ReadsFrom and Remark. They are internal, and must not make replies unequal in the application's
+            // code.
             return reply is { ReadsFrom: 0, Remark: ReplyRemark.None }
                 ? reply
                 : reply with
@@ -99,7 +100,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
                     Remark = ReplyRemark.None,
                 };
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             throw RoomCalls.ToPublicException(failure, isQuery: false);
         }

@@ -90,7 +90,7 @@ public sealed class FilterResult
         return new() { Text = text, Data = data?.Clone() };
     }
 
-/// <summary>Rejects the message. The sender gets the first 1,000 Unicode code points of the reason.</summary>
+    /// <summary>Rejects the message. The sender gets the first 1,000 Unicode code points of the reason.</summary>
     public static FilterResult Reject(string reason)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(reason);

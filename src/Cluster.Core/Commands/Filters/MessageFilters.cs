@@ -36,7 +36,8 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         Task<Result<RoomReply>> reply;
         using (var turn = _order.Enter((context.Caller.User, request.Room!)))
         {
-// Filtering an edit reads the message that is edited. That message may still be in this queue, so wait for the earlier commands first.
+            // Filtering an edit reads the message that is edited. That message may still be in this queue, so wait for
+            // the earlier commands first.
             if (request.Command is EditCommand)
                 await turn.Ready.ConfigureAwait(false);
             var (command, rejection) = await FilterAsync(request.Room!, request.Command, context).ConfigureAwait(false);
@@ -70,7 +71,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         }
         catch (ApplicationBusyException)
         {
-            return new Rejection(nameof(HostFailure.Busy), "Too many messages are being checked; ask again.")
+            return new Rejection(nameof(CallFailure.Busy), "Too many messages are being checked; ask again.")
             {
                 RetryAfterMs = 1_000,
             };
@@ -125,7 +126,10 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             : Rejections.Of(RoomRefusal.NoSuchMessage, room);
     }
 
-/// <summary>Applies a rewrite. The command keeps the fingerprint (content hash) of its original text, so that the room recognizes a retry even if the filters rewrite it differently.</summary>
+    /// <summary>
+    /// Applies a rewrite. The command keeps the fingerprint (content hash) of its original text, so that the room
+    /// recognizes a retry even if the filters rewrite it differently.
+    /// </summary>
     private static RoomCommand Rewrite(RoomCommand command, OutgoingMessage message) =>
         command is SayCommand say
             ? say with
@@ -158,7 +162,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         return Result.Of(message);
     }
 
-    /// <exception cref="HostException">The database is unavailable.</exception>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
     private async Task<ValueList<MessageFile>> ReadAttachmentsAsync(string room, SayCommand say)
     {
         var files = await services

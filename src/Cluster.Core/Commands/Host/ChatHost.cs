@@ -74,11 +74,11 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public EntityHost Entities { get; }
 
-/// <summary>The shard region of the chat rooms.</summary>
-public EntityRegion Rooms { get; }
+    /// <summary>The shard region of the chat rooms.</summary>
+    public EntityRegion Rooms { get; }
 
-/// <summary>The shard region of the conferences.</summary>
-public EntityRegion Conferences { get; }
+    /// <summary>The shard region of the conferences.</summary>
+    public EntityRegion Conferences { get; }
 
     public PresenceHost Presence { get; }
 

@@ -96,8 +96,11 @@ internal sealed class ChatHostFeature(
 
     public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
 
-/// <summary>Starts the actors of the rooms that have unfinished streamed messages (drafts).</summary>
-/// <remarks>A running room marks a message as interrupted when its writer is gone. If the room's node has crashed together with the writer's, nothing else may start the room again, and the message would stay open.</remarks>
+    /// <summary>Starts the actors of the rooms that have unfinished streamed messages (drafts).</summary>
+    /// <remarks>
+    /// A running room marks a message as interrupted when its writer is gone. If the room's node has crashed together
+    /// with the writer's, nothing else may start the room again, and the message would stay open.
+    /// </remarks>
     private async Task<NextStep> WakeRoomsWithDraftsAsync()
     {
         foreach (var room in await Host.Owners.Journal.Drafts.RoomsAsync().ConfigureAwait(false))

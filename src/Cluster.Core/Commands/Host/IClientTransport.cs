@@ -1,6 +1,8 @@
 namespace ActorCluster.Commands;
 
-/// <summary>The interface through which the node controls a transport that has client connections, such as the gateway.</summary>
+/// <summary>
+/// The interface through which the node controls a transport that has client connections, such as the gateway.
+/// </summary>
 internal interface IClientTransport
 {
     /// <summary>

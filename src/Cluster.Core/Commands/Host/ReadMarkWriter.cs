@@ -4,7 +4,8 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary>
-/// Stores this node's read positions in batches. A read position (<i>mark</i>) says up to which event a user has read a room. Pending positions share one statement, with one row for each user and room.
+/// Stores this node's read positions in batches. A read position (<i>mark</i>) says up to which event a user has read a
+/// room. Pending positions share one statement, with one row for each user and room.
 /// </summary>
 /// <remarks>
 /// Thread-safe. A position is acknowledged only after its commit, so a client resends what a crash has lost. On a busy
@@ -17,7 +18,10 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadPositionUpdate>, Tas
 {
     public const int MarksPerCommit = 1_000;
 
-/// <summary>This many pending updates for one user and room are a <i>backlog</i>, which flushes the batch early. A client may have only 128 commands without a reply, and each pending update is one of them.</summary>
+    /// <summary>
+    /// This many pending updates for one user and room are a <i>backlog</i>, which flushes the batch early. A client
+    /// may have only 128 commands without a reply, and each pending update is one of them.
+    /// </summary>
     public const int BacklogSize = 32;
 
     /// <summary>The number of commits in quick succession after which batches are delayed.</summary>
@@ -29,8 +33,8 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadPositionUpdate>, Tas
     /// </summary>
     public const int BacklogFlushBurst = 10;
 
-/// <summary>The interval between commits on a busy node, once <see cref="CommitBurst"/> is used up.</summary>
-public static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(200);
+    /// <summary>The interval between commits on a busy node, once <see cref="CommitBurst"/> is used up.</summary>
+    public static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The maximum size of the pending batch, which is reached only while the database hangs.</summary>
     private const int WaitingMax = 100_000;
@@ -63,8 +67,8 @@ public static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(200);
                 out var exists
             );
             entry = (exists && entry.Mark.Seq >= mark.Seq ? entry.Mark : mark, entry.Count + 1);
-// Only a position from a WebSocket has an origin, and may be delayed.
-if (mark.Origin is null)
+            // Only a position from a WebSocket has an origin, and may be delayed.
+            if (mark.Origin is null)
                 batch.IsUrgent.TrySetResult();
             else if (entry.Count >= BacklogSize)
                 FlushForBacklog(batch);

@@ -7,14 +7,17 @@ namespace ActorCluster.Commands;
 /// Reads users' room lists for clients. It runs one read at a time for each user, and throttles a user who reads often.
 /// </summary>
 /// <remarks>
-/// Thread-safe. Equal requests of a user's connections share one read, but only if that read has not begun, so no result is older than its request. The queue is bounded, because each connection has at most two pending requests: one for a page of the list, and one for a single room.
+/// Thread-safe. Equal requests of a user's connections share one read, but only if that read has not begun, so no
+/// result is older than its request. The queue is bounded, because each connection has at most two pending requests:
+/// one for a page of the list, and one for a single room.
 /// </remarks>
 /// <param name="read">Reads a part of a user's list. It returns null if the database is unavailable.</param>
 /// <param name="time">The clock for the pauses between reads.</param>
 internal sealed class RoomListReader(Func<string, ListPart, Task<IReadOnlyList<OwnRoom>?>> read, TimeProvider time)
 {
-// Each read is charged to the user's Throttle as a duration. Reads are delayed while the user's debt exceeds s_credit.
-private static readonly TimeSpan s_costPerRead = TimeSpan.FromMilliseconds(50);
+    // Each read is charged to the user's Throttle as a duration. Reads are delayed while the user's debt exceeds
+    // s_credit.
+    private static readonly TimeSpan s_costPerRead = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan s_costPerEntry = TimeSpan.FromMilliseconds(2);
     private static readonly TimeSpan s_credit = TimeSpan.FromSeconds(10);
 

@@ -54,7 +54,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
             .ReadAsync(user, part);
 
     public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
-        HostException.OfStoreAsync(async () =>
+        CallFailedException.OfStoreAsync(async () =>
         {
             var readable = await journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
             return await journal.Mentions.ListAsync(user, readable, before, limit).ConfigureAwait(false);
@@ -79,12 +79,16 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         if (command is LeaveCommand)
             return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
 
-// A join shows the conversation again if the user hid it before the sequence number "before". A join by an existing member undoes any hiding. A join that stored an event may be a retry, so it must not undo a leave that came after that event. A leave before that event exists only if the id belonged to a user who was erased, and there is none if the join is the first event.
+        // A join shows the conversation again if the user hid it before the sequence number "before". A join by an
+        // existing member undoes any hiding. A join that stored an event may be a retry, so it must not undo a leave
+        // that came after that event. A leave before that event exists only if the id belonged to a user who was
+        // erased, and there is none if the join is the first event.
         var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
         if (before == 1)
             return true;
 
-// Browser clients join every room that they list, and few of those are hidden. So read first, which saves most joins a write.
+        // Browser clients join every room that they list, and few of those are hidden. So read first, which saves most
+        // joins a write.
         var hiders = await ReadAsync(() => journal.Conversations.UsersWhoHidAsync(room, before)).ConfigureAwait(false);
         if (hiders is null)
             return false;
@@ -119,7 +123,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
             return false;
         try
         {
-            var work = new StatementWork(statement, CancellationToken.None) { Weight = rows };
+            var work = new StatementWork(statement, CancellationToken.None) { ExpectedRows = rows };
             await JournalStore.Of(system).WriteAsync(work).ConfigureAwait(false);
             return true;
         }
@@ -139,16 +143,16 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         catch (Exception cause) when (IsDatabaseFailure(cause))
         {
             if (node.NotStarted is { } advice)
-                throw new HostException(HostFailure.NotStarted, advice);
+                throw new CallFailedException(CallFailure.NotStarted, advice);
             ThrowIfPermanent(cause);
             return null;
         }
     }
 
-    /// <exception cref="HostException">The failure is permanent, so a retry would not help.</exception>
+    /// <exception cref="CallFailedException">The failure is permanent, so a retry would not help.</exception>
     private static void ThrowIfPermanent(Exception cause)
     {
-        if (HostException.OfStore(cause) is { IsRetryable: false } permanent)
+        if (CallFailedException.OfStore(cause) is { IsRetryable: false } permanent)
             throw permanent;
     }
 

@@ -38,7 +38,7 @@ internal sealed class MessageRates(int perMinute)
             );
     }
 
-/// <summary>Puts back the token of a message that was not sent after all.</summary>
+    /// <summary>Puts back the token of a message that was not sent after all.</summary>
     public void Refund(string name)
     {
         lock (_buckets)

@@ -43,10 +43,10 @@ internal sealed class RateLimits(int perUser, int perRoom, TimeProvider time)
         var now = time.GetElapsedTime(0);
         var userWaitMs = _userRates.Take(user, now);
         if (userWaitMs > 0)
-return Busy(
-userWaitMs,
-$"You have sent {perUser} messages and changes within a minute; try again shortly."
-);
+            return Busy(
+                userWaitMs,
+                $"You have sent {perUser} messages and changes within a minute; try again shortly."
+            );
         if (cost == RateCost.IfStored)
             _userRates.Refund(user);
         if (cost != RateCost.Message || room is null)
@@ -57,10 +57,10 @@ $"You have sent {perUser} messages and changes within a minute; try again shortl
         _userRates.Refund(user);
         return Busy(
             roomWaitMs,
-$"{RoomKey.Describe(room, asBeginning: true)} takes {perRoom} messages a minute; try again shortly."
+            $"{RoomKey.Describe(room, capitalize: true)} takes {perRoom} messages a minute; try again shortly."
         );
     }
 
     private static Rejection Busy(int afterMs, string message) =>
-        new(nameof(HostFailure.Busy), message) { RetryAfterMs = afterMs };
+        new(nameof(CallFailure.Busy), message) { RetryAfterMs = afterMs };
 }

@@ -4,12 +4,15 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary>
-/// Returns which events of a room the caller may read right now. Requests that return a room's history or search it make this check first.
+/// Returns which events of a room the caller may read right now. Requests that return a room's history or search it
+/// make this check first.
 /// </summary>
 internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
 {
     /// <summary>
-/// Whether former participants may read a conference that has ended. Never set it for a subscription. If the conference were scheduled again, the subscription would deliver the new meeting's events to a user who is not in it.
+    /// Whether former participants may read a conference that has ended. Never set it for a subscription. If the
+    /// conference were scheduled again, the subscription would deliver the new meeting's events to a user who is not in
+    /// it.
     /// </summary>
     public bool AlsoAfterTheEnd { get; init; }
 

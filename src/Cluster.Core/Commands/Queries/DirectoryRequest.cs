@@ -20,7 +20,7 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
                 $"directory needs a text of {SearchText.CharactersMax} characters at most."
             );
         if (After.Length > 0 && !ChatNames.IsLine(After))
-return Rejection.Invalid("behind", "directory: the cursor in 'behind' is not the name of a room.");
+            return Rejection.Invalid("behind", "directory: the cursor in 'behind' is not the name of a room.");
         return Rejections.UnlessLimit(Limit, 100, "directory");
     }
 

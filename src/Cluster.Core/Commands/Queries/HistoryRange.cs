@@ -8,7 +8,10 @@ namespace ActorCluster.Commands;
 /// <param name="Head">The sequence number of the room's newest event.</param>
 internal sealed record HistorySlice(IReadOnlyList<RoomItem> Items, long Next, long Head)
 {
-/// <summary>Marks where the readable history begins. If the requested range starts with events that have expired or that the user may not read, this is the sequence number of the first item; otherwise it is 0.</summary>
+    /// <summary>
+    /// Marks where the readable history begins. If the requested range starts with events that have expired or that the
+    /// user may not read, this is the sequence number of the first item; otherwise it is 0.
+    /// </summary>
     public long Begins { get; init; }
 }
 

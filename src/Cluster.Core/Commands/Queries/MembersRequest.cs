@@ -8,8 +8,8 @@ namespace ActorCluster.Commands;
 /// <param name="Limit">The size of the page.</param>
 internal sealed record MembersRequest(string Room, string After, long Limit) : Request<IReadOnlyList<RoomMember>>(Room)
 {
-/// <summary>The maximum page size for a client. The application's own calls may request twice as many.</summary>
-public const int ListMax = 500;
+    /// <summary>The maximum page size for a client. The application's own calls may request twice as many.</summary>
+    public const int ListMax = 500;
 
     /// <summary>Whether to list the invited users instead. Members may see them, because members may invite.</summary>
     public bool Invited { get; init; }

@@ -9,7 +9,10 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
 {
     private const int UsersMax = 500;
 
-/// <summary>The number of names that the client sent, but that the user directory did not know. They were dropped from the list, but count towards its size limit.</summary>
+    /// <summary>
+    /// The number of names that the client sent, but that the user directory did not know. They were dropped from the
+    /// list, but count towards its size limit.
+    /// </summary>
     public int UnknownCount { get; init; }
 
     public override Rejection? Validate(Caller caller) =>

@@ -14,11 +14,13 @@ internal sealed class RoomPager(RequestContext context, Func<string, int, Task<I
 {
     private const int RoomsPerRead = 250;
 
-/// <summary>The most rooms that are examined for one page. The page is then returned even if it is not full.</summary>
-private const int RoomsScannedMax = 5_000;
+    /// <summary>
+    /// The most rooms that are examined for one page. The page is then returned even if it is not full.
+    /// </summary>
+    private const int RoomsScannedMax = 5_000;
 
-/// <summary>The policy is asked about this many rooms at a time, or about a page's worth if that is more.</summary>
-private const int PolicyChunkMin = 16;
+    /// <summary>The policy is asked about this many rooms at a time, or about a page's worth if that is more.</summary>
+    private const int PolicyChunkMin = 16;
 
     /// <summary>The effects that the policy must allow in a room for it to be listed.</summary>
     public required RoomEffects Effects { get; init; }

@@ -21,7 +21,7 @@ internal static class Invitations
         };
 
     /// <summary>Returns the command to send, or a rejection.</summary>
-    /// <exception cref="HostException">The room did not reply.</exception>
+    /// <exception cref="CallFailedException">The room did not reply.</exception>
     public static async Task<Result<RoomCommand>> CheckAsync(
         string room,
         RoomCommand command,
@@ -42,9 +42,10 @@ internal static class Invitations
         if (command is not ManageCommand invite)
             return Result.Of(command);
 
-// The invitee may already have an invitation to this room that is hidden, because it came from a user whom they have blocked. The room would then ignore this invitation as a duplicate, so mark it as a renewal.
+        // The invitee may already have an invitation to this room that is hidden, because it came from a user whom they
+        // have blocked. The room would then ignore this invitation as a duplicate, so mark it as a renewal.
         return await host.Store.BlockedInvitationAsync(invitee, room).ConfigureAwait(false) is { } hidden
-            ? Result.Of<RoomCommand>(invite with { Renews = hidden.Count > 0 })
+            ? Result.Of<RoomCommand>(invite with { ReplacesInvitation = hidden.Count > 0 })
             : Rejections.DatabaseUnavailable();
     }
 }

@@ -28,7 +28,7 @@ internal abstract record Request<TResult>(string? Room) : Request(Room)
     /// <summary>
     /// Executes the request. <see cref="CommandDispatcher"/> calls it once the request has passed its checks.
     /// </summary>
-    /// <exception cref="HostException">The cluster did not reply.</exception>
+    /// <exception cref="CallFailedException">The cluster did not reply.</exception>
     public abstract Task<Result<TResult>> HandleAsync(RequestContext context);
 }
 
@@ -39,7 +39,7 @@ internal abstract record Request<TResult>(string? Room) : Request(Room)
 /// <param name="Users">The application's user directory; null if it has none.</param>
 internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IMediaCalls? Media, UserLookup? Users)
 {
-/// <summary>Checks the application's policy; null if the application has none, or is itself the caller.</summary>
+    /// <summary>Checks the application's policy; null if the application has none, or is itself the caller.</summary>
     public Authorizer? Authorizer { get; init; }
 
     /// <inheritdoc cref="CommandDispatcher.ListsRooms" />
@@ -54,7 +54,7 @@ internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IM
     /// <summary>
     /// Returns the rooms in which the policy allows the caller these effects, for a handler that spans several rooms.
     /// </summary>
-    /// <exception cref="HostException">The policy has failed.</exception>
+    /// <exception cref="CallFailedException">The policy has failed.</exception>
     public async Task<IReadOnlySet<string>> AllowedRoomsAsync(RoomEffects effects, IEnumerable<string> rooms) =>
         Authorizer is null
             ? rooms.ToHashSet()

@@ -21,7 +21,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     /// <summary>The rejection code for a command that some cluster member does not support yet.</summary>
     public const string NotSupported = "NotSupported";
 
-/// <summary>The longest text, in UTF-16 code units, that the application's calls send to a room. No room accepts a longer text, and it might not fit into a frame between nodes, so it is rejected here.</summary>
+    /// <summary>
+    /// The longest text, in UTF-16 code units, that the application's calls send to a room. No room accepts a longer
+    /// text, and it might not fit into a frame between nodes, so it is rejected here.
+    /// </summary>
     private const int CharactersSentMax = Draft.CharactersMax;
 
     /// <inheritdoc cref="JoinCommand.Device" />
@@ -55,7 +58,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             _ => Effects.HasFlag(RoomEffects.Speak) ? RateCost.Message : RateCost.Change,
         };
 
-/// <summary>Returns whether a command with this reply has changed the caller's own room list. If the reply is null because the outcome is unknown, a command that could change the list counts as having done so.</summary>
+    /// <summary>
+    /// Returns whether a command with this reply has changed the caller's own room list. If the reply is null because
+    /// the outcome is unknown, a command that could change the list counts as having done so.
+    /// </summary>
     public static bool ChangesOwnList(RoomCommand command, RoomReply? reply) =>
         command is CreateCommand or JoinCommand or LeaveCommand or ConferenceCommand.Schedule
         && reply is null or { Refusal: RoomRefusal.None, Remark: ReplyRemark.None };
@@ -154,7 +160,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             _ => false,
         };
 
-/// <summary>Returns whether the command could create a room named "." or "..". In a URL path these are dot segments, which are resolved away, so the room could not be addressed over HTTP.</summary>
+    /// <summary>
+    /// Returns whether the command could create a room named "." or "..". In a URL path these are dot segments, which
+    /// are resolved away, so the room could not be addressed over HTTP.
+    /// </summary>
     /// <remarks>
     /// Direct conversations are exempt, because they are named by user ids, which the application chooses. A join never
     /// creates a private room.
@@ -179,7 +188,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     {
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
         if (command is JoinCommand guestJoin && context.Caller.Guest is { } link)
-            command = guestJoin with { GuestLink = link.Generation };
+            command = guestJoin with { GuestLinkGeneration = link.Generation };
         if (
             command is SayCommand
             || !ConferenceKey.Is(Room!)
@@ -201,7 +210,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     public static Rejection? UnlessSupported(string capability, IRoomHost host)
     {
         if (host.State == HostState.NotServing)
-            return new Rejection(nameof(HostFailure.Unavailable), "This node is not ready; ask again.")
+            return new Rejection(nameof(CallFailure.Unavailable), "This node is not ready; ask again.")
             {
                 RetryAfterMs = 500,
             };

@@ -6,8 +6,8 @@ namespace ActorCluster.Commands;
 /// <summary>Sets the caller's availability and status text.</summary>
 internal sealed record StatusRequest(Availability Show, string Text) : Request<Nothing>(Room: null)
 {
-/// <summary>The maximum length of the status text, in UTF-16 code units.</summary>
-public const int TextCharactersMax = 100;
+    /// <summary>The maximum length of the status text, in UTF-16 code units.</summary>
+    public const int TextCharactersMax = 100;
 
     public override RateCost Cost => RateCost.Change;
 

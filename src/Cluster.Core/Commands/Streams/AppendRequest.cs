@@ -26,7 +26,7 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
     public override Rejection? Validate(Caller caller)
     {
         if (Number is < 1 or > PiecesMax)
-return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {PiecesMax}.");
+            return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {PiecesMax}.");
         if (Text.Length > ChatRoom.TextCharactersMax)
             return Rejections.Of(RoomRefusal.TextTooLong, Room!);
         return Rejection.UnlessText(Text, "text");
@@ -41,7 +41,7 @@ return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {Piec
             return rejection;
 
         var user = context.Caller.User;
-        var reply = await ExecuteAsync(context, new AppendCommand(user, Of, piece) { IsStored = true })
+        var reply = await ExecuteAsync(context, new AppendCommand(user, Of, piece) { WaitsUntilStored = true })
             .ConfigureAwait(false);
         if (IsLast && reply.Refusal is RoomRefusal.None or RoomRefusal.NotOpen)
             reply = await ExecuteAsync(
@@ -55,7 +55,11 @@ return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {Piec
     private Task<RoomReply> ExecuteAsync(RequestContext context, RoomCommand command) =>
         context.Host.ExecuteAsync(Room!, command, new CommandIds().Next(), IRoomHost.Unordered);
 
-/// <summary>Runs the filters on the message's stored text (its draft) plus this piece. If there is no draft, or this piece is a retry that the draft already includes, the filters cannot be run on it. The piece is then sent without its text, so that no unfiltered text reaches the room.</summary>
+    /// <summary>
+    /// Runs the filters on the message's stored text (its draft) plus this piece. If there is no draft, or this piece
+    /// is a retry that the draft already includes, the filters cannot be run on it. The piece is then sent without its
+    /// text, so that no unfiltered text reaches the room.
+    /// </summary>
     private async Task<Result<Piece>> FilterAsync(RequestContext context)
     {
         var piece = new Piece(Number, Piece.KeepAll, Text);

@@ -9,7 +9,9 @@ namespace ActorCluster.Commands;
 /// call at a time.
 /// </summary>
 /// <remarks>
-/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one piece a second to the database, so after a failover it may lack the later ones. It then rejects the next piece, and is sent the whole text.
+/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one
+/// piece a second to the database, so after a failover it may lack the later ones. It then rejects the next piece, and
+/// is sent the whole text.
 /// </remarks>
 internal sealed class DraftSender(TrustedCalls calls, string room, string user, long seq, int attempt)
 {
@@ -17,9 +19,10 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     private static readonly TimeSpan s_retryFor = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan s_retryAfter = TimeSpan.FromMilliseconds(250);
 
-
-/// <summary>The version of the last piece sent. Each attempt's versions are above those of all earlier attempts.</summary>
-private long _version = Draft.VersionOf(attempt + 1, 0);
+    /// <summary>
+    /// The version of the last piece sent. Each attempt's versions are above those of all earlier attempts.
+    /// </summary>
+    private long _version = Draft.VersionOf(attempt + 1, 0);
     private Draft _accepted = Draft.Empty;
     private string _stored = "";
     private long _storedAt = Stopwatch.GetTimestamp();
@@ -27,7 +30,10 @@ private long _version = Draft.VersionOf(attempt + 1, 0);
     /// <summary>The text that the room has accepted.</summary>
     public string Text => _accepted.Text;
 
-/// <summary>Sends an empty text with this attempt's first version, which takes the message over from any earlier attempt (see <see cref="StreamOptions.Attempt"/>).</summary>
+    /// <summary>
+    /// Sends an empty text with this attempt's first version, which takes the message over from any earlier attempt
+    /// (see <see cref="StreamOptions.Attempt"/>).
+    /// </summary>
     public Task<RoomRefusal> BeginAsync(CancellationToken cancel) => SendAsync("", "", isStored: attempt > 0, cancel);
 
     /// <summary>Sends the whole text so far, as a difference. An unchanged text serves as a keep-alive.</summary>
@@ -59,7 +65,10 @@ private long _version = Draft.VersionOf(attempt + 1, 0);
 
     private async Task<RoomRefusal> SendAsync(string before, string text, bool isStored, CancellationToken cancel)
     {
-        var append = new AppendCommand(user, seq, Piece.Between(before, text, ++_version)) { IsStored = isStored };
+        var append = new AppendCommand(user, seq, Piece.Between(before, text, ++_version))
+        {
+            WaitsUntilStored = isStored,
+        };
         var rejection = (await CallAsync(append, cancel).ConfigureAwait(false)).Refusal;
         if (rejection != RoomRefusal.None)
             return rejection;

@@ -3,7 +3,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Writes one streamed message for the application's code, from its beginning to its end. The <i>source</i> is the application's sequence of text pieces.</summary>
+/// <summary>
+/// Writes one streamed message for the application's code, from its beginning to its end. The <i>source</i> is the
+/// application's sequence of text pieces.
+/// </summary>
 internal sealed class MessageWriter(
     TrustedCalls calls,
     MessageFilters? filters,
@@ -38,7 +41,7 @@ internal sealed class MessageWriter(
     {
         ArgumentNullException.ThrowIfNull(pieces);
         if (options.Attempt is < 0 or int.MaxValue || (options.Attempt > 0 && options.Once is null))
-throw new ArgumentException("Attempt must be 0, or a positive number if Once is set.", nameof(pieces));
+            throw new ArgumentException("Attempt must be 0, or a positive number if Once is set.", nameof(pieces));
         var first = new ChatMessage("")
         {
             ReplyTo = options.ReplyTo,
@@ -135,7 +138,7 @@ throw new ArgumentException("Attempt must be 0, or a positive number if Once is 
                     return _buffer.IsTruncated ? RoomRefusal.TextTooLong : RoomRefusal.None;
                 if (_buffer.IdleTime > s_sourceSilenceMax)
                     throw new TimeoutException(
-$"The source of a streamed message gave no text for {s_sourceSilenceMax.TotalMinutes} minutes."
+                        $"The source of a streamed message gave no text for {s_sourceSilenceMax.TotalMinutes} minutes."
                     );
             }
         }

@@ -23,7 +23,9 @@ public sealed record StreamOptions
     public Guid? Once { get; init; }
 
     /// <summary>
-/// For a writer that is retried, such as a background job: the number of this attempt, counted from 1. It requires <see cref="Once"/>. Leave it 0 (the default) if the writer is not retried. A later attempt takes over the open message and replaces its text. To allow that, a cancelled attempt leaves the message open for 30 seconds.
+    /// For a writer that is retried, such as a background job: the number of this attempt, counted from 1. It requires
+    /// <see cref="Once"/>. Leave it 0 (the default) if the writer is not retried. A later attempt takes over the open
+    /// message and replaces its text. To allow that, a cancelled attempt leaves the message open for 30 seconds.
     /// </summary>
     public int Attempt { get; init; }
 }

@@ -23,8 +23,14 @@ public interface IUserDirectory
     /// <returns>The id with which that user signs in; null if there is no such user.</returns>
     ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel);
 
-/// <summary>Returns the profiles of up to 1,000 users by their ids. Leave out unknown users; they are shown with the display name of their last sign-in. By default it returns none.</summary>
-/// <remarks>When a client sends several user names at once, they are first passed to this method. A name that it returns as an id is not passed to <see cref="ResolveAsync"/>, which saves a call for each such name.</remarks>
+    /// <summary>
+    /// Returns the profiles of up to 1,000 users by their ids. Leave out unknown users; they are shown with the display
+    /// name of their last sign-in. By default it returns none.
+    /// </summary>
+    /// <remarks>
+    /// When a client sends several user names at once, they are first passed to this method. A name that it returns as
+    /// an id is not passed to <see cref="ResolveAsync"/>, which saves a call for each such name.
+    /// </remarks>
     ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
         ClaimsPrincipal caller,
         IReadOnlyList<string> ids,
@@ -48,7 +54,7 @@ public interface IUserDirectory
 public sealed record UserProfile(string Id, string DisplayName)
 {
     /// <summary>
-/// The URL of a picture, at most 1,000 UTF-16 code units; empty (the default) for none. A longer URL is dropped.
+    /// The URL of a picture, at most 1,000 UTF-16 code units; empty (the default) for none. A longer URL is dropped.
     /// </summary>
     public string AvatarUrl { get; init; } = "";
 

@@ -9,7 +9,7 @@ namespace ActorCluster.Commands;
 
 /// <summary>
 /// Calls the application's <see cref="IUserDirectory"/>. If the directory throws or times out, each method throws a
-/// retryable <see cref="HostException"/>.
+/// retryable <see cref="CallFailedException"/>.
 /// </summary>
 internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, ILogger<IUserDirectory> log)
 {
@@ -75,7 +75,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
         {
             if (_calls.IsTimeToReport())
                 log.DirectoryFailed(cause);
-throw new HostException(HostFailure.Unavailable, "The user directory is unavailable; ask again.");
+            throw new CallFailedException(CallFailure.Unavailable, "The user directory is unavailable; ask again.");
         }
     }
 }

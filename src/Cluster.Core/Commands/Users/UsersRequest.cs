@@ -58,7 +58,8 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             .Host.MembershipAsync(conference, context.Caller.User, withState: true)
             .ConfigureAwait(false);
 
-// A webinar shows its participants only the number of users in the audience, not their names. So read the full state, as the application itself (the empty user name).
+        // A webinar shows its participants only the number of users in the audience, not their names. So read the full
+        // state, as the application itself (the empty user name).
         if (membership is { JoinedSeq: > 0, Conference.Plan.IsWebinar: true })
             membership = await context.Host.MembershipAsync(conference, "", withState: true).ConfigureAwait(false);
         var participants = membership

@@ -20,7 +20,10 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private static readonly TimeSpan RetryDelayMin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelayMax = TimeSpan.FromSeconds(60);
 
-/// <summary>The reason in the result of a release. Like a rejected placement, that result has no node, so only this text tells them apart.</summary>
+    /// <summary>
+    /// The reason in the result of a release. Like a rejected placement, that result has no node, so only this text
+    /// tells them apart.
+    /// </summary>
     private const string ReleasedReason = "the conference is empty";
 
     private readonly string _name;
@@ -33,7 +36,10 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private TimeSpan _nextPlacementAt;
     private TimeSpan _retryDelay = RetryDelayMin;
 
-/// <summary>The address of the node through which the first participant joined. Placement assumes that all participants are in that node's zone.</summary>
+    /// <summary>
+    /// The address of the node through which the first participant joined. Placement assumes that all participants are
+    /// in that node's zone.
+    /// </summary>
     private string? _originAddress;
     private MediaRoomEvicted? _pendingMove;
     private bool _isPlacementRunning;
@@ -88,7 +94,9 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
             case PlacementResult result:
                 OnPlacementResult(result);
 
-// Go on to ReconcileMedia (break) only if participants still need a server, so that they are assigned at once. Otherwise skip it (return), and leave any further placement call to the next message or sweep.
+                // Go on to ReconcileMedia (break) only if participants still need a server, so that they are assigned
+                // at once. Otherwise skip it (return), and leave any further placement call to the next message or
+                // sweep.
                 if (
                     _conference.Media is { IncarnationId: not 0, HasRelays: true }
                     && _conference.Participants.NeedingServer > 0
@@ -113,11 +121,12 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     {
         switch (message)
         {
-case EntitySubscribe subscribe:
-// Both lists name users who have a connection, which keeps them present. Only the first list also makes a user leave the conference once their connections are gone.
-                foreach (var user in subscribe.Attending.Concat(subscribe.Watching))
+            case EntitySubscribe subscribe:
+                // Both lists name users who have a connection, which keeps them present. Only the first list also makes
+                // a user leave the conference once their connections are gone.
+                foreach (var user in subscribe.UsersRemovedOnDisconnect.Concat(subscribe.UsersKeptPresent))
                     _attendance.RecordSeen(user, Now);
-                foreach (var user in subscribe.Attending)
+                foreach (var user in subscribe.UsersRemovedOnDisconnect)
                     _attendance.RecordConnected(user, _conference.JoinedSeq(user));
                 break;
             case RoomCall call:
@@ -143,7 +152,10 @@ case EntitySubscribe subscribe:
             IsWebinar = _conference.Plan.IsWebinar,
         };
 
-/// <summary>Handles a media room that is lost or must leave its node. In a conference on several servers, only the participants on the affected server move, unless an operator moves the whole conference.</summary>
+    /// <summary>
+    /// Handles a media room that is lost or must leave its node. In a conference on several servers, only the
+    /// participants on the affected server move, unless an operator moves the whole conference.
+    /// </summary>
     private void OnMediaRoomEvicted(MediaRoomEvicted eviction)
     {
         if (_conference.IsSpread && eviction.To.Length == 0)
@@ -233,7 +245,8 @@ case EntitySubscribe subscribe:
         switch (result.Decision)
         {
             case null:
-// The call failed, and may or may not have been written to the database. The placement is unconfirmed, so it is requested again after a delay.
+                // The call failed, and may or may not have been written to the database. The placement is unconfirmed,
+                // so it is requested again after a delay.
                 _nextPlacementAt = Now + RetryDelayMin;
                 break;
             case { Node: { } node } decision:
@@ -249,11 +262,15 @@ case EntitySubscribe subscribe:
                 ExecuteOwn(new ConferenceCommand.Place(MediaPlace.None));
                 break;
             case var rejected when !_media!.IsMember(_conference.Media.IncarnationId):
-// No node has a media server, or all are full. That seldom changes at once, so retry with a growing delay. If the conference's current node is still a member, this case does not apply: only a move was rejected, and the conference stays where it is.
+                // No node has a media server, or all are full. That seldom changes at once, so retry with a growing
+                // delay. If the conference's current node is still a member, this case does not apply: only a move was
+                // rejected, and the conference stays where it is.
                 _nextPlacementAt = Now + _retryDelay;
                 _retryDelay = _retryDelay * 2 < RetryDelayMax ? _retryDelay * 2 : RetryDelayMax;
 
-// Store only the first rejection, although the load numbers in its reason change with each attempt. If the conference has no placement and no node has a media server, store nothing: such an application handles audio and video itself.
+                // Store only the first rejection, although the load numbers in its reason change with each attempt. If
+                // the conference has no placement and no node has a media server, store nothing: such an application
+                // handles audio and video itself.
                 if (
                     _conference.Media.IncarnationId != 0
                     || (_conference.Media == MediaPlace.None && !rejected.LacksServer)
@@ -263,8 +280,8 @@ case EntitySubscribe subscribe:
         }
     }
 
-/// <summary>The result of a placement, move or release, or the failure of an assignment.</summary>
-/// <param name="Decision">Null if the call threw, usually because the database is unavailable.</param>
+    /// <summary>The result of a placement, move or release, or the failure of an assignment.</summary>
+    /// <param name="Decision">Null if the call threw, usually because the database is unavailable.</param>
     private sealed record PlacementResult(PlacementDecision? Decision)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;

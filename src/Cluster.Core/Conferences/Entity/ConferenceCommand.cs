@@ -77,12 +77,12 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
         public override Rejection? Validate(RoomKind kind)
         {
             if (!Enum.IsDefined(Act))
-return Rejection.OutOfRange("act", "There is no such action.");
+                return Rejection.OutOfRange("act", "There is no such action.");
             if (Whom.Length == 0 || ChatNames.IsUser(Whom))
                 return null;
             return Rejection.Invalid(
                 "whom",
-$"whom must have 1 to {ChatNames.CharactersMax} characters and no control characters."
+                $"whom must have 1 to {ChatNames.CharactersMax} characters and no control characters."
             );
         }
     }

@@ -42,7 +42,8 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 
     /// <summary>In a conference with media relays, a participant was assigned to a media server, or to none.</summary>
     /// <param name="User">
-/// The participant. If it is empty, the event sets the conference's home server (<see cref="Conference.Media"/>), and no participant moves.
+    /// The participant. If it is empty, the event sets the conference's home server (<see cref="Conference.Media"/>),
+    /// and no participant moves.
     /// </param>
     /// <param name="Zone">The participant's zone.</param>
     /// <param name="Server">The server's node, or the reason why there is none.</param>
@@ -68,7 +69,10 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
     /// <param name="Sends">With <see cref="ConferenceAct.Send"/>: the media that the user sends from now on.</param>
     public sealed record Did(string User, ConferenceAct Act, string Whom, MediaKinds Sends) : ConferenceEvent(User)
     {
-/// <summary>In a webinar, which only counts its audience: whether <see cref="Whom"/> is shown by name after this event (see <see cref="Webinar.IsListed"/>). It is null if the event cannot change that.</summary>
+        /// <summary>
+        /// In a webinar, which only counts its audience: whether <see cref="Whom"/> is shown by name after this event
+        /// (see <see cref="Webinar.IsListed"/>). It is null if the event cannot change that.
+        /// </summary>
         public bool? IsListed { get; init; }
 
         public override string Kind => "did";

@@ -9,7 +9,10 @@ namespace ActorCluster.Conferences;
 /// Serializes the commands, events and state of conferences as the messages of <c>conferences.proto</c>.
 /// </summary>
 /// <remarks>
-/// The field names in that file are fixed. <c>Deed</c> is an action, <c>Life</c> a node incarnation, <c>Standing</c> a participant's status, and <c>Off</c> a general flag whose meaning depends on the command or event. A <i>capability</i> is a name by which a node announces that its release supports a feature. The feature is used only once all members announce it.
+/// The field names in that file are fixed. <c>Deed</c> is an action, <c>Life</c> a node incarnation, <c>Standing</c> a
+/// participant's status, and <c>Off</c> a general flag whose meaning depends on the command or event. A
+/// <i>capability</i> is a name by which a node announces that its release supports a feature. The feature is used only
+/// once all members announce it.
 /// </remarks>
 internal sealed class ConferenceWire : IRoomCodec
 {
@@ -144,7 +147,7 @@ internal sealed class ConferenceWire : IRoomCodec
     private static ConferenceAct ActOf(Wire.Deed action) =>
         Enum.IsDefined((ConferenceAct)action.Act)
             ? (ConferenceAct)action.Act
-: throw new InvalidDataException($"Conference action {action.Act} is unknown; update this node.");
+            : throw new InvalidDataException($"Conference action {action.Act} is unknown; update this node.");
 
     private static Wire.Place ToWire(MediaPlace media) =>
         new()

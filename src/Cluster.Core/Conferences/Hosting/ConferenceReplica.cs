@@ -11,8 +11,10 @@ internal sealed class ConferenceReplica
     private readonly Conference _conference = new();
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-/// <summary>The sequence number of the last applied event; <see cref="long.MaxValue"/> once the replica is closed.</summary>
-private long _head;
+    /// <summary>
+    /// The sequence number of the last applied event; <see cref="long.MaxValue"/> once the replica is closed.
+    /// </summary>
+    private long _head;
 
     public bool IsClosed => Read(_ => _head == long.MaxValue);
 
@@ -40,7 +42,10 @@ private long _head;
                 .Aggregate(default(MediaUse), (use, participant) => use.Plus(participant.UseIn(conference.Plan)))
         );
 
-/// <summary>Waits until the event with this sequence number is applied, or the replica is closed. Returns false on a timeout.</summary>
+    /// <summary>
+    /// Waits until the event with this sequence number is applied, or the replica is closed. Returns false on a
+    /// timeout.
+    /// </summary>
     public async Task<bool> WaitForAsync(long seq, TimeSpan within)
     {
         using var timeout = new CancellationTokenSource(within);

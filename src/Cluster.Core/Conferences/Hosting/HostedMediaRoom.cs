@@ -12,14 +12,17 @@ namespace ActorCluster.Conferences;
 /// </summary>
 internal sealed class HostedMediaRoom
 {
-/// <summary>How long this room stays open after the conference has moved to another node. Participants connect to the new room first, and leave this one once they receive the other participants there, or after this time.</summary>
+    /// <summary>
+    /// How long this room stays open after the conference has moved to another node. Participants connect to the new
+    /// room first, and leave this one once they receive the other participants there, or after this time.
+    /// </summary>
     private static readonly TimeSpan MoveGracePeriod = TimeSpan.FromSeconds(6);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan EndRetryDelay = TimeSpan.FromSeconds(1);
 
-/// <summary>How long a request waits for this node to apply the conference's newest events.</summary>
-private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
+    /// <summary>How long a request waits for this node to apply the conference's newest events.</summary>
+    private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The highest value that <see cref="MediaRoomOptions.SendersMax"/> allows.</summary>
     private const int SendersMax = 100;
@@ -70,7 +73,10 @@ private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
     /// <summary>Whether the room was lost with its media server.</summary>
     public bool IsLost => _lost.IsCancellationRequested;
 
-/// <summary>The conference's participants and what they send, with the number of cameras that this server forwards in their low simulcast resolution.</summary>
+    /// <summary>
+    /// The conference's participants and what they send, with the number of cameras that this server forwards in their
+    /// low simulcast resolution.
+    /// </summary>
     public MediaUse Use => _conference.CurrentUse() with { SmallPictures = _connections.SmallPictures };
 
     /// <inheritdoc cref="Conference.IsPinned" />
@@ -82,7 +88,10 @@ private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
     /// <inheritdoc cref="RelayDemand.Count" />
     public int Relays => _demand?.Count ?? 0;
 
-/// <summary>Passes a participant's request to the media server. The calling node has checked the request against the conference's state, so this room first waits until its own replica of that state is at least as new.</summary>
+    /// <summary>
+    /// Passes a participant's request to the media server. The calling node has checked the request against the
+    /// conference's state, so this room first waits until its own replica of that state is at least as new.
+    /// </summary>
     /// <exception cref="MediaException">The request failed.</exception>
     public async Task<MediaReply> CallAsync(MediaCall call)
     {
@@ -91,14 +100,14 @@ private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
             ? await _connections.CallAsync(call).ConfigureAwait(false)
             : throw new MediaException(
                 MediaFailure.Unavailable,
-$"The media node has not received the newest events of conference {_name} yet. Ask again."
+                $"The media node has not received the newest events of conference {_name} yet. Ask again."
             );
     }
 
     /// <inheritdoc cref="RelayLeases.RenewAsync" />
     public Task<RelayReply> CallAsync(RelayCall call) =>
         _leases?.RenewAsync(call)
-?? throw new MediaException(MediaFailure.Refused, "The sending node's media server has no relays.");
+        ?? throw new MediaException(MediaFailure.Refused, "The sending node's media server has no relays.");
 
     /// <summary>Ends the room because its media server is gone.</summary>
     public void MarkLost() => _lost.Cancel();
@@ -156,7 +165,7 @@ $"The media node has not received the newest events of conference {_name} yet. A
     private async Task SubscribeAsync(string key, long after)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(_lost.Token);
-        var isElsewhere = false;
+        var hasMovedAway = false;
         var leaving = Task.CompletedTask;
         try
         {
@@ -172,8 +181,8 @@ $"The media node has not received the newest events of conference {_name} yet. A
                 await ApplyToServerAsync(item.Event).ConfigureAwait(false);
 
                 // The conference may move back here while its participants are still leaving.
-                Volatile.Write(ref isElsewhere, !IsUsed());
-                if (isElsewhere && leaving.IsCompleted)
+                Volatile.Write(ref hasMovedAway, !IsUsed());
+                if (hasMovedAway && leaving.IsCompleted)
                     leaving = StopWhenEmptyAsync();
             }
         }
@@ -184,7 +193,7 @@ $"The media node has not received the newest events of conference {_name} yet. A
         finally
         {
             _conference.Close();
-            Volatile.Write(ref isElsewhere, false);
+            Volatile.Write(ref hasMovedAway, false);
             await leaving.ConfigureAwait(false);
         }
 
@@ -193,7 +202,7 @@ $"The media node has not received the newest events of conference {_name} yet. A
             _moved.TrySetResult();
             for (
                 var since = Stopwatch.GetTimestamp();
-                Volatile.Read(ref isElsewhere);
+                Volatile.Read(ref hasMovedAway);
                 await Task.Delay(PollInterval).ConfigureAwait(false)
             )
             {
@@ -250,13 +259,13 @@ $"The media node has not received the newest events of conference {_name} yet. A
             await leases.ExpireAsync().ConfigureAwait(false);
     }
 
-    private void OnMediaEvent(MediaEvent happened)
+    private void OnMediaEvent(MediaEvent mediaEvent)
     {
-        if (happened is MediaRoomLost)
+        if (mediaEvent is MediaRoomLost)
             MarkLost();
-        else if (happened is MediaDropped { Way: MediaWay.Receiving } dropped)
+        else if (mediaEvent is MediaDropped { Way: MediaWay.Receiving } dropped)
             _connections.StopReceiving(dropped.Person);
-        else if (happened is MediaKeyFrameWanted wanted)
+        else if (mediaEvent is MediaKeyFrameWanted wanted)
             _demand?.AskForKeyFrame(wanted.Origin, wanted.Source);
     }
 }

@@ -19,10 +19,16 @@ internal sealed class MediaKeeper : IAsyncDisposable
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(10);
 
-/// <summary>How long after a crash the server is reported as absent, even if it has restarted. Its conferences are then placed on another node if possible, which is faster than waiting for the restart.</summary>
+    /// <summary>
+    /// How long after a crash the server is reported as absent, even if it has restarted. Its conferences are then
+    /// placed on another node if possible, which is faster than waiting for the restart.
+    /// </summary>
     private static readonly TimeSpan CrashCooldown = TimeSpan.FromSeconds(1);
 
-/// <summary>How long a stopping node waits for its conferences to move. A conference that has not moved by then is assumed to fit on no other node.</summary>
+    /// <summary>
+    /// How long a stopping node waits for its conferences to move. A conference that has not moved by then is assumed
+    /// to fit on no other node.
+    /// </summary>
     private static readonly TimeSpan MoveTimeout = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<string, HostedMediaRoom> _rooms = new(StringComparer.Ordinal);
@@ -39,8 +45,8 @@ internal sealed class MediaKeeper : IAsyncDisposable
     private readonly SemaphoreSlim _wake = new(0);
     private readonly Task _reporting;
 
-/// <summary>The timestamp of the server's last crash. It starts far in the past.</summary>
-private long _crashedAt = long.MinValue / 2;
+    /// <summary>The timestamp of the server's last crash. It starts far in the past.</summary>
+    private long _crashedAt = long.MinValue / 2;
     private volatile bool _isLeaving;
 
     /// <param name="server">This node's media server.</param>
@@ -106,7 +112,10 @@ private long _crashedAt = long.MinValue / 2;
         }
     }
 
-/// <summary>Asks all conferences to move to other nodes, and waits up to <see cref="MoveTimeout"/> for that. Then waits until this node's rooms of the moved conferences have ended.</summary>
+    /// <summary>
+    /// Asks all conferences to move to other nodes, and waits up to <see cref="MoveTimeout"/> for that. Then waits
+    /// until this node's rooms of the moved conferences have ended.
+    /// </summary>
     public async Task LeaveAsync()
     {
         _isLeaving = true;

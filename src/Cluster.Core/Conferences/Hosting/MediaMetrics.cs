@@ -20,13 +20,13 @@ internal static class MediaMetrics
         meters.ObserveCount(
             "media.connections",
             "connection",
-"WebRTC connections to this node's media server, up to two per participant.",
+            "WebRTC connections to this node's media server, up to two per participant.",
             () => server.Status.Connections
         );
         meters.ObserveCount(
             "media.relays",
             "stream",
-"Streams that this node's media server receives from other media servers.",
+            "Streams that this node's media server receives from other media servers.",
             () => keeper.OpenRooms.Sum(room => room.Relays)
         );
         meters.ObserveGauge("media.load", "1", "Load of this node's media server; 1 is its machine's capacity.", () =>

@@ -20,11 +20,14 @@ internal sealed class RoomConnections(
     RelayDemand? relays
 )
 {
-/// <summary>The participants who receive streams, each with the number of cameras that they receive as small pictures (in the low simulcast resolution).</summary>
+    /// <summary>
+    /// The participants who receive streams, each with the number of cameras that they receive as small pictures (in
+    /// the low simulcast resolution).
+    /// </summary>
     private readonly ConcurrentDictionary<string, int> _receiving = new(StringComparer.Ordinal);
 
-/// <summary>The set of participants who use this server. The values have no meaning.</summary>
-private readonly ConcurrentDictionary<string, bool> _served = new(StringComparer.Ordinal);
+    /// <summary>The set of participants who use this server. The values have no meaning.</summary>
+    private readonly ConcurrentDictionary<string, bool> _served = new(StringComparer.Ordinal);
 
     /// <summary>The number of participants who have made a request and have not been removed since.</summary>
     public int Count => _served.Count;
@@ -41,7 +44,8 @@ private readonly ConcurrentDictionary<string, bool> _served = new(StringComparer
         _served[call.User] = true;
         var reply = await ExecuteAsync(call.User, call.Request).ConfigureAwait(false);
 
-// The user may have been removed or taken off the stage while the request ran. The request may then have reopened the connection that was closed for that reason, so check again.
+        // The user may have been removed or taken off the stage while the request ran. The request may then have
+        // reopened the connection that was closed for that reason, so check again.
         var participant = conference.Read(state => state.GetOrBlank(call.User));
         if (participant.Status != ParticipantStatus.Here)
         {

@@ -12,6 +12,8 @@ internal interface IRelayPeers
     /// </summary>
     Task<RelayReply> AskAsync(long origin, RelayCall call);
 
-/// <summary>Logs that media relays from the origin to this server do not work, and notifies the conference.</summary>
+    /// <summary>
+    /// Logs that media relays from the origin to this server do not work, and notifies the conference.
+    /// </summary>
     void ReportFailure(string conference, long origin, string reason);
 }

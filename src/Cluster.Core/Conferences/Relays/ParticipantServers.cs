@@ -7,7 +7,8 @@ namespace ActorCluster.Conferences;
 /// result into commands.
 /// </summary>
 /// <remarks>
-/// It uses no clock or actor, and is not thread-safe. Its state is lost when the conference's actor moves. The other nodes then report again which participants need a server and which servers have failed.
+/// It uses no clock or actor, and is not thread-safe. Its state is lost when the conference's actor moves. The other
+/// nodes then report again which participants need a server and which servers have failed.
 /// </remarks>
 internal sealed class ParticipantServers(string name, Conference conference)
 {
@@ -25,14 +26,14 @@ internal sealed class ParticipantServers(string name, Conference conference)
     /// <summary>The time between requests while nothing changes but the assignment might still improve.</summary>
     private static readonly TimeSpan s_reviewEvery = TimeSpan.FromSeconds(10);
 
-/// <summary>The participants who have recently asked for a server, with their zone and the time.</summary>
-private readonly Dictionary<string, (string Zone, TimeSpan Since)> _newcomers = new(StringComparer.Ordinal);
+    /// <summary>The participants who have recently asked for a server, with their zone and the time.</summary>
+    private readonly Dictionary<string, (string Zone, TimeSpan Since)> _newcomers = new(StringComparer.Ordinal);
 
-/// <summary>The servers (node incarnations) reported as lost since the last request.</summary>
-private readonly HashSet<long> _lost = [];
+    /// <summary>The servers (node incarnations) reported as lost since the last request.</summary>
+    private readonly HashSet<long> _lost = [];
 
-/// <summary>The servers that the conference was asked to leave since the last request.</summary>
-private readonly HashSet<long> _leaving = [];
+    /// <summary>The servers that the conference was asked to leave since the last request.</summary>
+    private readonly HashSet<long> _leaving = [];
 
     /// <summary>
     /// The servers whose relays have failed. They are not tried again until <see cref="Reset"/>, because each attempt
@@ -53,7 +54,10 @@ private readonly HashSet<long> _leaving = [];
         _isUrgent = true;
     }
 
-/// <summary>Stops using one of the two servers between which relays have failed: the receiving one, or the sending one if the receiver is the conference's home server.</summary>
+    /// <summary>
+    /// Stops using one of the two servers between which relays have failed: the receiving one, or the sending one if
+    /// the receiver is the conference's home server.
+    /// </summary>
     public void OnRelayFailed(RelayFailed failed)
     {
         if (!conference.Uses(failed.Origin) || !conference.Uses(failed.Receiver))
@@ -129,7 +133,10 @@ private readonly HashSet<long> _leaving = [];
             || !participants.Servers.All(isMember);
     }
 
-/// <summary>Returns the commands that apply an assignment: one for each participant, and one for the home server. A command stores no event if its server is unchanged.</summary>
+    /// <summary>
+    /// Returns the commands that apply an assignment: one for each participant, and one for the home server. A command
+    /// stores no event if its server is unchanged.
+    /// </summary>
     public IEnumerable<ConferenceCommand> Apply(AssignmentRequest request, Assignment assignment)
     {
         _isSettled = assignment.IsSettled;

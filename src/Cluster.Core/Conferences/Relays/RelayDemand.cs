@@ -6,7 +6,10 @@ namespace ActorCluster.Conferences;
 /// Tracks which streams the participants of a media room want from other servers. A media relay exists while at least
 /// one participant wants its stream. Thread-safe.
 /// </summary>
-/// <remarks>A stream's <i>origin</i> is the node incarnation whose server its sender uses. A <see cref="RelayLink"/> for each origin <i>reconciles</i> the relays: it makes them match the wanted streams.</remarks>
+/// <remarks>
+/// A stream's <i>origin</i> is the node incarnation whose server its sender uses. A <see cref="RelayLink"/> for each
+/// origin <i>reconciles</i> the relays: it makes them match the wanted streams.
+/// </remarks>
 internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers peers)
 {
     /// <summary>
@@ -33,7 +36,7 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
     /// <summary>Sets up the relays that a participant needs, and then replaces all of their subscriptions.</summary>
     /// <param name="user">The receiving user.</param>
     /// <param name="origins">The origin of each stream; 0 for this server.</param>
-/// <param name="small">The senders whose cameras are wanted only in their low simulcast resolution.</param>
+    /// <param name="small">The senders whose cameras are wanted only in their low simulcast resolution.</param>
     /// <exception cref="MediaException">As <see cref="IMediaServer.SubscribeAsync"/>.</exception>
     public async Task<MediaOffer> SubscribeAsync(
         string user,
@@ -115,8 +118,10 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
         return link;
     }
 
-/// <summary>Returns the streams wanted from an origin, each with whether its low resolution is enough for all receivers.</summary>
-private Dictionary<MediaStream, bool> WantedFrom(long origin)
+    /// <summary>
+    /// Returns the streams wanted from an origin, each with whether its low resolution is enough for all receivers.
+    /// </summary>
+    private Dictionary<MediaStream, bool> WantedFrom(long origin)
     {
         lock (_lock)
         {

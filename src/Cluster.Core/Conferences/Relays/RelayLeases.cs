@@ -9,17 +9,22 @@ namespace ActorCluster.Conferences;
 /// </summary>
 internal sealed class RelayLeases(string room, IRelayServer server, TimeProvider time)
 {
-/// <summary>The lifetime of a lease. Leases must expire, because a receiving server that has crashed or is unreachable cannot cancel its relays.</summary>
+    /// <summary>
+    /// The lifetime of a lease. Leases must expire, because a receiving server that has crashed or is unreachable
+    /// cannot cancel its relays.
+    /// </summary>
     public static readonly TimeSpan Duration = TimeSpan.FromSeconds(5);
 
-
-/// <summary>The timestamp of each receiving server's last renewal, by its node incarnation.</summary>
-private readonly ConcurrentDictionary<long, long> _renewedAt = new();
+    /// <summary>The timestamp of each receiving server's last renewal, by its node incarnation.</summary>
+    private readonly ConcurrentDictionary<long, long> _renewedAt = new();
 
     /// <summary>Whether any other server holds a lease.</summary>
     public bool HasReceivers => !_renewedAt.IsEmpty;
 
-/// <summary>Renews the calling server's lease, and forwards the streams in <see cref="RelayCall.Targets"/> to it. The reply describes those of <see cref="RelayCall.Wanted"/> that are being sent.</summary>
+    /// <summary>
+    /// Renews the calling server's lease, and forwards the streams in <see cref="RelayCall.Targets"/> to it. The reply
+    /// describes those of <see cref="RelayCall.Wanted"/> that are being sent.
+    /// </summary>
     /// <exception cref="MediaException">As <see cref="IRelayServer.ForwardAsync"/>.</exception>
     public async Task<RelayReply> RenewAsync(RelayCall call)
     {

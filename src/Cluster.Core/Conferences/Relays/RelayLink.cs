@@ -13,7 +13,10 @@ namespace ActorCluster.Conferences;
 /// </remarks>
 internal sealed class RelayLink
 {
-/// <summary>The interval between rounds, each of which renews the relays. The origin ends relays that are not renewed for <see cref="RelayLeases.Duration"/>.</summary>
+    /// <summary>
+    /// The interval between rounds, each of which renews the relays. The origin ends relays that are not renewed for
+    /// <see cref="RelayLeases.Duration"/>.
+    /// </summary>
     public static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(1);
 
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
@@ -58,7 +61,8 @@ internal sealed class RelayLink
 
     /// <summary>Runs rounds until the link has ended.</summary>
     /// <param name="wanted">
-/// Returns the streams that participants here receive, each with whether its low simulcast resolution is enough for all of its receivers.
+    /// Returns the streams that participants here receive, each with whether its low simulcast resolution is enough for
+    /// all of its receivers.
     /// </param>
     /// <param name="tryEnd">Called when no relay is left. If it returns true, the link has ended.</param>
     public async Task RunAsync(Func<IReadOnlyDictionary<MediaStream, bool>> wanted, Func<bool> tryEnd)
@@ -98,7 +102,11 @@ internal sealed class RelayLink
         }
     }
 
-/// <summary>Runs one round, and returns false if the origin did not reply. A new relay takes two calls. The origin's first reply describes the stream, this server prepares to receive it, and the second call tells the origin where to send it.</summary>
+    /// <summary>
+    /// Runs one round, and returns false if the origin did not reply. A new relay takes two calls. The origin's first
+    /// reply describes the stream, this server prepares to receive it, and the second call tells the origin where to
+    /// send it.
+    /// </summary>
     private async Task<bool> RunRoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
     {
         var call = new RelayCall(_room, _peers.Self, [.. wanted.Keys], TargetsFor(wanted), keyFrames);

@@ -15,15 +15,24 @@ internal sealed class Attendance
 
     public void RecordSeen(string user, TimeSpan now) => _lastSeenAt[user] = now;
 
-/// <summary>Records that a participant has a connection. From then on, they leave the conference when their last connection is gone, even if they did not join over a connection.</summary>
-/// <remarks>This is kept only in memory. Nodes report their connections every 2 s, so a conference's actor that has moved soon learns it again.</remarks>
+    /// <summary>
+    /// Records that a participant has a connection. From then on, they leave the conference when their last connection
+    /// is gone, even if they did not join over a connection.
+    /// </summary>
+    /// <remarks>
+    /// This is kept only in memory. Nodes report their connections every 2 s, so a conference's actor that has moved
+    /// soon learns it again.
+    /// </remarks>
     public void RecordConnected(string user, long joinedSeq)
     {
         if (joinedSeq > 0)
             _connected[user] = joinedSeq;
     }
 
-/// <summary>Returns the participants for whom <see cref="RecordConnected"/> was called since their current join. Forgets those who have left or rejoined since that call.</summary>
+    /// <summary>
+    /// Returns the participants for whom <see cref="RecordConnected"/> was called since their current join. Forgets
+    /// those who have left or rejoined since that call.
+    /// </summary>
     public IEnumerable<string> StillConnected(Func<string, long> joinedSeqOf)
     {
         foreach (var (user, joinedSeq) in _connected)

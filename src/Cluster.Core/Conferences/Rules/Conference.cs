@@ -14,13 +14,18 @@ namespace ActorCluster.Conferences;
 /// </remarks>
 internal sealed class Conference : IRoomRules
 {
-/// <summary>The maximum number of participants who are present. <see cref="JoinRules"/> lets some hosts in beyond it.</summary>
+    /// <summary>
+    /// The maximum number of participants who are present. <see cref="JoinRules"/> lets some hosts in beyond it.
+    /// </summary>
     public const int ParticipantsMax = 1_000;
 
     /// <summary>The maximum number of users who wait to be admitted.</summary>
     public const int WaitingMax = 1_000;
 
-/// <summary>The maximum number of users whom a conference remembers. Beyond it, <see cref="ParticipantSet"/> forgets a user who is absent.</summary>
+    /// <summary>
+    /// The maximum number of users whom a conference remembers. Beyond it, <see cref="ParticipantSet"/> forgets a user
+    /// who is absent.
+    /// </summary>
     public const int KnownMax = 5_000;
 
     private readonly ParticipantSet _participants = new();
@@ -70,7 +75,10 @@ internal sealed class Conference : IRoomRules
     /// </summary>
     public bool WantsMedia => Members > 0 && _plan.Media != MediaKinds.None;
 
-/// <summary>The users who are dropped when <see cref="Attendance"/> finds no sign of them for a while: the participants who joined over a connection, and the users who wait to be admitted.</summary>
+    /// <summary>
+    /// The users who are dropped when <see cref="Attendance"/> finds no sign of them for a while: the participants who
+    /// joined over a connection, and the users who wait to be admitted.
+    /// </summary>
     public IEnumerable<string> UsersToMonitor =>
         _participants
             .All.Where(p =>
@@ -102,7 +110,9 @@ internal sealed class Conference : IRoomRules
 
     /// <summary>Returns the sequence number of the first event that a user may read.</summary>
     /// <remarks>
-/// Normally that is the event that admitted the user. Release 0.2.0 did not record admissions in its snapshots. If none is recorded and the conference has a lobby, the event of the user's current status, such as their join, is used instead.
+    /// Normally that is the event that admitted the user. Release 0.2.0 did not record admissions in its snapshots. If
+    /// none is recorded and the conference has a lobby, the event of the user's current status, such as their join, is
+    /// used instead.
     /// </remarks>
     public long ReadsFrom(string user) =>
         Math.Max(
@@ -146,7 +156,10 @@ internal sealed class Conference : IRoomRules
         };
     }
 
-/// <summary>Returns the conference's entry in a user's room list. The conference is listed while the user is present or a host.</summary>
+    /// <summary>
+    /// Returns the conference's entry in a user's room list. The conference is listed while the user is present or a
+    /// host.
+    /// </summary>
     private MemberChange ListEntryOf(string user) =>
         GetOrBlank(user) is var participant && (participant.Status == ParticipantStatus.Here || participant.IsHost)
             ? new MemberChange(user, participant.Since, participant.IsHost ? RoomRole.Owner : RoomRole.Member)
@@ -325,7 +338,11 @@ internal sealed class Conference : IRoomRules
             _participants.Forget(guest.Name);
     }
 
-/// <summary>Drops the record of an erased user. If a host had removed the user, only that status is kept, because it is a ban. If the application has given the id to a new user who is already in the conference (<c>UpTo</c> is above 0), the record stays, but the new user cannot read the events from before the erasure.</summary>
+    /// <summary>
+    /// Drops the record of an erased user. If a host had removed the user, only that status is kept, because it is a
+    /// ban. If the application has given the id to a new user who is already in the conference (<c>UpTo</c> is above
+    /// 0), the record stays, but the new user cannot read the events from before the erasure.
+    /// </summary>
     private void ApplyErasure(ErasedEvent erased)
     {
         var participant = GetOrBlank(erased.User);

@@ -90,7 +90,8 @@ internal static class ConferenceActs
             ConferenceAct.Invite => target.Status != ParticipantStatus.Here && !target.IsHost,
             ConferenceAct.Stage => !Webinar.MaySend(plan, target),
 
-// Store the event even if the kinds of media are unchanged. The user may have opened a new connection, and the event makes the other participants subscribe to it.
+            // Store the event even if the kinds of media are unchanged. The user may have opened a new connection, and
+            // the event makes the other participants subscribe to it.
             ConferenceAct.Send => act.Sends != MediaKinds.None || target.Sends != MediaKinds.None,
             _ => target.After(new ConferenceEvent.Did(act.User, act.Act, target.Name, act.Sends), plan) != target,
         };

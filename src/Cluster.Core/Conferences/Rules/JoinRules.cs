@@ -19,7 +19,7 @@ internal static class JoinRules
     /// revoked link.
     /// </summary>
     public static bool HasRevokedLink(Conference conference, JoinCommand join) =>
-        join.GuestLink is { } generation
+        join.GuestLinkGeneration is { } generation
         && (!conference.Exists || (generation != conference.LinkGeneration && conference.JoinedSeq(join.User) == 0));
 
     public static RoomDecision Decide(Conference conference, JoinCommand join, long nowUnixMs)
@@ -39,7 +39,7 @@ internal static class JoinRules
             return RoomRefusal.Removed;
 
         var plan = conference.Plan;
-        var isGuest = join.GuestLink is not null;
+        var isGuest = join.GuestLinkGeneration is not null;
         var hasHostRights = conference.HasHostRights(join);
         var needsAdmission =
             (participant.Status is ParticipantStatus.None or ParticipantStatus.Waiting && !hasHostRights)
@@ -93,7 +93,8 @@ internal static class JoinRules
 
     /// <summary>Makes the user wait for a host or for the start.</summary>
     /// <remarks>
-/// If no host is present, the user keeps waiting. No other participant becomes a host, because a lobby exists so that only the hosts decide who enters.
+    /// If no host is present, the user keeps waiting. No other participant becomes a host, because a lobby exists so
+    /// that only the hosts decide who enters.
     /// </remarks>
     private static RoomDecision Wait(Conference conference, Participant participant, bool isGuest)
     {

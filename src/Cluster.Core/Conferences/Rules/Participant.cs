@@ -58,7 +58,10 @@ internal sealed record Participant(
     /// </summary>
     public bool IsGuest { get; init; }
 
-/// <summary>Whether the user has an open invitation, which shows the conference in their room list. It ends when the user joins, or declines by leaving.</summary>
+    /// <summary>
+    /// Whether the user has an open invitation, which shows the conference in their room list. It ends when the user
+    /// joins, or declines by leaving.
+    /// </summary>
     public bool IsInvited { get; init; }
 
     /// <summary>Whether the user was muted when they left, and so is muted again when they rejoin.</summary>
@@ -111,7 +114,10 @@ internal sealed record Participant(
         return Webinar.MaySend(plan, after) ? after : after with { Sends = MediaKinds.None, IsMuted = false };
     }
 
-/// <summary>Returns the record with a new status. This resets the fields that last only until the user leaves, such as the media sent and a raised hand.</summary>
+    /// <summary>
+    /// Returns the record with a new status. This resets the fields that last only until the user leaves, such as the
+    /// media sent and a raised hand.
+    /// </summary>
     public Participant WithStatus(ParticipantStatus status, long since) =>
         new(Name, status, since, IsHost && status != ParticipantStatus.Removed)
         {

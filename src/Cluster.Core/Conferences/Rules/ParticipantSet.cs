@@ -19,7 +19,10 @@ internal sealed class ParticipantSet
     /// <summary>The number of participants for whom <see cref="Participant.NeedsServer"/> is true.</summary>
     public int NeedingServer { get; private set; }
 
-/// <summary>A counter that grows whenever a participant who uses media relays (and so has a <see cref="Participant.Zone"/>) gets or loses that zone, or changes what they send.</summary>
+    /// <summary>
+    /// A counter that grows whenever a participant who uses media relays (and so has a <see cref="Participant.Zone"/>)
+    /// gets or loses that zone, or changes what they send.
+    /// </summary>
     public long MediaChanges { get; private set; }
 
     /// <summary>The node incarnations to which participants are assigned.</summary>
@@ -38,7 +41,8 @@ internal sealed class ParticipantSet
     /// </summary>
     public Participant? SuccessorOf(string host, bool hasEnded) =>
         All
-// Ending a conference gives the status Welcome even to users who were only waiting. They must not become hosts, and are recognized by not having ReadsAfterEnd.
+        // Ending a conference gives the status Welcome even to users who were only waiting. They must not become hosts,
+        // and are recognized by not having ReadsAfterEnd.
         .Where(other => !hasEnded || other.IsHost || other.ReadsAfterEnd)
             .Where(other => other.Name != host)
             .Where(other =>

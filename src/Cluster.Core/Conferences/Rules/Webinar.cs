@@ -14,13 +14,19 @@ internal static class Webinar
     public static bool MaySend(ConferencePlan plan, Participant participant) =>
         !plan.IsWebinar || participant.IsHost || participant.IsOnStage;
 
-/// <summary>Returns whether a user is shown by name. That applies to users who may send, who have raised their hand, or who wait for a host to admit them. All others are only counted.</summary>
+    /// <summary>
+    /// Returns whether a user is shown by name. That applies to users who may send, who have raised their hand, or who
+    /// wait for a host to admit them. All others are only counted.
+    /// </summary>
     public static bool IsListed(ConferencePlan plan, Participant participant) =>
         MaySend(plan, participant)
         || participant.HasHandUp
         || (participant.Status == ParticipantStatus.Waiting && (plan.HasLobby || participant.IsGuest));
 
-/// <summary>Records in each event of a decision whether its user is shown by name. The subscriptions that pass events to clients do not have the conference's state, so they can only read this from the event.</summary>
+    /// <summary>
+    /// Records in each event of a decision whether its user is shown by name. The subscriptions that pass events to
+    /// clients do not have the conference's state, so they can only read this from the event.
+    /// </summary>
     /// <param name="decision">A decision whose events are not applied yet.</param>
     /// <param name="plan">The conference's plan.</param>
     /// <param name="participantOf">Returns the conference's record of a user.</param>

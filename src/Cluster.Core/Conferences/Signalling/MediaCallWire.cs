@@ -87,7 +87,7 @@ internal static class MediaCallWire
                     [.. wire.Candidates]
                 ),
                 Wire.MediaCall.Types.Kind.Stop => new MediaRequest.Stop(),
-_ => throw new InvalidDataException($"Media request {wire.Kind} is unknown; update this node."),
+                _ => throw new InvalidDataException($"Media request {wire.Kind} is unknown; update this node."),
             }
         )
         {

@@ -36,7 +36,9 @@ internal sealed class MediaCaller(
 {
     private static readonly TimeSpan ReplyTimeout = MediaTimes.CallMax + TimeSpan.FromSeconds(1);
 
-/// <summary>The delays, in milliseconds, between checks whether the participant has been assigned to a server.</summary>
+    /// <summary>
+    /// The delays, in milliseconds, between checks whether the participant has been assigned to a server.
+    /// </summary>
     private static readonly int[] s_pausesMs = [15, 30, 60, 120, 250, 500];
 
     private static readonly MediaReply s_placementPending = MediaReply.Failed(
@@ -73,7 +75,7 @@ internal sealed class MediaCaller(
                 await Task.Delay(s_pausesMs[tries]).ConfigureAwait(false);
             }
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             return MediaReply.Failed(MediaFailure.Unavailable, failure.Message);
         }
@@ -81,7 +83,7 @@ internal sealed class MediaCaller(
         {
             return MediaReply.Failed(
                 MediaFailure.Unavailable,
-$"The media server did not reply within {ReplyTimeout.TotalSeconds} s. Ask again."
+                $"The media server did not reply within {ReplyTimeout.TotalSeconds} s. Ask again."
             );
         }
     }
@@ -98,7 +100,7 @@ $"The media server did not reply within {ReplyTimeout.TotalSeconds} s. Ask again
         request switch
         {
             MediaRequest.Publish publish when publish.Kinds.Any(kind => (ToFlag(kind) & ~state.Plan.Media) != 0) =>
-MediaReply.Failed(MediaFailure.Refused, $"Conference {conference} does not allow this kind of media."),
+                MediaReply.Failed(MediaFailure.Refused, $"Conference {conference} does not allow this kind of media."),
             MediaRequest.Publish when !Webinar.MaySend(state.Plan, state.Find(user) ?? new Participant(user)) =>
                 MediaReply.NotOnStage,
             _ when state.Media is { IncarnationId: 0, Reason: { Length: > 0 } reason } => MediaReply.Failed(
@@ -106,7 +108,7 @@ MediaReply.Failed(MediaFailure.Refused, $"Conference {conference} does not allow
                 $"No node carries this conference: {reason}"
             ),
             _ when state.ServerOf(user) is { IncarnationId: 0, Reason: var reason } => reason.Length > 0
-? MediaReply.Failed(MediaFailure.Full, $"There is no capacity for your audio and video: {reason}.")
+                ? MediaReply.Failed(MediaFailure.Full, $"There is no capacity for your audio and video: {reason}.")
                 : s_placementPending,
             _ => null,
         };

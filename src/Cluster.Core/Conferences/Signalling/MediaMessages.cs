@@ -15,7 +15,7 @@ internal abstract record MediaRequest
     /// <summary>Sets the complete list of streams that the participant receives.</summary>
     public sealed record Subscribe(IReadOnlyList<MediaStream> Streams) : MediaRequest
     {
-/// <summary>The users whose cameras are wanted only in their low simulcast resolution.</summary>
+        /// <summary>The users whose cameras are wanted only in their low simulcast resolution.</summary>
         public IReadOnlyList<string> Small { get; init; } = [];
     }
 
@@ -42,7 +42,10 @@ internal sealed record MediaCall(string Conference, string User, long JoinedSeq,
     : IWire,
         IDeadLetterSuppression
 {
-/// <summary>The sequence number of the conference's newest event when the calling node checked the request. The media room applies all events up to this one before it executes the request.</summary>
+    /// <summary>
+    /// The sequence number of the conference's newest event when the calling node checked the request. The media room
+    /// applies all events up to this one before it executes the request.
+    /// </summary>
     public long Head { get; init; }
 }
 

@@ -1,7 +1,7 @@
 namespace ActorCluster.Entities;
 
 /// <summary>The result of looking up a command id in a <see cref="CommandWindow"/>.</summary>
-internal enum CommandKnowledge
+internal enum CommandLookupResult
 {
     /// <summary>The command is new, and is to be executed.</summary>
     Fresh,
@@ -46,7 +46,9 @@ internal sealed record ClientCommands(
 
 /// <summary>The commands that an entity has executed, by client. It makes retries idempotent.</summary>
 /// <remarks>
-/// Not thread-safe. It keeps 256 commands for each client. Above 65,536 commands in total, it drops the clients that have been idle longest, unless they were active in the last 10 seconds. It also keeps the latest 4,096 clients that have no executed command.
+/// Not thread-safe. It keeps 256 commands for each client. Above 65,536 commands in total, it drops the clients that
+/// have been idle longest, unless they were active in the last 10 seconds. It also keeps the latest 4,096 clients that
+/// have no executed command.
 /// </remarks>
 internal sealed class CommandWindow
 {
@@ -90,26 +92,29 @@ internal sealed class CommandWindow
     /// <summary>Returns the failure for a command that is older than the window.</summary>
     public static EntityFailure TooOld(CommandId id) =>
         new(
-            HostFailure.TooOld,
+            CallFailure.TooOld,
             $"It is no longer known whether command {id.Sequence} was executed; it will not be executed now."
         );
 
-    public CommandKnowledge Find(CommandId id, out ExecutedCommand executed)
+    public CommandLookupResult Find(CommandId id, out ExecutedCommand executed)
     {
         executed = default;
         if (!_clients.TryGetValue(id.Client, out var client))
-            return CommandKnowledge.Fresh;
+            return CommandLookupResult.Fresh;
         if (client.Find(id.Sequence) is { } found)
         {
             executed = WithoutForgottenFingerprint(found);
-            return CommandKnowledge.Retry;
+            return CommandLookupResult.Retry;
         }
         if (id.Sequence <= client.LowWater)
-            return CommandKnowledge.TooOld;
-        return id.Sequence < client.HandledUpTo ? CommandKnowledge.Overtaken : CommandKnowledge.Fresh;
+            return CommandLookupResult.TooOld;
+        return id.Sequence < client.HandledUpTo ? CommandLookupResult.Overtaken : CommandLookupResult.Fresh;
     }
 
-    /// <summary>Returns whether the client's command number <paramref name="sequence"/> was executed, was handled without an effect, was overtaken by a later command, or is older than the window.</summary>
+    /// <summary>
+    /// Returns whether the client's command number <paramref name="sequence"/> was executed, was handled without an
+    /// effect, was overtaken by a later command, or is older than the window.
+    /// </summary>
     public bool HasHandled(ClientId id, long sequence) =>
         _clients.TryGetValue(id, out var client)
         && (sequence <= client.LowWater || sequence <= client.HandledUpTo || client.Find(sequence) is not null);
@@ -123,7 +128,7 @@ internal sealed class CommandWindow
     /// Records that a command was handled without an effect. This only serves the ordering of commands, and is not
     /// stored in snapshots.
     /// </summary>
-    public void NoteHandled(CommandId id)
+    public void RecordHandled(CommandId id)
     {
         if (_clients.TryGetValue(id.Client, out var client))
         {
@@ -132,7 +137,8 @@ internal sealed class CommandWindow
         }
         _clients[id.Client] = new Client(id.Client) { HandledUpTo = id.Sequence };
         _rejectedOnly.Enqueue(id.Client);
-        // Evict the oldest such client if there are too many. Its next command then fails because the predecessor is unknown, as it would after a failover.
+        // Evict the oldest such client if there are too many. Its next command then fails because the predecessor is
+        // unknown, as it would after a failover.
         if (_rejectedOnly.Count <= RejectedClientsMax)
             return;
         var first = _rejectedOnly.Dequeue();
@@ -140,7 +146,7 @@ internal sealed class CommandWindow
             _clients.Remove(first);
     }
 
-    public void NoteExecuted(CommandId id, long seq, int count, long atUnixMs, uint fingerprint = 0)
+    public void RecordExecuted(CommandId id, long seq, int count, long atUnixMs, uint fingerprint = 0)
     {
         if (!_clients.TryGetValue(id.Client, out var client))
             client = _clients[id.Client] = new Client(id.Client);
@@ -154,10 +160,17 @@ internal sealed class CommandWindow
             ForgetLongestIdle();
     }
 
-    /// <summary>Forgets the fingerprint of the command that caused event <paramref name="seq"/>. Otherwise a deleted text could be guessed from the fingerprint.</summary>
+    /// <summary>
+    /// Forgets the fingerprint of the command that caused event <paramref name="seq"/>. Otherwise a deleted text could
+    /// be guessed from the fingerprint.
+    /// </summary>
     public void ForgetFingerprint(long seq) => (_withoutFingerprint ??= []).Add(seq);
 
-    /// <summary>Drops the commands whose events have a sequence number up to <paramref name="seq"/>, but keeps each client's last command. Trimming keeps the window below <see cref="PerEntityMax"/>, where the commands of busy clients would displace idle clients.</summary>
+    /// <summary>
+    /// Drops the commands whose events have a sequence number up to <paramref name="seq"/>, but keeps each client's
+    /// last command. Trimming keeps the window below <see cref="PerEntityMax"/>, where the commands of busy clients
+    /// would displace idle clients.
+    /// </summary>
     public void TrimUpTo(long seq)
     {
         foreach (var client in _byUse)

@@ -26,7 +26,7 @@ internal abstract class EntityActor : PersistentActor
     private readonly IEntityMemory _memory;
     private readonly PendingReplies _replies;
     private readonly EntitySnapshots _snapshots;
-    private readonly int _lossesAtStart;
+    private readonly int _rollbackCountAtStart;
     private readonly Action<JournalEvent> _onEventCommitted;
 
     /// <summary>
@@ -60,7 +60,7 @@ internal abstract class EntityActor : PersistentActor
         _memory = memory;
         _replies = new PendingReplies(Outbox);
         _snapshots = new EntitySnapshots(persistenceId, memory, setup.Time, () => SnapshotStore, Self);
-        _lossesAtStart = setup.Journal.Losses;
+        _rollbackCountAtStart = setup.Journal.RollbackCount;
         _onEventCommitted = OnEventCommitted;
     }
 
@@ -101,11 +101,14 @@ internal abstract class EntityActor : PersistentActor
     private bool IsWriting => _memory.Head > LastSequenceNr;
 
     /// <summary>Whether the database may have lost commits since this actor started.</summary>
-    private bool IsOutdated => _lossesAtStart != _setup.Journal.Losses;
+    private bool IsOutdated => _rollbackCountAtStart != _setup.Journal.RollbackCount;
 
-    /// <summary>The retryable failure for a request that this actor can no longer handle, because the entity is restarting or moving to another node. The retry reaches the entity's next actor.</summary>
-    private EntityFailure MovingFailure =>
-        new(HostFailure.Unavailable, $"{Description} is restarting or moving to another node.");
+    /// <summary>
+    /// The retryable failure for a request that this actor can no longer handle, because the entity is restarting or
+    /// moving to another node. The retry reaches the entity's next actor.
+    /// </summary>
+    private EntityFailure RestartingFailure =>
+        new(CallFailure.Unavailable, $"{Description} is restarting or moving to another node.");
 
     protected sealed override bool AroundReceive(Receive receive, object message)
     {
@@ -116,7 +119,7 @@ internal abstract class EntityActor : PersistentActor
                     Sender.Tell(new EntityLocated(Key), inbox);
                 return true;
             case StopEntity when _stashed is not null: // A hand-over must not wait for the database.
-                RejectStashed(MovingFailure);
+                RejectStashed(RestartingFailure);
                 Context.Stop(Self);
                 return true;
             case IEntityMessage stashed when _stashed is not null:
@@ -186,11 +189,13 @@ internal abstract class EntityActor : PersistentActor
     /// </summary>
     protected sealed override void OnPersistFailure(Exception cause, object @event, long sequenceNr)
     {
-        // An encoding error cannot come from an event, which is stored as bytes. It comes from an extra statement in the same commit that writes a text column. The calls with such statements fail permanently. The other pending calls get a retryable failure, so that the entity's next actor handles them.
+        // An encoding error cannot come from an event, which is stored as bytes. It comes from an extra statement in
+        // the same commit that writes a text column. The calls with such statements fail permanently. The other pending
+        // calls get a retryable failure, so that the entity's next actor handles them.
         if (StoreErrors.IsEncodingError(cause))
-            Passivate(MovingFailure, textFailure: EntityFailure.OfStore(cause));
+            Passivate(RestartingFailure, textFailure: EntityFailure.OfStore(cause));
         else
-            Passivate(cause is JournalConflictException ? MovingFailure : EntityFailure.OfStore(cause));
+            Passivate(cause is JournalConflictException ? RestartingFailure : EntityFailure.OfStore(cause));
     }
 
     /// <summary>Stops the actor. The event's sequence number is used up, so later events would leave a gap.</summary>
@@ -236,7 +241,7 @@ internal abstract class EntityActor : PersistentActor
     /// A failed write would stop the actor. So no write begins while the database is unavailable, and the entity stays
     /// loaded.
     /// </remarks>
-    protected bool Admit(EntityRequest request, IActorRef caller)
+    protected bool TryAdmit(EntityRequest request, IActorRef caller)
     {
         if (request is EntityCall { Trace.Length: > 0 } traced)
             Outbox.BeginSpan(caller, traced);
@@ -252,7 +257,7 @@ internal abstract class EntityActor : PersistentActor
     protected bool IsServing()
     {
         if (_state == EntityState.Serving && IsOutdated)
-            PassivateAndStop(MovingFailure);
+            PassivateAndStop(RestartingFailure);
         return _state == EntityState.Serving;
     }
 
@@ -277,8 +282,8 @@ internal abstract class EntityActor : PersistentActor
     /// <param name="call">The command that is replied to; null for a query.</param>
     protected void ReplyAfterConfirmation(IActorRef caller, CallReply reply, EntityCall? call = null)
     {
-        var early = reply.Failure?.Kind == HostFailure.OutOfOrder ? call : null;
-        _replies.AfterConfirmation(new PendingReply(_memory.Head, caller, reply) { Early = early });
+        var early = reply.Failure?.Kind == CallFailure.OutOfOrder ? call : null;
+        _replies.AfterConfirmation(new PendingReply(_memory.Head, caller, reply) { OutOfOrderCall = early });
         BeginConfirmation();
     }
 
@@ -288,10 +293,10 @@ internal abstract class EntityActor : PersistentActor
         if (!IsServing())
             return _rejection;
         if (_setup.Journal.IsUnavailable())
-            return new EntityFailure(HostFailure.StoreUnavailable, "The database is unavailable.");
+            return new EntityFailure(CallFailure.StoreUnavailable, "The database is unavailable.");
         if (_replies.Count >= PendingMax)
             return new EntityFailure(
-                HostFailure.Busy,
+                CallFailure.Busy,
                 $"{Description} has {PendingMax} unanswered calls. Retry later."
             );
         return null;
@@ -313,7 +318,7 @@ internal abstract class EntityActor : PersistentActor
                 break;
             case StopEntity when _state is EntityState.Serving or EntityState.Rejecting:
                 _state = _state == EntityState.Serving && !IsOutdated ? EntityState.Passivating : EntityState.Stopping;
-                _rejection ??= MovingFailure;
+                _rejection ??= RestartingFailure;
                 break;
             case var _ when IsServing():
                 Serve(message, sender);
@@ -333,11 +338,13 @@ internal abstract class EntityActor : PersistentActor
             return;
         _state = EntityState.Serving;
 
-        // The memory's head differs from the journal's last sequence number if, during this recovery, the retention saved a newer snapshot and deleted the events that it covers. In that case, restart to load the newer snapshot.
+        // The memory's head differs from the journal's last sequence number if, during this recovery, the retention
+        // saved a newer snapshot and deleted the events that it covers. In that case, restart to load the newer
+        // snapshot.
         if (_memory.Head == LastSequenceNr)
             OnRecovered();
         else
-            PassivateAndStop(MovingFailure);
+            PassivateAndStop(RestartingFailure);
     }
 
     /// <summary>
@@ -401,11 +408,13 @@ internal abstract class EntityActor : PersistentActor
         }
         else if (!read.Confirms(_memory.Head))
         {
-            PassivateAndStop(MovingFailure);
+            PassivateAndStop(RestartingFailure);
         }
         else
         {
-            // The read cannot confirm a sequence number that this actor is still writing, because another owner may already have taken that number. So these replies also wait for that write. If it fails, they are rejected.
+            // The read cannot confirm a sequence number that this actor is still writing, because another owner may
+            // already have taken that number. So these replies also wait for that write. If it fails, they are
+            // rejected.
             foreach (var reply in _replies.EndConfirmation())
                 _replies.AfterCommit(
                     reply with
@@ -419,12 +428,16 @@ internal abstract class EntityActor : PersistentActor
         BeginConfirmation();
     }
 
-    /// <summary>Returns the reply to send after a confirmation. An out-of-order failure is replaced by a retryable one if the command's predecessor has arrived meanwhile. Otherwise the caller would abandon a command that can now succeed, because it stops retrying an out-of-order command once the predecessor has its reply.</summary>
+    /// <summary>
+    /// Returns the reply to send after a confirmation. An out-of-order failure is replaced by a retryable one if the
+    /// command's predecessor has arrived meanwhile. Otherwise the caller would abandon a command that can now succeed,
+    /// because it stops retrying an out-of-order command once the predecessor has its reply.
+    /// </summary>
     private CallReply RecheckOrder(PendingReply reply) =>
-        reply.Early is { } call && !_memory.IsEarly(call.Id, call.After)
+        reply.OutOfOrderCall is { } call && !_memory.IsEarly(call.Id, call.After)
             ? CallReply.Failed(
                 call.Number,
-                new(HostFailure.Unavailable, $"{Description} received this command before its predecessor. Retry it.")
+                new(CallFailure.Unavailable, $"{Description} received this command before its predecessor. Retry it.")
             )
             : reply.Content;
 
@@ -478,7 +491,7 @@ internal abstract class EntityActor : PersistentActor
 
     private EntityFailure LogAndCreateFailure(string problem)
     {
-        var failure = new EntityFailure(HostFailure.Faulted, $"{Description} {problem}");
+        var failure = new EntityFailure(CallFailure.Faulted, $"{Description} {problem}");
         Log.Error("{0}", failure.Text);
         return failure;
     }

@@ -11,7 +11,7 @@ namespace ActorCluster.Entities;
 internal class EntityJournal
 {
     private readonly QueryBatcher<long> _highest;
-    private int _losses;
+    private int _rollbackCount;
 
     public EntityJournal(StoreAddress store)
     {
@@ -27,14 +27,17 @@ internal class EntityJournal
 
     public StoreHealth Health => Store.Health;
 
-    /// <summary>How often this node has noticed that the database may have been rolled back and lost commits, as in a failover. An entity restarts if this count has changed since the entity was loaded.</summary>
-    public int Losses => Volatile.Read(ref _losses);
+    /// <summary>
+    /// How often this node has noticed that the database may have been rolled back and lost commits, as in a failover.
+    /// An entity restarts if this count has changed since the entity was loaded.
+    /// </summary>
+    public int RollbackCount => Volatile.Read(ref _rollbackCount);
 
     /// <summary>Whether the database is unavailable to this node.</summary>
     public Func<bool> IsUnavailable { get; set; } = static () => false;
 
     /// <summary>Records that the database may have lost commits, as after a failover of the database.</summary>
-    public void RecordLostCommits() => Interlocked.Increment(ref _losses);
+    public void RecordLostCommits() => Interlocked.Increment(ref _rollbackCount);
 
     /// <summary>
     /// Returns the sequence number of an entity's newest event; 0 for none. Concurrent calls share one query.

@@ -9,10 +9,15 @@ namespace ActorCluster.Entities;
 /// <remarks>It belongs to the entity's actor, and may be used only while that actor handles a message.</remarks>
 internal sealed class EntityOutbox(string key, IActorContext context, BatchSender batches, TimeProvider time)
 {
-    /// <summary>The time after which a subscription expires if its node does not use batches. Such a node renews the subscription every 2 s.</summary>
+    /// <summary>
+    /// The time after which a subscription expires if its node does not use batches. Such a node renews the
+    /// subscription every 2 s.
+    /// </summary>
     private static readonly TimeSpan s_subscriptionTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>The time after which a subscription expires if its node uses batches, and so renews less often.</summary>
+    /// <summary>
+    /// The time after which a subscription expires if its node uses batches, and so renews less often.
+    /// </summary>
     private static readonly TimeSpan s_batchedSubscriptionTimeout = 4 * EntitySubscriptions.RenewAfterMax;
 
     // Lists are sufficient, because there is at most one entry for each node.
@@ -36,7 +41,8 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
     {
         _subscribers.RemoveAll(known => known.Node.Equals(node));
         context.Unwatch(node);
-        // The node may have subscribed again, and that request may have overtaken this one. Notify the node, so that it subscribes once more if it still needs the events.
+        // The node may have subscribed again, and that request may have overtaken this one. Notify the node, so that it
+        // subscribes once more if it still needs the events.
         if (batches.Find(node) is { } peer)
             batches.Send(peer, new SubscriptionEnded(key));
     }

@@ -74,7 +74,10 @@ internal sealed class EntitySnapshots(
             Save(content, committed);
     }
 
-    /// <summary>Saves a snapshot. It uses Ask, because a direct reply to the entity's actor would be logged as a dead letter if that actor stops first.</summary>
+    /// <summary>
+    /// Saves a snapshot. It uses Ask, because a direct reply to the entity's actor would be logged as a dead letter if
+    /// that actor stops first.
+    /// </summary>
     private void Save(IReplacingSnapshot content, long seq)
     {
         var metadata = new SnapshotMetadata(persistenceId, seq, time.GetUtcNow().UtcDateTime);

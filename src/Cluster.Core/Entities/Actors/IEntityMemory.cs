@@ -4,7 +4,8 @@ namespace ActorCluster.Entities;
 
 /// <summary>The in-memory state of an entity. It depends on no actor, clock or database.</summary>
 /// <remarks>
-/// Events are applied to the memory before they are committed to the journal. So the actor sends a reply only once the events that the reply depends on are committed.
+/// Events are applied to the memory before they are committed to the journal. So the actor sends a reply only once the
+/// events that the reply depends on are committed.
 /// </remarks>
 internal interface IEntityMemory
 {

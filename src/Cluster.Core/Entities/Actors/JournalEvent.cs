@@ -16,7 +16,7 @@ internal abstract record JournalEvent : IWire, IRequiresPredecessor, IHasExtraSt
     public abstract EntityItem ToItem(long seq);
 
     /// <summary>Creates the exception for a row that is not an event or snapshot of the expected type.</summary>
-    public static InvalidDataException Unknown(object row) =>
+    public static InvalidDataException UnknownRowError(object row) =>
         new(
             (row as UnknownWire)?.Error
                 ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' was written by a newer release; "

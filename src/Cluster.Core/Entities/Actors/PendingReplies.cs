@@ -9,7 +9,7 @@ internal readonly record struct PendingReply(long Seq, IActorRef Caller, CallRep
     public bool WritesText { get; init; }
 
     /// <summary>The call, if the reply reports that it arrived before its predecessor; otherwise null.</summary>
-    public EntityCall? Early { get; init; }
+    public EntityCall? OutOfOrderCall { get; init; }
 }
 
 /// <summary>
@@ -45,7 +45,10 @@ internal sealed class PendingReplies(EntityOutbox outbox)
         }
     }
 
-    /// <summary>Begins a confirmation if replies are waiting for one and none is in progress. Returns true if it has begun; the caller must then read the journal. That read confirms only the replies that were added before this call.</summary>
+    /// <summary>
+    /// Begins a confirmation if replies are waiting for one and none is in progress. Returns true if it has begun; the
+    /// caller must then read the journal. That read confirms only the replies that were added before this call.
+    /// </summary>
     public bool TryBeginConfirmation()
     {
         if (_confirming is not null || _unconfirmed is null)
@@ -72,7 +75,9 @@ internal sealed class PendingReplies(EntityOutbox outbox)
 
     /// <summary>Sends a failure in place of every pending reply.</summary>
     /// <param name="reason">The failure to send.</param>
-    /// <param name="textFailure">If the database has rejected a text: the failure for the requests that write text columns. Otherwise null.</param>
+    /// <param name="textFailure">
+    /// If the database has rejected a text: the failure for the requests that write text columns. Otherwise null.
+    /// </param>
     public void RejectAll(EntityFailure reason, EntityFailure? textFailure = null)
     {
         while (_uncommitted.TryDequeue(out var reply))

@@ -18,7 +18,7 @@ internal sealed class BatchSender : Batcher
     private readonly List<PeerNode> _peersWithItems = [];
     private Action<PeerNode, IReadOnlyList<IWire>> _receiveLocal = static (_, _) => { };
     private volatile IActorRef? _self;
-    private bool _hasLateItems;
+    private bool _hasDelayedItems;
 
     /// <summary>This node's inbox actor, which receives batches; null until <see cref="Open"/> is called.</summary>
     public IActorRef? Self => _self;
@@ -65,11 +65,12 @@ internal sealed class BatchSender : Batcher
     {
         Append(peer, item);
 
-        // A signal, such as typing, may be delayed. On a busy node it then joins the next batch, instead of causing a batch of its own.
+        // A signal, such as typing, may be delayed. On a busy node it then joins the next batch, instead of causing a
+        // batch of its own.
         if (item is not IEntitySignal { MayBeLate: true } || peer.IsSelf)
             ScheduleSend();
-        else if (Interlocked.Exchange(ref _hasLateItems, true) is false)
-            _ = SendLateItemsAsync();
+        else if (Interlocked.Exchange(ref _hasDelayedItems, true) is false)
+            _ = SendDelayedItemsAsync();
     }
 
     protected override void SendQueued()
@@ -100,10 +101,10 @@ internal sealed class BatchSender : Batcher
         }
     }
 
-    private async Task SendLateItemsAsync()
+    private async Task SendDelayedItemsAsync()
     {
         await Task.Delay(SignalDelayMsMax).ConfigureAwait(false);
-        Interlocked.Exchange(ref _hasLateItems, false);
+        Interlocked.Exchange(ref _hasDelayedItems, false);
         ScheduleSend();
     }
 
@@ -118,6 +119,6 @@ internal sealed class BatchSender : Batcher
         }
 
         foreach (var chunk in FrameBudget.Split(items, FrameBudget.SizeOf).DefaultIfEmpty(items))
-            peer.Actor.Tell(new EntityBatch(++peer.Sent, chunk), _self);
+            peer.Actor.Tell(new EntityBatch(++peer.LastSentNumber, chunk), _self);
     }
 }

@@ -4,10 +4,12 @@ using Akka.Event;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// The messages of many entities, from one node to another. Akka.Remote's overhead for each message is so high that a batch of dozens of items costs about as much as a single item.
+/// The messages of many entities, from one node to another. Akka.Remote's overhead for each message is so high that a
+/// batch of dozens of items costs about as much as a single item.
 /// </summary>
 /// <param name="Number">
-/// The sequence number of a batch of replies and events, counted separately for each recipient, which notices a lost batch by a gap. It is 0 for a batch of requests, because lost requests are retried anyway.
+/// The sequence number of a batch of replies and events, counted separately for each recipient, which notices a lost
+/// batch by a gap. It is 0 for a batch of requests, because lost requests are retried anyway.
 /// </param>
 /// <param name="Items">The messages, in order.</param>
 internal sealed record EntityBatch(long Number, IReadOnlyList<IWire> Items) : IWire, IDeadLetterSuppression

@@ -26,8 +26,8 @@ internal sealed class PeerNode(IActorRef actor)
     public List<IWire>? Waiting { get; set; }
 
     /// <summary>The number of the last batch that was sent to the node.</summary>
-    public long Sent { get; set; }
+    public long LastSentNumber { get; set; }
 
     /// <summary>The number of the last batch that was received from the node.</summary>
-    public long Received { get; set; }
+    public long LastReceivedNumber { get; set; }
 }

@@ -24,7 +24,7 @@ internal sealed class CallSpans
             return await send(span is { Recorded: true, Id: { } id } ? call with { Trace = id } : call)
                 .ConfigureAwait(false);
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             error = $"{failure.Kind}";
             span?.Fail(error);

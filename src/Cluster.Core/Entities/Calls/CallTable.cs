@@ -16,7 +16,11 @@ internal sealed class CallTable(int perTargetMax, int max)
     private long _lastNumber;
     private bool _isClosed;
 
-    /// <summary>Whether the table accepts no more calls, because the node is stopping and no reply would arrive. <see cref="TryAdd"/> checks this under the lock that <see cref="Close"/> takes, so no call can be added after the pending ones were failed.</summary>
+    /// <summary>
+    /// Whether the table accepts no more calls, because the node is stopping and no reply would arrive.
+    /// <see cref="TryAdd"/> checks this under the lock that <see cref="Close"/> takes, so no call can be added after
+    /// the pending ones were failed.
+    /// </summary>
     public bool IsClosed
     {
         get

@@ -45,7 +45,7 @@ internal sealed class EntityCalls(
     /// <summary>Returns false if the entities are overloaded, so that a client's command must be rejected.</summary>
     public bool TryAdmit()
     {
-        if (_load.Admits(_calls.ClientCallCount - routes.Held))
+        if (_load.Admits(_calls.ClientCallCount - routes.HeldCallCount))
             return true;
         meters?.Overloaded();
         return false;
@@ -58,22 +58,25 @@ internal sealed class EntityCalls(
     /// <param name="isFromClient">
     /// Whether the command is a client's, and so counts towards <see cref="TryAdmit"/>.
     /// </param>
-    /// <param name="inline">Whether the task's continuations run on the thread that delivers the reply. Such a continuation must do no more than queue the result.</param>
-    /// <exception cref="HostException">There was no reply.</exception>
+    /// <param name="inline">
+    /// Whether the task's continuations run on the thread that delivers the reply. Such a continuation must do no more
+    /// than queue the result.
+    /// </param>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     public Task<T> CallAsync<T>(EntityCall call, bool isFromClient = false, bool inline = false) =>
         Spans.HasListeners || meters?.IsCallTimingEnabled == true
             ? MeasureAsync<T>(call, isFromClient, inline)
             : BeginCall<T>(call, isFromClient, inline);
 
     /// <summary>Sends a query to an entity.</summary>
-    /// <exception cref="HostException">There was no reply.</exception>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     public Task<T> AskAsync<T>(EntityRequest query) =>
         AskAsync<T>(regions.Of(query.Key), query.Key, query.Number, query);
 
     /// <summary>
     /// Sends a request to any sharded actor. Its reply must be passed to <see cref="OnReply(long, object)"/>.
     /// </summary>
-    /// <exception cref="HostException">There was no reply.</exception>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     public Task<T> AskAsync<T>(EntityRegion? region, string target, long number, object message) =>
         Begin(new PendingCall<T>(number, target, message) { Region = region, GiveUpAtMs = GiveUpAtMs() });
 
@@ -117,7 +120,7 @@ internal sealed class EntityCalls(
     public void Close()
     {
         foreach (var call in _calls.Close())
-            call.Fail(HostFailure.Unavailable, "This node is stopping; the call may have taken effect.");
+            call.Fail(CallFailure.Unavailable, "This node is stopping; the call may have taken effect.");
     }
 
     private long GiveUpAtMs() => NowMs + (long)limits.AskTimeout.TotalMilliseconds;
@@ -143,9 +146,9 @@ internal sealed class EntityCalls(
         {
             return Task.FromException<T>(
                 _calls.IsClosed
-                    ? new HostException(HostFailure.Unavailable, "This node is stopping; retry on another node.")
-                    : new HostException(
-                        HostFailure.Busy,
+                    ? new CallFailedException(CallFailure.Unavailable, "This node is stopping; retry on another node.")
+                    : new CallFailedException(
+                        CallFailure.Busy,
                         $"Too many calls to {NameOf(call)} are waiting for a reply. Retry later."
                     )
             );
@@ -176,7 +179,7 @@ internal sealed class EntityCalls(
             return;
         meters.Latencies.Add(Stopwatch.GetElapsedTime(call.Began));
         if (result is not null)
-            command.Count(result, meters);
+            command.RecordInMetrics(result, meters);
     }
 
     private void HandleFailure(PendingCall call, EntityFailure failure, long nowMs)
@@ -184,21 +187,22 @@ internal sealed class EntityCalls(
         var isFirst = call.LastFailure is null;
         call.RecordFailedAttempt();
 
-        // Busy guarantees to the caller that the command had no effect. But an earlier attempt that has no reply yet may still be committed, so ignore Busy in that case and keep the call pending.
-        if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, AttemptsWithoutReply: > 0 })
+        // Busy guarantees to the caller that the command had no effect. But an earlier attempt that has no reply yet
+        // may still be committed, so ignore Busy in that case and keep the call pending.
+        if (failure.Kind == CallFailure.Busy && call is { Message: EntityCall, AttemptsWithoutReply: > 0 })
             return;
         call.LastFailure = failure;
-        if (failure.Kind == HostFailure.StoreUnavailable)
+        if (failure.Kind == CallFailure.StoreUnavailable)
             // The entity's node uses the same database as this node, so probe whether this node's writes fail too.
             health.Suspect();
         switch (failure.Kind)
         {
             // Retry at once: the entity's next owner may already be running, or the preceding command was in flight.
-            case HostFailure.Unavailable or HostFailure.OutOfOrder when isFirst:
+            case CallFailure.Unavailable or CallFailure.OutOfOrder when isFirst:
                 Send(call, nowMs);
                 break;
-            case HostFailure.Unavailable or HostFailure.StoreUnavailable:
-            case HostFailure.OutOfOrder
+            case CallFailure.Unavailable or CallFailure.StoreUnavailable:
+            case CallFailure.OutOfOrder
                 when call.Message is EntityCall early
                     && _calls.IsWaiting(early.Key, early.Id with { Sequence = early.After }):
                 break; // The call stays pending, and a later tick retries it.
@@ -211,29 +215,30 @@ internal sealed class EntityCalls(
     private void GiveUp(PendingCall call)
     {
         Measure(call, result: null);
-        var givenUp = $"Timed out after {limits.AskTimeout.TotalSeconds:0.###} s";
+        var timeoutText = $"Timed out after {limits.AskTimeout.TotalSeconds:0.###} s";
         if (node.NotStarted is { } advice)
         {
-            call.Fail(HostFailure.NotStarted, $"{advice} {givenUp}; the call had no effect.");
+            call.Fail(CallFailure.NotStarted, $"{advice} {timeoutText}; the call had no effect.");
             return;
         }
 
         var (kind, reason) = ExplainTimeout(call);
-        // Look for advice in this node's own recent database errors too. On SQLite, the call's commit may not have failed itself, but still be waiting for this node's other writers.
+        // Look for advice in this node's own recent database errors too. On SQLite, the call's commit may not have
+        // failed itself, but still be waiting for this node's other writers.
         var hint = StoreErrors.AdviceOn($"{reason} {node.StoreError} {health.ErrorSince(call.Began)}");
-        call.Fail(kind, $"{reason.TrimEnd('.')}. {givenUp}; the call may have taken effect.{hint}");
+        call.Fail(kind, $"{reason.TrimEnd('.')}. {timeoutText}; the call may have taken effect.{hint}");
     }
 
-    private (HostFailure Kind, string Reason) ExplainTimeout(PendingCall call)
+    private (CallFailure Kind, string Reason) ExplainTimeout(PendingCall call)
     {
         if (call.LastFailure is { } failure)
             return (failure.Kind, failure.Text);
         if (regions.Inbox is null)
-            return (HostFailure.Unavailable, "This node is not a member of the cluster yet.");
+            return (CallFailure.Unavailable, "This node is not a member of the cluster yet.");
         if (call.Region?.NoHostsWarning() is { } missingHosts)
-            return (HostFailure.Unavailable, missingHosts);
+            return (CallFailure.Unavailable, missingHosts);
         if (node.State == HostState.StoreUnavailable)
-            return (HostFailure.StoreUnavailable, "The database is unavailable.");
-        return (HostFailure.Timeout, $"{NameOf(call)} did not answer.");
+            return (CallFailure.StoreUnavailable, "The database is unavailable.");
+        return (CallFailure.Timeout, $"{NameOf(call)} did not answer.");
     }
 }

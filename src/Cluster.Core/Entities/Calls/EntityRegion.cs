@@ -20,7 +20,10 @@ internal sealed class EntityRegion(string enabledBy)
     /// </summary>
     public bool IsRunning => _started is { Ended.IsCompleted: false };
 
-    /// <summary>The function that returns the shard of a key. The property is null for a region whose calls always go through Akka's shard region, and so are not batched between nodes.</summary>
+    /// <summary>
+    /// The function that returns the shard of a key. The property is null for a region whose calls always go through
+    /// Akka's shard region, and so are not batched between nodes.
+    /// </summary>
     public Func<string, string>? ShardOf { get; init; }
 
     /// <summary>Returns the name of a key's entity, for error messages.</summary>
@@ -29,8 +32,8 @@ internal sealed class EntityRegion(string enabledBy)
     /// <summary>Returns an error message if no member can host the region's entities; otherwise null.</summary>
     public Func<string?> NoHostsWarning { get; set; } = static () => null;
 
-    public HostException NotHosted() =>
-        new(HostFailure.NotHosted, $"This feature is not enabled on this server. Call {enabledBy} inside AddAkka.");
+    public CallFailedException NotHosted() =>
+        new(CallFailure.NotHosted, $"This feature is not enabled on this server. Call {enabledBy} inside AddAkka.");
 
     /// <summary>Sets the region's actor after its start or restart. Pass null if this node lacks the region.</summary>
     public void Connect(IActorRef? region)

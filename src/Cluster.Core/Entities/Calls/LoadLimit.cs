@@ -10,10 +10,15 @@ internal sealed class LoadLimit
     /// <summary>The length of the intervals in which replies are counted.</summary>
     private const int IntervalMs = 250;
 
-    /// <summary>A reply that takes longer is slow. Overload begins when most replies are slow in two consecutive intervals.</summary>
+    /// <summary>
+    /// A reply that takes longer is slow. Overload begins when most replies are slow in two consecutive intervals.
+    /// </summary>
     private const int SlowMs = 250;
 
-    /// <summary>The lowest limit of pending calls, even during overload. On a slow disk, more pending calls make larger commits, which raise the throughput.</summary>
+    /// <summary>
+    /// The lowest limit of pending calls, even during overload. On a slow disk, more pending calls make larger commits,
+    /// which raise the throughput.
+    /// </summary>
     private const int WaitingMin = 256;
 
     /// <summary>The longest time to wait for a reply before a retry; see <see cref="PauseMs"/>.</summary>
@@ -60,7 +65,8 @@ internal sealed class LoadLimit
             if (nowMs - _intervalStartMs < IntervalMs)
                 return;
             _slowIntervals = 2 * _slowReplies > _replies ? _slowIntervals + 1 : 0;
-            // Rejecting calls makes the replies fast again, which would hide the overload. So the limit also stays in force for as long as calls are being rejected.
+            // Rejecting calls makes the replies fast again, which would hide the overload. So the limit also stays in
+            // force for as long as calls are being rejected.
             var isOverloaded = _slowIntervals >= 2 || (_hasRejected && _replies > 0);
             _waitingMax = isOverloaded
                 ? (int)Math.Max(WaitingMin, _replies * IntervalMs / (nowMs - _intervalStartMs))

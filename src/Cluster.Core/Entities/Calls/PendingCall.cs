@@ -82,7 +82,7 @@ internal abstract class PendingCall(long number, string target, object message)
 
     public abstract void Complete(object result);
 
-    public abstract void Fail(HostFailure kind, string reason);
+    public abstract void Fail(CallFailure kind, string reason);
 }
 
 /// <summary>A pending call whose result has the type <typeparamref name="T"/>.</summary>
@@ -100,6 +100,6 @@ internal sealed class PendingCall<T>(long number, string target, object message,
 
     public override void Complete(object result) => _source.TrySetResult((T)result);
 
-    public override void Fail(HostFailure kind, string reason) =>
-        _source.TrySetException(new HostException(kind, reason));
+    public override void Fail(CallFailure kind, string reason) =>
+        _source.TrySetException(new CallFailedException(kind, reason));
 }

@@ -32,7 +32,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     public int PauseMs { get; set; }
 
     /// <summary>How many calls waited for their shard at the last tick.</summary>
-    public int Held { get; private set; }
+    public int HeldCallCount { get; private set; }
 
     public bool UsesBatches => _usesBatches;
 
@@ -98,7 +98,8 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// outside a batch.
     /// </summary>
     /// <remarks>
-    /// The <see cref="LocateEntity"/> is sent to the node that hosted the shard before. That node forwards it after the calls that it is still forwarding, so later calls on the new route do not overtake them.
+    /// The <see cref="LocateEntity"/> is sent to the node that hosted the shard before. That node forwards it after the
+    /// calls that it is still forwarding, so later calls on the new route do not overtake them.
     /// </remarks>
     public void OnReplyFrom(string key, PeerNode? from, long nowMs)
     {
@@ -139,7 +140,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         lock (_lock)
         {
             _usesBatches = usesBatches;
-            Held = _beingLocated.Sum(shard => shard.Held.Count);
+            HeldCallCount = _beingLocated.Sum(shard => shard.Held.Count);
             if (_beingLocated.Count == 0 && usesBatches)
                 return;
             foreach (var shard in _beingLocated.ToList())
@@ -186,7 +187,8 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
 
     private void Dispatch(PendingCall call, PeerNode? home, long nowMs)
     {
-        // A batch is hardly ever lost unless its recipient stops, and that is detected separately. So a call that travels in a batch can wait longer before it is retried.
+        // A batch is hardly ever lost unless its recipient stops, and that is detected separately. So a call that
+        // travels in a batch can wait longer before it is retried.
         call.RecordAttempt(nowMs, home is null ? 0 : PauseMs);
         call.Via = home;
         call.IsHeld = false;

@@ -91,7 +91,10 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
     private static IEntityPolicy<TState, TCommand, TEvent> PolicyOf(IServiceProvider scope) =>
         scope.GetRequiredService<IEntityPolicy<TState, TCommand, TEvent>>();
 
-    /// <summary>Returns options that reject JSON which lacks a value for a non-nullable constructor parameter. The application's rules rely on their nullability annotations, which a client's command could otherwise violate.</summary>
+    /// <summary>
+    /// Returns options that reject JSON which lacks a value for a non-nullable constructor parameter. The application's
+    /// rules rely on their nullability annotations, which a client's command could otherwise violate.
+    /// </summary>
     private static JsonSerializerOptions Strict(JsonSerializerOptions json)
     {
         var strict = new JsonSerializerOptions(json)

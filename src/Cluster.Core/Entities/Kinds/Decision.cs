@@ -14,12 +14,14 @@ public sealed class Decision
     internal string? Rejection { get; }
 
     /// <summary>Rejects a command. Nothing is stored.</summary>
-    /// <param name="reason">The reason, of 1 to 1,000 UTF-16 code units. The caller gets it as <see cref="EntityReply.Rejection"/>.</param>
+    /// <param name="reason">
+    /// The reason, of 1 to 1,000 UTF-16 code units. The caller gets it as <see cref="EntityReply.Rejection"/>.
+    /// </param>
     /// <exception cref="ArgumentException">The reason is empty or too long.</exception>
     public static Decision Reject(string reason)
     {
         ArgumentException.ThrowIfNullOrEmpty(reason);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(reason.Length, EntityLimits.TextCharacters);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(reason.Length, EntityLimits.ReasonCharactersMax);
         return new Decision(reason);
     }
 

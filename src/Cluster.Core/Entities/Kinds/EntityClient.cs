@@ -30,7 +30,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         var key = KeyOf(id);
         ArgumentNullException.ThrowIfNull(command);
         if (user is not null)
-            EntityLimits.ExpectName(user, nameof(user));
+            EntityLimits.ValidateName(user, nameof(user));
         if (once == Guid.Empty)
             throw new ArgumentException(
                 "The empty Guid is not a valid idempotency key. Pass null for none.",
@@ -75,11 +75,11 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
             return null;
         return envelope.Event is JsonEvent stored
             ? EntryOf(key, stored.ToItem(envelope.SequenceNr))
-            : throw Failure(key, JournalEvent.Unknown(envelope.Event), isCommand: false);
+            : throw Failure(key, JournalEvent.UnknownRowError(envelope.Event), isCommand: false);
     }
 
     private static EntityException Failure(string key, Exception cause, bool isCommand) =>
-        cause is HostException failure
+        cause is CallFailedException failure
             ? new EntityException(
                 failure.Message,
                 isCommand && failure.MayHaveTakenEffect,
@@ -107,7 +107,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
                 ? result
                 : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false);
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             throw Failure(key, failure, isCommand);
         }
@@ -115,7 +115,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
 
     private string KeyOf(string id)
     {
-        EntityLimits.ExpectName(id, nameof(id));
+        EntityLimits.ValidateName(id, nameof(id));
         return _kind.KeyOf(id);
     }
 
@@ -167,7 +167,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
             {
                 return await items.MoveNextAsync().ConfigureAwait(false);
             }
-            catch (Exception cause) when (cause is HostException or InvalidDataException)
+            catch (Exception cause) when (cause is CallFailedException or InvalidDataException)
             {
                 throw Failure(key, cause, isCommand: false);
             }
@@ -185,7 +185,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         {
             return Math.Min(after, (await kinds.Fanouts.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false)).Head);
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             return failure.IsRetryable ? after : throw Failure(key, failure, isCommand: false);
         }

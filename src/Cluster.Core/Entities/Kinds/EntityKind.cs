@@ -75,7 +75,10 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public byte[] InitialJson { get; }
 
-    /// <summary>The version that is stored with snapshots: the rules' own version and a hash of the state's JSON schema. The hash invalidates older snapshots when the state gains a property, because they would lack its value.</summary>
+    /// <summary>
+    /// The version that is stored with snapshots: the rules' own version and a hash of the state's JSON schema. The
+    /// hash invalidates older snapshots when the state gains a property, because they would lack its value.
+    /// </summary>
     public string StateVersion { get; }
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
@@ -89,7 +92,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
             state,
             typeof(TState),
             _json,
-            EntityLimits.StateBytes,
+            EntityLimits.StateBytesMax,
             "state"
         );
         return (json, (TState)readBack);

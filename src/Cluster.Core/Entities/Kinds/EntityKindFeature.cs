@@ -99,7 +99,11 @@ internal sealed class EntityKindFeature : RegionFeature
         return region;
     }
 
-    /// <summary>Returns whether this node polls the timers. Normally the Akka.Cluster leader of the kind's role does, which is also the rule that nodes of release 0.3.0 follow. If that leader is draining or is a front end, another member with the role is chosen.</summary>
+    /// <summary>
+    /// Returns whether this node polls the timers. Normally the Akka.Cluster leader of the kind's role does, which is
+    /// also the rule that nodes of release 0.3.0 follow. If that leader is draining or is a front end, another member
+    /// with the role is chosen.
+    /// </summary>
     private bool PollsHere(Cluster cluster)
     {
         var leader = cluster.State.RoleLeader(Plan!.Role);

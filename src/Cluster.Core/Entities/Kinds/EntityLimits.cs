@@ -1,38 +1,39 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// The size limits of the application's entities. They ensure that each command, event and state fits into one message between nodes (<see cref="FrameBudget.Bytes"/>).
+/// The size limits of the application's entities. They ensure that each command, event and state fits into one message
+/// between nodes (<see cref="FrameBudget.Bytes"/>).
 /// </summary>
 internal static class EntityLimits
 {
     /// <summary>The maximum length of an entity id or a user id, in UTF-16 code units.</summary>
-    public const int NameCharacters = 128;
+    public const int NameCharactersMax = 128;
 
     /// <summary>The maximum length of a rejection reason or an error text, in UTF-16 code units.</summary>
-    public const int TextCharacters = 1_000;
+    public const int ReasonCharactersMax = 1_000;
 
     /// <summary>The maximum size of the JSON of one command or one event.</summary>
-    public const int MessageBytes = 32 * 1024;
+    public const int CommandOrEventBytesMax = 32 * 1024;
 
     /// <summary>The maximum size of the JSON of an entity's state.</summary>
-    public const int StateBytes = 100 * 1024;
+    public const int StateBytesMax = 100 * 1024;
 
     /// <summary>The maximum number of events that one command may produce.</summary>
-    public const int EventsPerCommand = 100;
+    public const int EventsPerCommandMax = 100;
 
     /// <summary>Validates an entity id or a user id.</summary>
     /// <exception cref="ArgumentException">The name is empty, too long or not plain text.</exception>
-    public static void ExpectName(string name, string parameter)
+    public static void ValidateName(string name, string parameter)
     {
         ArgumentNullException.ThrowIfNull(name, parameter);
         if (!IsName(name))
             throw new ArgumentException(
-                $"Give 1 to {NameCharacters} characters of well-formed text, without control characters.",
+                $"Give 1 to {NameCharactersMax} characters of well-formed text, without control characters.",
                 parameter
             );
     }
 
-    public static bool IsName(string name) => name.Length is > 0 and <= NameCharacters && IsPlainText(name);
+    public static bool IsName(string name) => name.Length is > 0 and <= NameCharactersMax && IsPlainText(name);
 
     private static bool IsPlainText(string text)
     {

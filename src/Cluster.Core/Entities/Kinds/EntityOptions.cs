@@ -6,7 +6,10 @@ namespace ActorCluster.Entities;
 /// <summary>Settings of a kind of entity. They must be the same on all nodes.</summary>
 public sealed class EntityOptions
 {
-    /// <summary>Only members with this Akka.Cluster role host the entities, and each of them must call <c>WithEntities</c> for this kind. If it is null (the default), all nodes that make that call host the entities.</summary>
+    /// <summary>
+    /// Only members with this Akka.Cluster role host the entities, and each of them must call <c>WithEntities</c> for
+    /// this kind. If it is null (the default), all nodes that make that call host the entities.
+    /// </summary>
     public string? Role { get; set; }
 
     /// <summary>

@@ -2,9 +2,14 @@ using Akka.Persistence.Query;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Sends commands to the entities of one kind, and reads their states and events. It is available on every node that has called <c>WithEntities</c> for that kind. Thread-safe.</summary>
+/// <summary>
+/// Sends commands to the entities of one kind, and reads their states and events. It is available on every node that
+/// has called <c>WithEntities</c> for that kind. Thread-safe.
+/// </summary>
 /// <remarks>
-/// An id has 1 to 128 UTF-16 code units and no control characters; it is compared exactly. Entities need not be created: an id without events is in the initial state. Calls are retried, also during a failover, until <c>Cluster:Limits:AskTimeout</c> has passed.
+/// An id has 1 to 128 UTF-16 code units and no control characters; it is compared exactly. Entities need not be
+/// created: an id without events is in the initial state. Calls are retried, also during a failover, until
+/// <c>Cluster:Limits:AskTimeout</c> has passed.
 /// </remarks>
 public interface IEntities<TState, TCommand, TEvent>
     where TState : notnull
@@ -14,9 +19,14 @@ public interface IEntities<TState, TCommand, TEvent>
     /// <summary>Sends a command, and returns when its events are committed or it is rejected.</summary>
     /// <param name="id">The entity's id.</param>
     /// <param name="command">The command.</param>
-    /// <param name="user">The user whom the rules see as <see cref="CommandContext.User"/>, and who is stored with the events; null for none.</param>
+    /// <param name="user">
+    /// The user whom the rules see as <see cref="CommandContext.User"/>, and who is stored with the events; null for
+    /// none.
+    /// </param>
     /// <param name="once">
-    /// An idempotency key; null for none. Once a command with this key has produced events, a further call with the same key returns that command's reply and has no effect. The key is remembered for a day, and only among the entity's last 60,000 events.
+    /// An idempotency key; null for none. Once a command with this key has produced events, a further call with the
+    /// same key returns that command's reply and has no effect. The key is remembered for a day, and only among the
+    /// entity's last 60,000 events.
     /// </param>
     /// <param name="cancel">Stops the wait; the command may still take effect.</param>
     /// <exception cref="ArgumentException">

@@ -65,13 +65,16 @@ internal sealed class JsonCodec<T>
             value,
             value.GetType(),
             _options,
-            EntityLimits.MessageBytes,
+            EntityLimits.CommandOrEventBytesMax,
             _noun
         );
         return (new NamedJson(name, json), (T)readBack);
     }
 
-    /// <summary>Returns whether two values have the same type and JSON. <c>Equals</c> would compare classes and lists by reference.</summary>
+    /// <summary>
+    /// Returns whether two values have the same type and JSON. <c>Equals</c> would compare classes and lists by
+    /// reference.
+    /// </summary>
     public bool AreSame(T one, T other) =>
         one.GetType() == other.GetType()
         && JsonSerializer.Serialize(one, one.GetType(), _options)

@@ -11,7 +11,10 @@ namespace ActorCluster.Entities;
 internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup, IJsonMemory memory, TimerTable timers)
     : EntityActor(key, EntityKind.PersistenceIdOf(key), setup, memory)
 {
-    /// <summary>The maximum number of timers that fire while the actor handles one message. A limit is needed because a timer's command may set another timer that is already due, as a repeating timer does after an outage.</summary>
+    /// <summary>
+    /// The maximum number of timers that fire while the actor handles one message. A limit is needed because a timer's
+    /// command may set another timer that is already due, as a repeating timer does after an outage.
+    /// </summary>
     private const int TimersPerTurn = 1_000;
 
     private const long Unknown = -1;
@@ -45,14 +48,14 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             return;
         }
 
-        if (!Admit(request, sender))
+        if (!TryAdmit(request, sender))
             return;
         var now = NowUnixMs;
         var timerError = FireDueTimers(now);
         if (timerError is null && IsDue(now))
         {
             var catchingUp = new EntityFailure(
-                HostFailure.Unavailable,
+                CallFailure.Unavailable,
                 $"{Description} is catching up with its timers."
             );
             ReplyAfterCommit(sender, CallReply.Failed(request.Number, catchingUp));
@@ -86,7 +89,10 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
 
     private bool IsDue(long nowUnixMs) => _memory.TimerDue is > 0 and var due && due <= nowUnixMs;
 
-    /// <summary>Fires the due timers. Returns the error if a timer's command failed; otherwise null. The actor still handles callers' commands after such a failure, because one of them may change the state that causes it.</summary>
+    /// <summary>
+    /// Fires the due timers. Returns the error if a timer's command failed; otherwise null. The actor still handles
+    /// callers' commands after such a failure, because one of them may change the state that causes it.
+    /// </summary>
     private string? FireDueTimers(long nowUnixMs)
     {
         for (var i = 0; i < TimersPerTurn && IsDue(nowUnixMs); i++)
@@ -100,7 +106,10 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         return null;
     }
 
-    /// <summary>Queues the events of a command or a timer for writing. If the timer has changed, the last event also updates the timer's row.</summary>
+    /// <summary>
+    /// Queues the events of a command or a timer for writing. If the timer has changed, the last event also updates the
+    /// timer's row.
+    /// </summary>
     private void WriteTurn(JsonTurn turn)
     {
         if (turn.Cause is not null && !_hasLoggedFailure)

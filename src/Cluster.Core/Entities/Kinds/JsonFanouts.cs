@@ -9,7 +9,9 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(host, static _ => { })
 {
-    /// <summary>The maximum number of events in one read, so that a page of large events stays within a few megabytes.</summary>
+    /// <summary>
+    /// The maximum number of events in one read, so that a page of large events stays within a few megabytes.
+    /// </summary>
     private const int PageMax = 100;
 
     private readonly EntityHost _host = host;
@@ -44,7 +46,7 @@ internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(hos
         }
         catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {
-            return HostException.OfStore(cause) is { IsRetryable: false } final ? throw final : null;
+            return CallFailedException.OfStore(cause) is { IsRetryable: false } final ? throw final : null;
         }
     }
 }

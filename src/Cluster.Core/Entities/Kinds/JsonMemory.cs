@@ -33,7 +33,8 @@ internal interface IJsonMemory : IEntityMemory
 }
 
 /// <summary>
-/// Holds one entity's state and runs the application's rules on it. A command changes the state only if all its events and the new state can be serialized within their limits.
+/// Holds one entity's state and runs the application's rules on it. A command changes the state only if all its events
+/// and the new state can be serialized within their limits.
 /// </summary>
 internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, string id)
     : IJsonMemory
@@ -44,7 +45,11 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>This many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
     private const int BytesPerEntry = 32;
 
-    /// <summary>An idempotency key is kept for at least this many events. The number is below the capacity of <see cref="CommandWindow"/>, so that old keys are trimmed before a full window would evict the longest idle client.</summary>
+    /// <summary>
+    /// An idempotency key is kept for at least this many events. The number is below the capacity of
+    /// <see cref="CommandWindow"/>, so that old keys are trimmed before a full window would evict the longest idle
+    /// client.
+    /// </summary>
     private const int KeyKeptForEvents = 60_000;
 
     private const int TrimEveryEvents = 1_024;
@@ -60,7 +65,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>The due time of the current timer if it has fired; otherwise 0.</summary>
     private long _timerFired;
 
-    /// <summary>The time of the newest event, in milliseconds since 1970; 0 if no event was applied since the snapshot.</summary>
+    /// <summary>
+    /// The time of the newest event, in milliseconds since 1970; 0 if no event was applied since the snapshot.
+    /// </summary>
     private long _headAt;
 
     public long Head { get; private set; }
@@ -77,17 +84,17 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             return new JsonTurn(first, []);
         var turn = _window.Find(call.Id, out var executed) switch
         {
-            CommandKnowledge.Retry when executed.Fingerprint == call.Fingerprint => new JsonTurn(
+            CommandLookupResult.Retry when executed.Fingerprint == call.Fingerprint => new JsonTurn(
                 new JsonResult(executed.Seq),
                 []
             )
             {
                 IsRetry = true,
             },
-            CommandKnowledge.Retry => Failed(
+            CommandLookupResult.Retry => Failed(
                 "This idempotency key was used for another command. Give each command a key of its own."
             ),
-            CommandKnowledge.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
+            CommandLookupResult.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
             _ => DecideAndApply(call, nowUnixMs),
         };
         if (turn is { Events.Count: 0, IsRetry: false })
@@ -119,7 +126,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     public void Replay(object stored, long seq)
     {
         if (stored is not JsonEvent row)
-            throw JournalEvent.Unknown(stored);
+            throw JournalEvent.UnknownRowError(stored);
         if (seq != Head + 1)
             throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
         var domainEvent = kind.ReadEvent(row.Content);
@@ -174,7 +181,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         timer is null ? 0 : Math.Max(1, timer.At.ToUnixTimeMilliseconds());
 
     private static string Shortened(string text) =>
-        text.Length <= EntityLimits.TextCharacters ? text : text[..EntityLimits.TextCharacters];
+        text.Length <= EntityLimits.ReasonCharactersMax ? text : text[..EntityLimits.ReasonCharactersMax];
 
     private JsonTurn Failed(string reason) => new(new JsonResult(Head) { Error = Shortened(reason) }, []);
 
@@ -215,9 +222,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// </summary>
     private JsonTurn Accept(IReadOnlyList<TEvent> events, JsonCall? call, long nowUnixMs)
     {
-        if (events.Count > EntityLimits.EventsPerCommand)
+        if (events.Count > EntityLimits.EventsPerCommandMax)
             throw new InvalidDataException(
-                $"The command has {events.Count} events; the limit is {EntityLimits.EventsPerCommand}."
+                $"The command has {events.Count} events; the limit is {EntityLimits.EventsPerCommandMax}."
             );
         var rows = new JsonEvent[events.Count];
         var state = _state;
@@ -264,7 +271,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _headAt = row.AtUnixMs;
         _timerFired = row.TimerFired;
         if (row.Command != default)
-            _window.NoteExecuted(row.Command, Head, count: 0, row.AtUnixMs, row.Fingerprint);
+            _window.RecordExecuted(row.Command, Head, count: 0, row.AtUnixMs, row.Fingerprint);
         if (Head % TrimEveryEvents == 0 && _window.Count > KeyKeptForEvents)
             _window.TrimUpTo(Head - KeyKeptForEvents);
     }

@@ -35,7 +35,7 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
 /// <summary>Asks for a <see cref="JsonResult"/>. Like a command, it first fires a timer that is due.</summary>
 internal sealed record JsonQuery(string Key, long Number, bool WithState) : EntityRequest(Key, Number)
 {
-    /// <exception cref="HostException">There was no reply.</exception>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     public static Task<JsonResult> AskAsync(EntityCalls calls, string key, bool withState = false) =>
         calls.AskAsync<JsonResult>(new JsonQuery(key, calls.NextNumber(), withState));
 }
@@ -49,13 +49,19 @@ internal sealed record JsonResult(long Seq) : ISized
     /// <inheritdoc cref="Decision{TEvent}.Rejection" />
     public string? Rejection { get; init; }
 
-    /// <summary>The error that made the command fail or, in the reply to a query, that made a due timer or the serialization of the state fail; null for none. The failed command or timer has stored no event.</summary>
+    /// <summary>
+    /// The error that made the command fail or, in the reply to a query, that made a due timer or the serialization of
+    /// the state fail; null for none. The failed command or timer has stored no event.
+    /// </summary>
     public string? Error { get; init; }
 
     /// <summary>The state as JSON, if a query asked for it; otherwise null.</summary>
     public byte[]? State { get; init; }
 
-    /// <summary>For a query: the time of the newest event, in milliseconds since 1970; 0 if the entity does not have it in memory.</summary>
+    /// <summary>
+    /// For a query: the time of the newest event, in milliseconds since 1970; 0 if the entity does not have it in
+    /// memory.
+    /// </summary>
     public long HeadAt { get; init; }
 
     /// <inheritdoc cref="IJsonMemory.TimerDue" />
@@ -73,7 +79,10 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
     /// <inheritdoc cref="JsonCall.Fingerprint" />
     public uint Fingerprint { get; init; }
 
-    /// <summary>If the timer of the state after this event has already fired: its due time, in milliseconds since 1970. Otherwise 0. It keeps the timer from firing again after a recovery.</summary>
+    /// <summary>
+    /// If the timer of the state after this event has already fired: its due time, in milliseconds since 1970.
+    /// Otherwise 0. It keeps the timer from firing again after a recovery.
+    /// </summary>
     public long TimerFired { get; init; }
 
     public override JsonItem ToItem(long seq) => new(seq, AtUnixMs, Content, User);

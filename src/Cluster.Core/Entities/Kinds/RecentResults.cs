@@ -7,7 +7,9 @@ namespace ActorCluster.Entities;
 /// <remarks>Not thread-safe. A retry by the application has a different call number, and is decided again.</remarks>
 internal sealed class RecentResults
 {
-    /// <summary>How long a result is kept. It exceeds the default timeout of calls, during which a call is resent.</summary>
+    /// <summary>
+    /// How long a result is kept. It exceeds the default timeout of calls, during which a call is resent.
+    /// </summary>
     private const int KeptMs = 15_000;
 
     private readonly Dictionary<(CommandId Id, long Number), JsonResult> _results = [];

@@ -6,7 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Wakes the entities of one kind whose timers are due, by sending each a query. Two nodes may poll at the same time without harm, because the entity itself fires each timer only once.
+/// Wakes the entities of one kind whose timers are due, by sending each a query. Two nodes may poll at the same time
+/// without harm, because the entity itself fires each timer only once.
 /// </summary>
 internal sealed partial class TimerPoller(
     string kind,
@@ -33,13 +34,14 @@ internal sealed partial class TimerPoller(
     /// The error of the last attempt to reschedule a row; null for none. The row stays due, so its entity is woken
     /// again.
     /// </summary>
-    private volatile ExceptionDispatchInfo? _moveFailure;
+    private volatile ExceptionDispatchInfo? _rescheduleFailure;
 
     private long NowUnixMs => host.Setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     public async Task<NextStep> StepAsync()
     {
-        // Forget completed wake-ups before the query, not after it. The query may still return the row of a wake-up that completes meanwhile, and that entity should not be woken again.
+        // Forget completed wake-ups before the query, not after it. The query may still return the row of a wake-up
+        // that completes meanwhile, and that entity should not be woken again.
         foreach (var (id, waking) in _waking)
         {
             if (waking.IsCompleted)
@@ -56,8 +58,8 @@ internal sealed partial class TimerPoller(
         }
 
         if (due.Count == 0)
-            _moveFailure = null;
-        _moveFailure?.Throw();
+            _rescheduleFailure = null;
+        _rescheduleFailure?.Throw();
         if (due.Count < ConcurrentWakeUpsMax)
             return NextStep.AfterPeriod;
         await Task.WhenAny(Task.Delay(PollEvery), Task.WhenAll(_waking.Values)).ConfigureAwait(false);
@@ -77,13 +79,13 @@ internal sealed partial class TimerPoller(
         {
             var next = await NextDueAsync(EntityKind.KeyOfPersistenceId(id)).ConfigureAwait(false);
             await writer
-                .WriteAsync(new StatementWork(timers.Move(id, seq, next), CancellationToken.None))
+                .WriteAsync(new StatementWork(timers.Reschedule(id, seq, next), CancellationToken.None))
                 .ConfigureAwait(false);
-            _moveFailure = null;
+            _rescheduleFailure = null;
         }
         catch (Exception cause)
         {
-            _moveFailure = ExceptionDispatchInfo.Capture(cause);
+            _rescheduleFailure = ExceptionDispatchInfo.Capture(cause);
         }
     }
 
@@ -98,7 +100,7 @@ internal sealed partial class TimerPoller(
                 return result.TimerDue;
             reason = result.Error;
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             if (failure.IsRetryable)
                 return NowUnixMs + RetryUnansweredAfterMs;

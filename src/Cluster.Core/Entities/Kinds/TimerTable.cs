@@ -7,7 +7,8 @@ namespace ActorCluster.Entities;
 /// no harm.
 /// </summary>
 /// <remarks>
-/// <c>seq</c> is the sequence number of the event that was committed with the row. <c>due</c> is in milliseconds since 1970, by the nodes' clocks.
+/// <c>seq</c> is the sequence number of the event that was committed with the row. <c>due</c> is in milliseconds since
+/// 1970, by the nodes' clocks.
 /// </remarks>
 internal sealed class TimerTable(StoreAddress store)
 {
@@ -42,7 +43,10 @@ internal sealed class TimerTable(StoreAddress store)
                 ("seq", seq)
             );
 
-    /// <summary>Returns the statement that adds a timer's row, or moves its due time earlier. It changes nothing if an event after <paramref name="seq"/> has written the row.</summary>
+    /// <summary>
+    /// Returns the statement that adds a timer's row, or moves its due time earlier. It changes nothing if an event
+    /// after <paramref name="seq"/> has written the row.
+    /// </summary>
     public StoreStatement Ensure(string id, string kind, long seq, long due) =>
         new(
             $"""
@@ -57,7 +61,7 @@ internal sealed class TimerTable(StoreAddress store)
         );
 
     /// <summary>Reschedules a row, or deletes it for a time of 0, unless a later event has written it since.</summary>
-    public StoreStatement Move(string id, long seq, long due) =>
+    public StoreStatement Reschedule(string id, long seq, long due) =>
         due == 0
             ? new StoreStatement(
                 $"DELETE FROM {_table} WHERE persistence_id = @id AND seq = @seq",

@@ -1,7 +1,8 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Converts client ids and their executed commands to and from the messages of <c>entities.proto</c>. In that format, <c>Marks</c> holds the commands' fingerprints.
+/// Converts client ids and their executed commands to and from the messages of <c>entities.proto</c>. In that format,
+/// <c>Marks</c> holds the commands' fingerprints.
 /// </summary>
 internal static class ClientWire
 {

@@ -53,7 +53,7 @@ internal abstract record EntityCall(string Key, long Number, CommandId Id, long 
     public abstract int Size { get; }
 
     /// <summary>Records the call's result in the metrics for its kind of entity.</summary>
-    public virtual void Count(object result, Meters meters) { }
+    public virtual void RecordInMetrics(object result, Meters meters) { }
 }
 
 /// <summary>
@@ -75,11 +75,11 @@ internal sealed record EntityCallBundle(IReadOnlyList<EntityCall> Calls) : IEnti
 /// </summary>
 internal sealed record EntitySubscribe(string Key, bool Stop = false) : IEntityMessage
 {
-    /// <inheritdoc cref="IEntityListener.Attending" />
-    public IReadOnlyCollection<string> Attending { get; init; } = [];
+    /// <inheritdoc cref="IEntityListener.UsersRemovedOnDisconnect" />
+    public IReadOnlyCollection<string> UsersRemovedOnDisconnect { get; init; } = [];
 
-    /// <inheritdoc cref="IEntityListener.Watching" />
-    public IReadOnlyCollection<string> Watching { get; init; } = [];
+    /// <inheritdoc cref="IEntityListener.UsersKeptPresent" />
+    public IReadOnlyCollection<string> UsersKeptPresent { get; init; } = [];
 }
 
 /// <summary>The reply to an <see cref="EntitySubscribe"/>.</summary>
@@ -105,12 +105,12 @@ internal readonly record struct CallReply(long Number, object? Result, EntityFai
 }
 
 /// <summary>The reason why an entity has no result for a request.</summary>
-internal sealed record EntityFailure(HostFailure Kind, string Text)
+internal sealed record EntityFailure(CallFailure Kind, string Text)
 {
     /// <summary>Creates the failure for an error of the database.</summary>
     public static EntityFailure OfStore(Exception cause)
     {
-        var failure = HostException.OfStore(cause);
+        var failure = CallFailedException.OfStore(cause);
         return new EntityFailure(failure.Kind, failure.Message);
     }
 }

@@ -8,7 +8,10 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal static class FrameBudget
 {
-    /// <summary>The maximum size of a message's content. The rest of the frame is left for Akka's envelope, which has two actor paths, and for the entity's key.</summary>
+    /// <summary>
+    /// The maximum size of a message's content. The rest of the frame is left for Akka's envelope, which has two actor
+    /// paths, and for the entity's key.
+    /// </summary>
     public const int Bytes = 120_000;
 
     /// <summary>The most bytes that one UTF-16 code unit takes in UTF-8.</summary>
@@ -17,10 +20,15 @@ internal static class FrameBudget
     /// <summary>An upper bound for the fixed part of one entry: its numbers, field tags and manifest.</summary>
     private const int BytesPerEntry = 128;
 
-    /// <summary>The text length that is assumed for a message that does not implement <see cref="ISized"/>. Such a message has at most a key and a user's name.</summary>
+    /// <summary>
+    /// The text length that is assumed for a message that does not implement <see cref="ISized"/>. Such a message has
+    /// at most a key and a user's name.
+    /// </summary>
     private const int NameCharactersMax = 256;
 
-    /// <summary>Returns the maximum size in bytes of an entry whose texts have this many UTF-16 code units in total.</summary>
+    /// <summary>
+    /// Returns the maximum size in bytes of an entry whose texts have this many UTF-16 code units in total.
+    /// </summary>
     public static int OfText(int characters) => BytesPerEntry + (BytesPerCharacter * characters);
 
     public static int OfBytes(int bytes) => BytesPerEntry + bytes;

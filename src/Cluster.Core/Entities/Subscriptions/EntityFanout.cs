@@ -50,14 +50,16 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     /// <summary>Whether the fanout has more than one subscriber.</summary>
     public bool HasSeveralSubscribers => _groupsCopy is [_, _, ..] or [{ IsSingle: false }];
 
-    /// <summary>A counter that changes whenever items that were read before must be read again, as after a user's erasure.</summary>
+    /// <summary>
+    /// A counter that changes whenever items that were read before must be read again, as after a user's erasure.
+    /// </summary>
     public virtual int Revision => 0;
 
     public virtual bool ReportsUsers => false;
 
-    public virtual IReadOnlyCollection<string> Attending => [];
+    public virtual IReadOnlyCollection<string> UsersRemovedOnDisconnect => [];
 
-    public virtual IReadOnlyCollection<string> Watching => [];
+    public virtual IReadOnlyCollection<string> UsersKeptPresent => [];
 
     /// <summary>Guards the window.</summary>
     protected Lock Lock { get; } = new();
@@ -155,7 +157,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         lock (Lock)
         {
             var isRenewal = window.IsLive;
-            window.Subscribed(head, count);
+            window.OnSubscribed(head, count);
             OnWindowChanged();
             if (isRenewal)
                 return; // If a renewal reveals missing events, subscribers are woken once those have been read.
@@ -169,7 +171,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         lock (Lock)
         {
             var before = window.Last;
-            window.Committed(items);
+            window.OnCommitted(items);
             OnItemsReceived(items);
             OnWindowChanged();
             _unannouncedEvents += window.Last - before;
@@ -214,7 +216,11 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         _ = Task.Run(FillAsync);
     }
 
-    /// <summary>Wakes the subscribers until no new events are left. If a busy entity has many subscribers, this method pauses between rounds. Each subscriber then sends more events in one frame to its client, which is cheaper than several small frames.</summary>
+    /// <summary>
+    /// Wakes the subscribers until no new events are left. If a busy entity has many subscribers, this method pauses
+    /// between rounds. Each subscriber then sends more events in one frame to its client, which is cheaper than several
+    /// small frames.
+    /// </summary>
     private async Task WakeSubscribersAsync()
     {
         while (true)
@@ -235,7 +241,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         }
     }
 
-    private bool HasManySubscribers => _groupsCopy is [{ IsMany: true }, ..] or [_, _, ..];
+    private bool HasManySubscribers => _groupsCopy is [{ IsAtLeastHalfFull: true }, ..] or [_, _, ..];
 
     private void WakeAll()
     {

@@ -71,12 +71,12 @@ internal abstract class EntityFanouts<TItem> : IDisposable
     }
 
     /// <inheritdoc cref="StreamRewind.FindAsync" path="/summary" />
-    /// <exception cref="HostException">The database is unavailable.</exception>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
     public Task<long> FindLastCommonEventAsync(string key, long after, long at, StreamBounds bounds) =>
         StreamRewind.FindAsync(after, at, bounds, async seq =>
         {
             var page = await PageAsync(key, seq - 1, 1, seq).ConfigureAwait(false)
-                ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
+                ?? throw new CallFailedException(CallFailure.StoreUnavailable, "The database is unavailable.");
             return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
         });
 
@@ -91,7 +91,7 @@ internal abstract class EntityFanouts<TItem> : IDisposable
         ReadAsync(key, after, limit);
 
     /// <summary>Asks the entity for the bounds of its whole event stream.</summary>
-    /// <exception cref="HostException">There was no reply.</exception>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     public abstract Task<StreamBounds> BoundsAsync(string key);
 
     public void Forget(EntityFanout<TItem> fanout) => Fanouts.TryRemove(KeyValuePair.Create(fanout.Key, fanout));

@@ -8,7 +8,9 @@ namespace ActorCluster.Entities;
 /// supplies the time. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A lost notification is normally detected by a gap in the numbers of batches. So renewals are only a fallback, and become rarer as the number of entities grows. Renewals wait in a queue and are sent at a limited rate. Otherwise, after a failover, they would make all entities recover at once, and delay those that have pending calls.
+/// A lost notification is normally detected by a gap in the numbers of batches. So renewals are only a fallback, and
+/// become rarer as the number of entities grows. Renewals wait in a queue and are sent at a limited rate. Otherwise,
+/// after a failover, they would make all entities recover at once, and delay those that have pending calls.
 /// </remarks>
 /// <param name="routes">Sends the subscription requests.</param>
 /// <param name="passivateAfter">The idle time after which an entity stops.</param>
@@ -16,7 +18,9 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
 {
     public static readonly TimeSpan RenewAfterMax = TimeSpan.FromSeconds(20);
 
-    /// <summary>The renewal interval grows by this much for each subscribed entity, up to <see cref="RenewAfterMax"/>.</summary>
+    /// <summary>
+    /// The renewal interval grows by this much for each subscribed entity, up to <see cref="RenewAfterMax"/>.
+    /// </summary>
     private const int RenewMsPerEntity = 50;
 
     /// <summary>If a subscription is not acknowledged within this time, its entity's shard is located again.</summary>
@@ -67,7 +71,11 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             subscription.AskedAtMs = nowMs;
             subscription.IsAcknowledged = false;
         }
-        var request = new EntitySubscribe(key) { Attending = listener.Attending, Watching = listener.Watching };
+        var request = new EntitySubscribe(key)
+        {
+            UsersRemovedOnDisconnect = listener.UsersRemovedOnDisconnect,
+            UsersKeptPresent = listener.UsersKeptPresent,
+        };
         if (routes.TrySend(request, nowMs))
             return;
         lock (_lock)

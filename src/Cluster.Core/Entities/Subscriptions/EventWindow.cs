@@ -24,7 +24,10 @@ internal class EventWindow<TItem>
     private long _head;
     private long _lastAtShrink;
 
-    /// <summary>The sequence number of the newest event in the window. Until an event arrives, it is that of the entity's newest event when the subscription began.</summary>
+    /// <summary>
+    /// The sequence number of the newest event in the window. Until an event arrives, it is that of the entity's newest
+    /// event when the subscription began.
+    /// </summary>
     public long Last { get; private set; }
 
     /// <summary>
@@ -41,7 +44,7 @@ internal class EventWindow<TItem>
     protected List<TItem> Items { get; } = [];
 
     /// <inheritdoc cref="IEntityListener.OnSubscribed" />
-    public virtual void Subscribed(long head, int count)
+    public virtual void OnSubscribed(long head, int count)
     {
         if (!IsLive)
             Last = head;
@@ -50,7 +53,7 @@ internal class EventWindow<TItem>
     }
 
     /// <inheritdoc cref="IEntityListener.OnCommitted" />
-    public void Committed(IReadOnlyList<EntityItem> items)
+    public void OnCommitted(IReadOnlyList<EntityItem> items)
     {
         if (!IsLive)
             return; // The acknowledgement of the subscription determines where the window begins.
@@ -75,7 +78,10 @@ internal class EventWindow<TItem>
             Items.RemoveRange(0, Items.Count - WindowMax + (WindowMax / 8));
     }
 
-    /// <summary>Copies the events after a cursor. Returns false if the subscription is not acknowledged yet, or the cursor is older than <see cref="Before"/>.</summary>
+    /// <summary>
+    /// Copies the events after a cursor. Returns false if the subscription is not acknowledged yet, or the cursor is
+    /// older than <see cref="Before"/>.
+    /// </summary>
     public bool TryRead(long after, List<TItem> into, int max)
     {
         if (!IsLive || after < Before)

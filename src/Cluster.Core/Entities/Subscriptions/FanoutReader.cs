@@ -122,7 +122,7 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
                     .FindLastCommonEventAsync(key, cursor, _lastEventUnixMs, bounds)
                     .ConfigureAwait(false);
             }
-            catch (HostException failure) when (failure.IsRetryable)
+            catch (CallFailedException failure) when (failure.IsRetryable)
             {
                 // Retry until the entity and the database are available again.
             }

@@ -9,11 +9,17 @@ internal interface IEntityListener
     /// </summary>
     bool ReportsUsers => false;
 
-    /// <summary>The users who have a connection through this listener, and whom the entity removes when that connection closes. It is empty unless <see cref="ReportsUsers"/> is set.</summary>
-    IReadOnlyCollection<string> Attending => [];
+    /// <summary>
+    /// The users who have a connection through this listener, and whom the entity removes when that connection closes.
+    /// It is empty unless <see cref="ReportsUsers"/> is set.
+    /// </summary>
+    IReadOnlyCollection<string> UsersRemovedOnDisconnect => [];
 
-    /// <summary>The users who have a connection through this listener that keeps them present while it is open, but whose closing does not remove them. It is empty unless <see cref="ReportsUsers"/> is set.</summary>
-    IReadOnlyCollection<string> Watching => [];
+    /// <summary>
+    /// The users who have a connection through this listener that keeps them present while it is open, but whose
+    /// closing does not remove them. It is empty unless <see cref="ReportsUsers"/> is set.
+    /// </summary>
+    IReadOnlyCollection<string> UsersKeptPresent => [];
 
     /// <summary>
     /// Called with the values of each <see cref="EntitySubscribed"/>, which acknowledges the subscription.

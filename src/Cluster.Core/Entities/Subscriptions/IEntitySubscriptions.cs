@@ -3,7 +3,10 @@ namespace ActorCluster.Entities;
 /// <summary>Connects listeners to entities. Thread-safe; no call blocks.</summary>
 internal interface IEntitySubscriptions
 {
-    /// <summary>Raised when the database may have lost commits, as in a failover. Events that were read from it before, or sent to clients, may no longer exist.</summary>
+    /// <summary>
+    /// Raised when the database may have lost commits, as in a failover. Events that were read from it before, or sent
+    /// to clients, may no longer exist.
+    /// </summary>
     event Action? CommitsLost;
 
     /// <summary>

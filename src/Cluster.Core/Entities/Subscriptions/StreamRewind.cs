@@ -7,7 +7,8 @@ namespace ActorCluster.Entities;
 internal readonly record struct StreamBounds(long First, long Head, long HeadAt);
 
 /// <summary>
-/// Finds the point up to which the events that a reader has seen still exist. A restore or a failover of the database can lose an entity's newest events, and new events then reuse their sequence numbers.
+/// Finds the point up to which the events that a reader has seen still exist. A restore or a failover of the database
+/// can lose an entity's newest events, and new events then reuse their sequence numbers.
 /// </summary>
 /// <remarks>
 /// An event is recognized by its time: an event that later reused its sequence number has a later time.

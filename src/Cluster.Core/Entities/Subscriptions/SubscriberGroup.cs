@@ -7,7 +7,10 @@ namespace ActorCluster.Entities;
 /// <remarks>Subscribers are added and removed under the fanout's lock.</remarks>
 internal sealed class SubscriberGroup(IEntityListener fanout) : IThreadPoolWorkItem
 {
-    /// <summary>The maximum number of subscribers in a group. It is small because a group occupies its thread until all its subscribers have sent their frames, which takes a few microseconds each.</summary>
+    /// <summary>
+    /// The maximum number of subscribers in a group. It is small because a group occupies its thread until all its
+    /// subscribers have sent their frames, which takes a few microseconds each.
+    /// </summary>
     private const int Size = 32;
 
     private volatile IFanoutSubscriber[] _subscribers = [];
@@ -15,7 +18,7 @@ internal sealed class SubscriberGroup(IEntityListener fanout) : IThreadPoolWorkI
 
     public bool IsFull => _subscribers.Length >= Size;
 
-    public bool IsMany => _subscribers.Length >= Size / 2;
+    public bool IsAtLeastHalfFull => _subscribers.Length >= Size / 2;
 
     public bool IsEmpty => _subscribers.Length == 0;
 

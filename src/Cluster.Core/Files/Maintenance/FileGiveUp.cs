@@ -6,7 +6,7 @@ namespace ActorCluster.Files;
 /// Implements <c>actorcluster files give-up</c>: records that the operator accepts the loss or damage of files, so that
 /// they are no longer reported as errors. The files' rows are kept.
 /// </summary>
-/// <remarks>Calls throw <see cref="HostException"/>.</remarks>
+/// <remarks>Calls throw <see cref="CallFailedException"/>.</remarks>
 internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
 {
     private readonly List<StoredFile> _lost = [];

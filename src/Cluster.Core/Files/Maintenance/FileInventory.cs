@@ -16,7 +16,7 @@ internal sealed record FileStoreUsage(string Store, long Files, long Bytes, long
 
 /// <summary>
 /// Lists and checks the files of all file stores. It writes nothing to the database. Calls throw
-/// <see cref="HostException"/>.
+/// <see cref="CallFailedException"/>.
 /// </summary>
 internal sealed class FileInventory(FileContents contents)
 {
@@ -179,7 +179,7 @@ internal sealed class FileInventory(FileContents contents)
                     progress.Note($"The file {file.Id} was given up, but is sound. {UndoAdvice}");
                 progress.Count(file.Bytes);
             }
-            catch (HostException cause)
+            catch (CallFailedException cause)
             {
                 unusable[file.Store] = cause.Message;
             }
@@ -199,7 +199,7 @@ internal sealed class FileInventory(FileContents contents)
             {
                 warnings.Add(await contents.Strays.WarningAsync(store, cancel).ConfigureAwait(false));
             }
-            catch (HostException cause)
+            catch (CallFailedException cause)
             {
                 warnings.Add(cause.Message);
             }

@@ -17,7 +17,7 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
     /// Moves the files. A file whose content cannot be read stays where it is. It is counted in
     /// <see cref="FileProgress.Skipped"/>, or in <see cref="FileProgress.Unreached"/> if its whole store has failed.
     /// </summary>
-    /// <exception cref="HostException">The database or the target store failed.</exception>
+    /// <exception cref="CallFailedException">The database or the target store failed.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);

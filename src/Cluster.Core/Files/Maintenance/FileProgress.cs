@@ -119,7 +119,7 @@ internal sealed class FileProgress
                 return;
             }
         }
-        catch (HostException cause) when (cause.FileStore == file.Store)
+        catch (CallFailedException cause) when (cause.FileStore == file.Store)
         {
             Note(cause.Message);
         }

@@ -4,7 +4,7 @@ namespace ActorCluster.Files;
 
 /// <summary>
 /// Implements <c>actorcluster files prune</c>: deletes the objects that the database does not know. Calls throw
-/// <see cref="HostException"/>.
+/// <see cref="CallFailedException"/>.
 /// </summary>
 internal sealed class FilePrune(FileContents contents, FileProgress progress)
 {
@@ -67,7 +67,7 @@ internal sealed class FilePrune(FileContents contents, FileProgress progress)
                         await store.DeleteAsync(key, cancel).ConfigureAwait(false);
                     progress.Count(bytes: 0);
                 }
-                catch (HostException cause) when (cause.IsOfOneObject)
+                catch (CallFailedException cause) when (cause.AffectsOneObjectOnly)
                 {
                     progress.Skip(cause.Message);
                 }

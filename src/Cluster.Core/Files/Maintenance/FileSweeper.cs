@@ -23,7 +23,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     private string[] DependentTables => [tables.Hashes, tables.GivenUp];
 
     /// <summary>Deletes the content of a file whose row is gone.</summary>
-    /// <exception cref="HostException">
+    /// <exception cref="CallFailedException">
     /// The database or a file store failed. A later <see cref="SweepAsync"/> deletes the rest.
     /// </exception>
     public async Task SweepFileAsync(string file)
@@ -47,7 +47,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// False to leave previous and pending copies alone, because verifying the current copies may take hours.
     /// </param>
     /// <param name="stop">Stops the sweep.</param>
-    /// <exception cref="HostException">Some contents could not be deleted.</exception>
+    /// <exception cref="CallFailedException">Some contents could not be deleted.</exception>
     public async Task SweepAsync(bool withPreviousCopies, CancellationToken stop)
     {
         var failures = new SweepFailures();
@@ -150,7 +150,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     {
         await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
-            if (failures.Has(found.Store))
+            if (failures.HasStoreFailed(found.Store))
                 continue;
             if (!await MayDeleteAsync(found, failures, stop).ConfigureAwait(false))
                 continue;
@@ -161,7 +161,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
                 if (!found.MayStillBeWritten)
                     await DeleteObjectRowAsync(found.Id).ConfigureAwait(false);
             }
-            catch (HostException cause) when (cause.FileStore is not null)
+            catch (CallFailedException cause) when (cause.FileStore is not null)
             {
                 failures.Add(found.Store, cause);
             }
@@ -178,7 +178,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         if (await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false))
             return true;
         return !found.MayStillBeWritten
-            && await IsUselessAsync(found.Store, found.Id, file, stop).ConfigureAwait(false);
+            && await IsBadCopyOfGivenUpFileAsync(found.Store, found.Id, file, stop).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -198,7 +198,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             is [];
 
     /// <summary>Returns whether an object belongs to a given-up file and is itself missing or damaged.</summary>
-    private async Task<bool> IsUselessAsync(string store, string key, string id, CancellationToken stop)
+    private async Task<bool> IsBadCopyOfGivenUpFileAsync(string store, string key, string id, CancellationToken stop)
     {
         if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file)
             return false;
@@ -217,9 +217,10 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             return true;
         try
         {
-            return !failures.Has(file.Store) && await contents.VerifyAsync(file, stop).ConfigureAwait(false) is null;
+            return !failures.HasStoreFailed(file.Store)
+                && await contents.VerifyAsync(file, stop).ConfigureAwait(false) is null;
         }
-        catch (HostException cause) when (cause.FileStore is not null)
+        catch (CallFailedException cause) when (cause.FileStore is not null)
         {
             failures.Add(file.Store, cause);
             return false;

@@ -10,11 +10,11 @@ namespace ActorCluster.Files;
 internal static class FileToolLock
 {
     /// <summary>Takes the lock. Dispose the result to release it.</summary>
-    /// <exception cref="HostException">Another process holds the lock.</exception>
+    /// <exception cref="CallFailedException">Another process holds the lock.</exception>
     public static async Task<IAsyncDisposable> TakeAsync(StoreAddress store)
     {
-        var busyError = new HostException(
-            HostFailure.Busy,
+        var busyError = new CallFailedException(
+            CallFailure.Busy,
             "Another move or restore of files is running. Wait for it, or stop it."
         );
         if (store.File is { } path)

@@ -138,7 +138,7 @@ internal sealed class SpareCopies(FileContents contents)
                         break;
                 }
             }
-            catch (HostException cause) when (cause.FileStore is not null)
+            catch (CallFailedException cause) when (cause.FileStore is not null)
             {
                 HasFailed = true;
                 RecordNotSearched(cause.Message);
@@ -153,7 +153,7 @@ internal sealed class SpareCopies(FileContents contents)
     }
 
     /// <summary>Returns the hash and length of each readable object that has no row.</summary>
-    /// <exception cref="HostException">A file store failed.</exception>
+    /// <exception cref="CallFailedException">A file store failed.</exception>
     public async Task<List<(string Sha256, long Bytes)>> DescribeUnknownAsync(CancellationToken cancel)
     {
         List<(string, long)> objects = [];
@@ -277,7 +277,7 @@ internal sealed class SpareCopies(FileContents contents)
             await part.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
             return (hashed.Sha256, hashed.BytesRead);
         }
-        catch (Exception cause) when (cause is DownloadException or HostException { IsOfOneObject: true })
+        catch (Exception cause) when (cause is DownloadException or CallFailedException { AffectsOneObjectOnly: true })
         {
             HasFailed = true;
             _unknownObjectsDoubt ??= $"The unknown object {key} may be its content: {cause.Message}";
@@ -296,7 +296,7 @@ internal sealed class SpareCopies(FileContents contents)
             var sha256 = length == copy.File.Bytes ? ExpectedHash(copy.File) : null;
             return content is null ? null : new DownloadStream(content, length, copy.Store, sha256 ?? "");
         }
-        catch (HostException cause) when (cause.FileStore is not null)
+        catch (CallFailedException cause) when (cause.FileStore is not null)
         {
             RecordUnreadable(copy, cause);
             return null;

@@ -33,7 +33,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
                 is [true]
         )
         {
-            throw HostException.OfFileStore(
+            throw CallFailedException.OfFileStore(
                 store.Name,
                 "This server is a standby and may lack the newest files, so it cannot tell which objects are unknown. "
                     + "Connect to the primary server instead."
@@ -43,7 +43,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         await store.ProbeAsync().ConfigureAwait(false);
         var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
 
-        // An object that may still be an upload in progress counts as known whoever owns it. A CLI that has a different
+        // An object that may still be an upload in progress counts as known, for any owner. A CLI that has a different
         // secret than the nodes takes their objects for another cluster's, and must not prune such an upload.
         var isUpload =
             $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
@@ -134,7 +134,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
                 if (await WarningAsync(store, cancel).ConfigureAwait(false) is { } warning)
                     remains.Add(warning);
             }
-            catch (HostException cause) when (cause.FileStore is not null)
+            catch (CallFailedException cause) when (cause.FileStore is not null)
             {
                 remains.Add($"The search for objects that the database does not know failed. {cause.Message}");
             }
@@ -150,7 +150,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
             await using var content = await store.OpenAsync(key, 0, 1, cancel).ConfigureAwait(false);
             return content is not null;
         }
-        catch (HostException cause) when (cause.IsOfOneObject)
+        catch (CallFailedException cause) when (cause.AffectsOneObjectOnly)
         {
             return true;
         }

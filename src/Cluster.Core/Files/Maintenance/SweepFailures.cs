@@ -8,41 +8,41 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class SweepFailures
 {
-    private readonly Dictionary<string, HostException> _stores = [];
+    private readonly Dictionary<string, CallFailedException> _stores = [];
     private (string Store, string Message)? _firstObjectFailure;
     private long _failedObjectCount;
 
     /// <summary>Returns whether the whole store has failed.</summary>
-    public bool Has(string store) => _stores.ContainsKey(store);
+    public bool HasStoreFailed(string store) => _stores.ContainsKey(store);
 
     /// <summary>Records a failed call to a file store, as a failure of either the whole store or one object.</summary>
-    public void Add(string store, HostException cause)
+    public void Add(string store, CallFailedException cause)
     {
-        if (!cause.IsOfOneObject)
+        if (!cause.AffectsOneObjectOnly)
             _stores[store] = cause;
         else if (_failedObjectCount++ == 0)
             _firstObjectFailure = (store, cause.Message);
     }
 
-    /// <exception cref="HostException">A store or an object has failed.</exception>
+    /// <exception cref="CallFailedException">A store or an object has failed.</exception>
     public void ThrowIfAny()
     {
         if (_stores.Count > 0)
         {
             var (store, failure) = _stores.First();
             var hasAdvice = failure.Message.Contains("actorcluster files", StringComparison.Ordinal);
-            throw HostException.OfFileStore(
+            throw CallFailedException.OfFileStore(
                 store,
                 hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}"
             );
         }
 
         if (_firstObjectFailure is { } first)
-            throw HostException.OfFileStore(
+            throw CallFailedException.OfFileStore(
                 first.Store,
                 $"{_failedObjectCount} deleted files are left. {first.Message} "
                     + "Their contents could not be removed from the file store.",
-                isOfOneObject: true
+                affectsOneObjectOnly: true
             );
     }
 }

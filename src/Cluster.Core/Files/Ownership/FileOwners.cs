@@ -176,7 +176,7 @@ internal sealed class FileOwners(FileTables tables)
     {
         if (_self is { } known)
             return known;
-        var place = await HostException
+        var place = await CallFailedException
             .OfStoreAsync(async () =>
             {
                 await using var db = await tables.Store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);

@@ -55,10 +55,10 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     }
 
     /// <summary>Returns the store with the given name.</summary>
-    /// <exception cref="HostException">This process has no such store.</exception>
+    /// <exception cref="CallFailedException">This process has no such store.</exception>
     public IFileStore Get(string name) =>
         Find(name)
-        ?? throw HostException.OfFileStore(
+        ?? throw CallFailedException.OfFileStore(
             name,
             $"The file store '{name}' is not configured here; {AvailableStoresHint}"
         );
@@ -73,7 +73,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         if (Find(name) is { } store)
             return store;
         WasAskedForUnknown = true;
-        throw HostException.OfFileStore(name, DescribeIfMissing(name)!);
+        throw CallFailedException.OfFileStore(name, DescribeIfMissing(name)!);
     }
 
     /// <summary>
@@ -125,7 +125,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
                 await ((GuardedFileStore)GetRecorded(name)).ProbeAsync().ConfigureAwait(false);
             return null;
         }
-        catch (HostException cause) when (cause.FileStore is not null)
+        catch (CallFailedException cause) when (cause.FileStore is not null)
         {
             return cause.Message;
         }
@@ -156,7 +156,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
                 if (await ((GuardedFileStore)Get(name)).RecordAdoptionAsync().ConfigureAwait(false) is { } reason)
                     errors.Add(reason);
             }
-            catch (HostException cause) when (cause.FileStore is not null)
+            catch (CallFailedException cause) when (cause.FileStore is not null)
             {
                 hasFailed |= _external.ContainsKey(name);
                 errors.Add(

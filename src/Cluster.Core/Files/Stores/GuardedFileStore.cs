@@ -10,7 +10,7 @@ namespace ActorCluster.Files;
 /// <summary>
 /// Wraps an external file store. It allows writes and deletions only while the store has its <see cref="StoreMarker"/>
 /// and no other database has adopted it (see <see cref="StoreAdoption"/>). It also turns the store's failures into
-/// <see cref="HostException"/> and into warnings. Thread-safe.
+/// <see cref="CallFailedException"/> and into warnings. Thread-safe.
 /// </summary>
 internal sealed class GuardedFileStore(IFileStore store, FileTables tables, FileOwners owners) : IFileStore
 {
@@ -86,9 +86,9 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             if (_lastFailure is { IsTimeout: true } timedOut)
                 timedOut.IsResolved = true;
         }
-        catch (Exception cause) when (cause is not HostException)
+        catch (Exception cause) when (cause is not CallFailedException)
         {
-            throw HostException.OfFileStore(Name, _probeError = Describe("cannot be used", cause));
+            throw CallFailedException.OfFileStore(Name, _probeError = Describe("cannot be used", cause));
         }
     }
 
@@ -183,11 +183,11 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         return new FileStoreStatus(Name) { Adoption = await ReadAdoptionAsync().ConfigureAwait(false) }.ReadOnlyReason;
     }
 
-    /// <exception cref="HostException">The store failed, or this database is retired.</exception>
+    /// <exception cref="CallFailedException">The store failed, or this database is retired.</exception>
     public async Task EnsureWritableAsync()
     {
         if (await FindReadOnlyReasonAsync().ConfigureAwait(false) is { } reason)
-            throw HostException.OfFileStore(Name, reason);
+            throw CallFailedException.OfFileStore(Name, reason);
     }
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
@@ -198,8 +198,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             last.IsResolved = true;
     }
 
-    /// <exception cref="HostException">
-    /// The store failed or, if <see cref="HostException.IsOfOneObject"/> is set, only this object did.
+    /// <exception cref="CallFailedException">
+    /// The store failed or, if <see cref="CallFailedException.AffectsOneObjectOnly"/> is set, only this object did.
     /// </exception>
     public async Task<Stream?> OpenAsync(string key, long offset, long length, CancellationToken cancel)
     {
@@ -296,7 +296,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     }
 
     /// <summary>
-    /// Runs a call to the store, records its failure, and rethrows that as a <see cref="HostException"/>.
+    /// Runs a call to the store, records its failure, and rethrows that as a <see cref="CallFailedException"/>.
     /// </summary>
     /// <param name="key">The object's key, or a word that names the subject of the call.</param>
     /// <param name="call">The call to the store.</param>
@@ -319,7 +319,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             if (_lastFailure is { } last && last.Operation == (objectAction, key))
                 last.IsResolved = true;
         }
-        catch (Exception cause) when (cause is not (UploadException or DownloadException or HostException))
+        catch (Exception cause) when (cause is not (UploadException or DownloadException or CallFailedException))
         {
             cancel.ThrowIfCancellationRequested();
 
@@ -335,7 +335,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
                 IsTimeout(cause) && !isOfOneObject,
                 (objectAction, key)
             );
-            throw HostException.OfFileStore(Name, text, isOfOneObject);
+            throw CallFailedException.OfFileStore(Name, text, isOfOneObject);
         }
     }
 

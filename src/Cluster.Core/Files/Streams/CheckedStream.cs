@@ -15,7 +15,7 @@ internal sealed class CheckedStream(
     Action onDamage
 ) : ForwardStream
 {
-    private readonly byte[] _piece = new byte[Math.Min(range.Bytes, PieceBytes)];
+    private readonly byte[] _piece = new byte[Math.Min(range.PiecesLength, PieceBytes)];
     private ReadOnlyMemory<byte> _verifiedBytes;
     private long _consumedBytes;
     private int _bytesInPiece;
@@ -23,7 +23,7 @@ internal sealed class CheckedStream(
     /// <inheritdoc cref="DownloadStream.ReadAsync" path="/exception" />
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        if (_verifiedBytes.IsEmpty && _consumedBytes < range.Bytes)
+        if (_verifiedBytes.IsEmpty && _consumedBytes < range.PiecesLength)
             _verifiedBytes = await ReadNextPieceAsync(cancellationToken).ConfigureAwait(false);
         var count = Math.Min(buffer.Length, _verifiedBytes.Length);
         _verifiedBytes[..count].CopyTo(buffer);
@@ -44,7 +44,7 @@ internal sealed class CheckedStream(
     /// </summary>
     private async Task<ReadOnlyMemory<byte>> ReadNextPieceAsync(CancellationToken cancel)
     {
-        var piece = _piece.AsMemory(0, (int)Math.Min(range.Bytes - _consumedBytes, PieceBytes));
+        var piece = _piece.AsMemory(0, (int)Math.Min(range.PiecesLength - _consumedBytes, PieceBytes));
         while (_bytesInPiece < piece.Length)
             _bytesInPiece += await source.ReadAsync(piece[_bytesInPiece..], cancel).ConfigureAwait(false);
         if (!PieceChecksums.Match(piece.Span, checksums.Span))
@@ -53,8 +53,8 @@ internal sealed class CheckedStream(
             throw DownloadException.ForDamage(source.Store);
         }
 
-        var start = _consumedBytes == 0 ? range.Skipped : 0;
-        var end = (int)Math.Min(range.Skipped + range.Length - _consumedBytes, piece.Length);
+        var start = _consumedBytes == 0 ? range.OffsetInFirstPiece : 0;
+        var end = (int)Math.Min(range.OffsetInFirstPiece + range.Length - _consumedBytes, piece.Length);
         var wanted = piece[start..end];
         checksums = checksums[PieceChecksums.BytesEach..];
         _consumedBytes += piece.Length;

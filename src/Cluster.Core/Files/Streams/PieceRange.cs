@@ -10,17 +10,17 @@ namespace ActorCluster.Files;
 internal sealed record PieceRange(long Offset, long Length, long FileBytes)
 {
     /// <summary>The index of the first piece, from 0.</summary>
-    public int First => (int)(Offset / ForwardStream.PieceBytes);
+    public int FirstPiece => (int)(Offset / ForwardStream.PieceBytes);
 
     /// <summary>The number of pieces.</summary>
-    public int Count => (int)((Offset + Length - 1) / ForwardStream.PieceBytes) - First + 1;
+    public int PieceCount => (int)((Offset + Length - 1) / ForwardStream.PieceBytes) - FirstPiece + 1;
 
     /// <summary>The position in the file at which the first piece begins.</summary>
-    public long Start => Offset - Skipped;
+    public long PiecesStart => Offset - OffsetInFirstPiece;
 
     /// <summary>The total length of the pieces. A file's last piece may be shorter than the others.</summary>
-    public long Bytes => Math.Min((long)Count * ForwardStream.PieceBytes, FileBytes - Start);
+    public long PiecesLength => Math.Min((long)PieceCount * ForwardStream.PieceBytes, FileBytes - PiecesStart);
 
     /// <summary>The number of bytes in the first piece that precede the range.</summary>
-    public int Skipped => (int)(Offset % ForwardStream.PieceBytes);
+    public int OffsetInFirstPiece => (int)(Offset % ForwardStream.PieceBytes);
 }

@@ -46,7 +46,7 @@ internal static partial class JanusLog
     [LoggerMessage(
         1409,
         LogLevel.Warning,
-"Media relays are off on this node until it can bind {Endpoint}: {Reason} Check Cluster:Media:RelayAddress"
+        "Media relays are off on this node until it can bind {Endpoint}: {Reason} Check Cluster:Media:RelayAddress"
     )]
     public static partial void NoRelays(this ILogger log, IPEndPoint endpoint, string reason);
 

@@ -10,7 +10,7 @@ namespace ActorCluster.Media.Janus;
 internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDisposable
 {
     private const string DisabledMessage =
-"This node carries no media. Set Cluster:Media:Janus to the Janus executable, for example janus.";
+        "This node carries no media. Set Cluster:Media:Janus to the Janus executable, for example janus.";
 
     private readonly JanusRooms _rooms = new();
     private readonly JanusSupervisor? _supervisor;
@@ -39,7 +39,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         );
     }
 
-/// <summary>Whether Janus is configured on this node.</summary>
+    /// <summary>Whether Janus is configured on this node.</summary>
     public bool IsOn => _supervisor is not null;
 
     public bool HasRelays => _ports?.Endpoint is not null;
@@ -84,7 +84,8 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                         $"VideoKbitMax is {options.VideoKbitMax}; give 64 to 20,000."
                     );
 
-// If a room of this name was still ending, OpenAsync finishes that and returns false. The next iteration then opens a new room.
+                // If a room of this name was still ending, OpenAsync finishes that and returns false. The next
+                // iteration then opens a new room.
                 while (true)
                 {
                     var janus = _supervisor?.Instance
@@ -239,8 +240,8 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         {
             throw new MediaException(
                 MediaFailure.Unavailable,
-$"Janus did not reply within {MediaTimes.CallMax.TotalSeconds} s. "
-+ "The request may have taken effect; ask again."
+                $"Janus did not reply within {MediaTimes.CallMax.TotalSeconds} s. "
+                    + "The request may have taken effect; ask again."
             );
         }
     }

@@ -56,7 +56,10 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
         );
     }
 
-    /// <summary>Remembers a failed save. Akka calls this method just before it deletes that save's snapshot, so that the deletion can be recognized and skipped.</summary>
+    /// <summary>
+    /// Remembers a failed save. Akka calls this method just before it deletes that save's snapshot, so that the
+    /// deletion can be recognized and skipped.
+    /// </summary>
     protected override bool ReceivePluginInternal(object message)
     {
         if (message is SaveSnapshotFailure failure)

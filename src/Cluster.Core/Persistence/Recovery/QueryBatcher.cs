@@ -57,7 +57,10 @@ internal sealed class QueryBatcher<T>(
         || cause is DbException { SqlState: ['2', '2', ..] } // SQLSTATE class 22: data exception
         || !StoreErrors.IsDatabaseFailure(cause);
 
-    /// <summary>Completes the lookups on another thread, so that the next query does not wait while their callers deserialize the results.</summary>
+    /// <summary>
+    /// Completes the lookups on another thread, so that the next query does not wait while their callers deserialize
+    /// the results.
+    /// </summary>
     private static void Complete(List<Lookup> batch, Action<Lookup, int> complete) =>
         ThreadPool.UnsafeQueueUserWorkItem(
             _ =>

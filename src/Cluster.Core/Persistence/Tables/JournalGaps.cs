@@ -9,7 +9,10 @@ namespace ActorCluster.Persistence;
 /// </remarks>
 internal static class JournalGaps
 {
-    /// <summary>The SQL parameter that the query of <see cref="Rooms"/> needs. It excludes the temporary rooms of warm-ups and probes.</summary>
+    /// <summary>
+    /// The SQL parameter that the query of <see cref="Rooms"/> needs. It excludes the temporary rooms of warm-ups and
+    /// probes.
+    /// </summary>
     public static readonly (string, object?) WarmUpParameter = ("warmUp", "room/\u0001%");
 
     /// <summary>

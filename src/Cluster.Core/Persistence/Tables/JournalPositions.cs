@@ -14,7 +14,10 @@ internal static class JournalPositions
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Returns the query for the newest position. It skips the rows whose persistence id begins with <paramref name="temporaryPrefix"/>, because they are soon deleted, and SQLite then reuses their positions.</summary>
+    /// <summary>
+    /// Returns the query for the newest position. It skips the rows whose persistence id begins with
+    /// <paramref name="temporaryPrefix"/>, because they are soon deleted, and SQLite then reuses their positions.
+    /// </summary>
     public static string Newest(StoreAddress store, string temporaryPrefix) =>
         $"""
             SELECT ordering FROM {store.Table(JournalSchema.Journal)}

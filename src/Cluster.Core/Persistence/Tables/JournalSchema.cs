@@ -3,7 +3,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Persistence;
 
 /// <summary>
-/// The tables of the journal. Their names differ from those of the classic engine (the implementation before Akka.NET), which may share the database.
+/// The tables of the journal. Their names differ from those of the classic engine (the implementation before Akka.NET),
+/// which may share the database.
 /// </summary>
 internal static class JournalSchema
 {

@@ -20,7 +20,9 @@ internal sealed class JournalSequence(StoreAddress store)
     /// An expression for the <c>RETURNING</c> clause of an insert. It fails the insert unless the new positions are
     /// above all visible ones.
     /// </summary>
-    /// <remarks>Plain SQL cannot raise an error, so the expression provokes one by casting a text to a number.</remarks>
+    /// <remarks>
+    /// Plain SQL cannot raise an error, so the expression provokes one by casting a text to a number.
+    /// </remarks>
     public string Guard => $"CAST(CASE WHEN ordering <= {Highest} THEN '{Marker}' END AS integer)";
 
     /// <summary>The instruction for the operator, if the node cannot repair the sequence itself.</summary>
@@ -59,7 +61,10 @@ internal sealed class JournalSequence(StoreAddress store)
             is true;
     }
 
-    /// <summary>Raises the sequence to the highest position if it is behind. It takes no lock, because <see cref="Guard"/> fails any insert that gets too low a position through a race.</summary>
+    /// <summary>
+    /// Raises the sequence to the highest position if it is behind. It takes no lock, because <see cref="Guard"/> fails
+    /// any insert that gets too low a position through a race.
+    /// </summary>
     /// <exception cref="NpgsqlException">The sequence is behind, and the database role may not change it.</exception>
     public async Task CatchUpAsync(StoreSession db)
     {

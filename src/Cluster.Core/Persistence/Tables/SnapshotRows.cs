@@ -36,7 +36,8 @@ internal sealed class SnapshotRows(StoreAddress store)
         (int Serializer, string Manifest, byte[] Bytes) content
     ) =>
         [
-            // On PostgreSQL another commit may run at the same time. So the event's row is locked, which prevents its deletion until this commit ends.
+            // On PostgreSQL another commit may run at the same time. So the event's row is locked, which prevents its
+            // deletion until this commit ends.
             new(
                 $"""
                 INSERT INTO {_table}{Columns} SELECT {Values}

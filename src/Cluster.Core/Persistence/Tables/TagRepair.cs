@@ -3,11 +3,14 @@ using ActorCluster.Storage;
 namespace ActorCluster.Persistence;
 
 /// <summary>
-/// The migration that points each tag at its own event. On SQLite, release 0.2.0 stored an event's second and later tags with the position of another row of the journal.
+/// The migration that points each tag at its own event. On SQLite, release 0.2.0 stored an event's second and later
+/// tags with the position of another row of the journal.
 /// </summary>
 internal static class TagRepair
 {
-    /// <remarks>The repair runs on PostgreSQL too, whose data may have been copied from an affected SQLite file.</remarks>
+    /// <remarks>
+    /// The repair runs on PostgreSQL too, whose data may have been copied from an affected SQLite file.
+    /// </remarks>
     public static IEnumerable<string> Statements(StoreAddress store)
     {
         var tags = store.Table(JournalSchema.Tags);

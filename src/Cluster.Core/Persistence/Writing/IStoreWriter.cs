@@ -9,7 +9,9 @@ internal interface IStoreWriter : IDisposable
 {
     /// <summary>Creates the writer for PostgreSQL or SQLite.</summary>
     /// <param name="store">The database.</param>
-    /// <param name="lanes">The number of connections that commit concurrently on PostgreSQL. SQLite always uses one.</param>
+    /// <param name="lanes">
+    /// The number of connections that commit concurrently on PostgreSQL. SQLite always uses one.
+    /// </param>
     static IStoreWriter For(StoreAddress store, int lanes = PostgresWriter.DefaultLanes) =>
         store.IsPostgres ? new PostgresWriter(store, lanes) : new SqliteWriter(store);
 

@@ -78,7 +78,8 @@ internal sealed class PostgresLane : IAsyncDisposable
             catch (PostgresException error)
                 when (attempt < AttemptsMax && (JournalSequence.IsGuardError(error) || IsDuplicateInJournal(error)))
             {
-                // The insert got a journal position that is too low, because the sequence lags behind the rows. Close the connection: opening the next one raises the sequence.
+                // The insert got a journal position that is too low, because the sequence lags behind the rows. Close
+                // the connection: opening the next one raises the sequence.
                 await DisposeAsync().ConfigureAwait(false);
             }
             catch (Exception)
@@ -152,7 +153,9 @@ internal sealed class PostgresLane : IAsyncDisposable
         }
         catch (PostgresException duplicate) when (IsDuplicateInJournal(duplicate))
         {
-            // Only a violation of the unique key on persistence id and sequence number means that another actor has written. An administrator may have recreated that key under another name, so check the key's definition instead of its name.
+            // Only a violation of the unique key on persistence id and sequence number means that another actor has
+            // written. An administrator may have recreated that key under another name, so check the key's definition
+            // instead of its name.
             var key = await db.ScalarAsync(
                     "SELECT pg_get_indexdef(to_regclass(format('%I.%I', @schema, @key)))",
                     ("schema", _store.Schema),

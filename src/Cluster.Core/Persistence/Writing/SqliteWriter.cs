@@ -168,7 +168,8 @@ internal sealed class SqliteWriter : IStoreWriter
         );
         _connection.Open();
         SqliteDurability.Apply(_connection);
-        // The nodes' journal writers take turns through WriteTurnstile. The busy timeout covers the writers that do not, such as a backup or a node that adds itself to the membership table.
+        // The nodes' journal writers take turns through WriteTurnstile. The busy timeout covers the writers that do
+        // not, such as a backup or a node that adds itself to the membership table.
         Run("PRAGMA busy_timeout=2000; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON");
         _insert = Prepare(
             $"""

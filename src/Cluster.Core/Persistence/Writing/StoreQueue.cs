@@ -4,7 +4,10 @@ namespace ActorCluster.Persistence;
 /// <remarks>Thread-safe. Each persistent actor has one write in flight, which bounds the queue.</remarks>
 internal sealed class StoreQueue
 {
-    /// <summary>A commit takes no further write once it has this many rows, so that it does not hold up other processes for long.</summary>
+    /// <summary>
+    /// A commit takes no further write once it has this many rows, so that it does not hold up other processes for
+    /// long.
+    /// </summary>
     private const int RowsMax = 2_000;
 
     private readonly Lock _lock = new();

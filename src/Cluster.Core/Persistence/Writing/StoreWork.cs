@@ -97,7 +97,9 @@ internal sealed class EventsWork(
 internal sealed class StatementWork : StoreWork
 {
     /// <param name="statements">
-    /// The statements, each with a single SQL command. PostgreSQL rejects several commands in one statement only when it runs in a batch, which depends on whether the commit happens to be shared. Checking here makes that mistake fail every time.
+    /// The statements, each with a single SQL command. PostgreSQL rejects several commands in one statement only when
+    /// it runs in a batch, which depends on whether the commit happens to be shared. Checking here makes that mistake
+    /// fail every time.
     /// </param>
     /// <param name="cancel">Cancelled when the caller stops waiting.</param>
     public StatementWork(IReadOnlyList<StoreStatement> statements, CancellationToken cancel)
@@ -115,10 +117,10 @@ internal sealed class StatementWork : StoreWork
         : this([new StoreStatement(sql, values)], cancel) { }
 
     /// <summary>How many rows the statements are expected to change.</summary>
-    public int Weight { get; init; } = 1;
+    public int ExpectedRows { get; init; } = 1;
 
     /// <inheritdoc />
-    public override int Rows => Weight;
+    public override int Rows => ExpectedRows;
 
     public IReadOnlyList<StoreStatement> Statements { get; }
 }

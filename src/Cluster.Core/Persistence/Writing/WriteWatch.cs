@@ -12,7 +12,10 @@ namespace ActorCluster.Persistence;
 /// </summary>
 internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
 {
-    /// <summary>The size of a probe's row. It exceeds the free space in partly filled pages, so that the probe needs new disk space, as real messages do, and fails on a full disk.</summary>
+    /// <summary>
+    /// The size of a probe's row. It exceeds the free space in partly filled pages, so that the probe needs new disk
+    /// space, as real messages do, and fails on a full disk.
+    /// </summary>
     private const int ProbeBytes = 128 * 1024;
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);

@@ -3,7 +3,10 @@ using System.Collections.Immutable;
 namespace ActorCluster.Placement;
 
 /// <summary>The result of an <see cref="AssignmentRequest"/>.</summary>
-/// <param name="Home">The conference's home server from now on, which is the server on which the conference as a whole is placed; null if it has no server left.</param>
+/// <param name="Home">
+/// The conference's home server from now on, which is the server on which the conference as a whole is placed; null if
+/// it has no server left.
+/// </param>
 /// <param name="Servers">The server of each participant who has one.</param>
 /// <param name="Rejections">For each participant without a server, the reason.</param>
 /// <param name="Parts">The conference's load on each server and on the links between zones.</param>

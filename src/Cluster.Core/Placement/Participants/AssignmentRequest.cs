@@ -14,7 +14,10 @@ internal sealed record AssignmentRequest(string Conference, long Home, IReadOnly
     /// </summary>
     public IReadOnlyCollection<long> Unusable { get; init; } = [];
 
-/// <summary>The servers that the conference was asked to leave, for example because they are draining. Participants leave them if they fit elsewhere.</summary>
+    /// <summary>
+    /// The servers that the conference was asked to leave, for example because they are draining. Participants leave
+    /// them if they fit elsewhere.
+    /// </summary>
     public IReadOnlyCollection<long> Leaving { get; init; } = [];
 
     /// <summary>

@@ -7,15 +7,16 @@ namespace ActorCluster.Placement;
 /// and on links between zones. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// If participants use a server in another zone, a stream crosses the link between the zones once for each of them. If they use a server in their own zone, the stream crosses it only once, as a media relay between the servers.
+/// If participants use a server in another zone, a stream crosses the link between the zones once for each of them. If
+/// they use a server in their own zone, the stream crosses it only once, as a media relay between the servers.
 /// </remarks>
 internal sealed class ConferenceLayout
 {
     private readonly Dictionary<string, MediaNode> _serverOf = new(StringComparer.Ordinal);
     private readonly Dictionary<long, Part> _parts = [];
 
-/// <summary>The use of all assigned participants together.</summary>
-private MediaUse _all;
+    /// <summary>The use of all assigned participants together.</summary>
+    private MediaUse _all;
 
     public IReadOnlyDictionary<string, MediaNode> Servers => _serverOf;
 

@@ -3,13 +3,22 @@ namespace ActorCluster.Placement;
 /// <summary>
 /// Decides which media server each participant of a conference uses. It has no clock, database or randomness.
 /// </summary>
-/// <remarks>A server's <i>load</i> is a fraction of its capacity, so 1 is full. A <i>link</i> is the network connection between two zones.</remarks>
+/// <remarks>
+/// A server's <i>load</i> is a fraction of its capacity, so 1 is full. A <i>link</i> is the network connection between
+/// two zones.
+/// </remarks>
 internal sealed class ParticipantPlacer
 {
-/// <summary>The link traffic, in Mbit/s, that must be saved to justify using a further server or moving participants. It equals ten audio streams, and is less than one video.</summary>
+    /// <summary>
+    /// The link traffic, in Mbit/s, that must be saved to justify using a further server or moving participants. It
+    /// equals ten audio streams, and is less than one video.
+    /// </summary>
     private const double SavingMbitMin = 0.5;
 
-/// <summary>Participants are moved to a server only up to this load. The margin keeps the next join from overloading the server, which would move participants off it again.</summary>
+    /// <summary>
+    /// Participants are moved to a server only up to this load. The margin keeps the next join from overloading the
+    /// server, which would move participants off it again.
+    /// </summary>
     private const double MoveLoadMax = 0.9;
 
     /// <summary>
@@ -25,8 +34,8 @@ internal sealed class ParticipantPlacer
     private readonly Dictionary<long, MediaNode> _usable;
     private readonly Dictionary<long, double> _freeUnits;
 
-/// <summary>The Mbit/s that other conferences cause on each link that has a capacity limit.</summary>
-private readonly Dictionary<(string, string), double> _carriedForOthers;
+    /// <summary>The Mbit/s that other conferences cause on each link that has a capacity limit.</summary>
+    private readonly Dictionary<(string, string), double> _carriedForOthers;
 
     /// <summary>The servers that accept participants.</summary>
     private readonly List<MediaNode> _accepting;
@@ -212,13 +221,15 @@ private readonly Dictionary<(string, string), double> _carriedForOthers;
         }
     }
 
-/// <summary>A possible server for a participant, with the effects of choosing it.</summary>
-/// <param name="Node">The server.</param>
-/// <param name="OverloadsLink">Whether a link would exceed its capacity.</param>
-/// <param name="Fits">Whether the server has capacity, or already has all of a conference that is too small to split.</param>
-/// <param name="Mbit">The conference's traffic on all links, in Mbit/s.</param>
-/// <param name="IsNew">Whether the conference does not use the server yet.</param>
-/// <param name="Load">The server's load with the participant.</param>
+    /// <summary>A possible server for a participant, with the effects of choosing it.</summary>
+    /// <param name="Node">The server.</param>
+    /// <param name="OverloadsLink">Whether a link would exceed its capacity.</param>
+    /// <param name="Fits">
+    /// Whether the server has capacity, or already has all of a conference that is too small to split.
+    /// </param>
+    /// <param name="Mbit">The conference's traffic on all links, in Mbit/s.</param>
+    /// <param name="IsNew">Whether the conference does not use the server yet.</param>
+    /// <param name="Load">The server's load with the participant.</param>
     private sealed record Option(MediaNode Node, bool OverloadsLink, bool Fits, double Mbit, bool IsNew, double Load)
     {
         /// <summary>

@@ -25,8 +25,11 @@ public sealed record PlacementQuestion
     /// <summary>Breaks ties in <see cref="Least"/>; null to take the first of the equal candidates.</summary>
     public Random? Random { get; init; }
 
-/// <summary>Returns the candidate for which the function <paramref name="figure"/> returns the lowest value. <see cref="Random"/> breaks ties.</summary>
-/// <exception cref="ArgumentException">The function returned NaN.</exception>
+    /// <summary>
+    /// Returns the candidate for which the function <paramref name="figure"/> returns the lowest value.
+    /// <see cref="Random"/> breaks ties.
+    /// </summary>
+    /// <exception cref="ArgumentException">The function returned NaN.</exception>
     public PlacementCandidate Least(Func<PlacementCandidate, double> figure)
     {
         ArgumentNullException.ThrowIfNull(figure);
@@ -35,7 +38,7 @@ public sealed record PlacementQuestion
         var tied = figures.FindAll(f => f.Figure <= least + 1e-9);
         if (tied.Count == 0)
             throw new ArgumentException(
-$"The function returned NaN for {Candidates[0].Node} or another node.",
+                $"The function returned NaN for {Candidates[0].Node} or another node.",
                 nameof(figure)
             );
         return tied[Random?.Next(tied.Count) ?? 0].Candidate;

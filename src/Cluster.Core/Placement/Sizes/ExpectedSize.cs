@@ -3,7 +3,10 @@ namespace ActorCluster.Placement;
 /// <summary>The expected size of a conference, announced or estimated.</summary>
 /// <param name="Participants">The number of participants, 1 or more.</param>
 /// <param name="Units">Their total load, in the units of <see cref="MediaUse"/>.</param>
-/// <param name="Source">Where the size comes from, as a phrase for the decision's stored reason. For an existing room, "as before" means its earlier expected size, and "as are there" its actual participants.</param>
+/// <param name="Source">
+/// Where the size comes from, as a phrase for the decision's stored reason. For an existing room, "as before" means its
+/// earlier expected size, and "as are there" its actual participants.
+/// </param>
 internal sealed record ExpectedSize(int Participants, double Units, string Source)
 {
     /// <summary>Whether the caller or the conference's plan gave the size.</summary>

@@ -8,8 +8,10 @@ namespace ActorCluster.Placement;
 /// </param>
 internal sealed record TypicalSize(int Count, double Participants, double Units)
 {
-/// <summary>Once there are this many conferences, each new one has a weight of 1 / WindowSize in the average.</summary>
-private const int WindowSize = 10;
+    /// <summary>
+    /// Once there are this many conferences, each new one has a weight of 1 / WindowSize in the average.
+    /// </summary>
+    private const int WindowSize = 10;
 
     /// <summary>The size that is assumed before any conference has ended: a team of ten.</summary>
     public static readonly TypicalSize Unknown = new(0, 10, MediaUse.Expected(10).Units);
@@ -25,7 +27,11 @@ private const int WindowSize = 10;
         );
     }
 
-/// <summary>Estimates the size of the next conference of a <see cref="ConferenceSeries"/>. A series with few conferences gives an unreliable average, so the average of all conferences is mixed in with the weight of one more conference.</summary>
+    /// <summary>
+    /// Estimates the size of the next conference of a <see cref="ConferenceSeries"/>. A series with few conferences
+    /// gives an unreliable average, so the average of all conferences is mixed in with the weight of one more
+    /// conference.
+    /// </summary>
     /// <param name="series">The series' name.</param>
     /// <param name="ofSeries">The average of the series' ended conferences.</param>
     /// <param name="ofAll">The average of all ended conferences.</param>

@@ -6,7 +6,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Placement;
 
 /// <summary>
-/// Reads and writes the tables of <see cref="PlacementSchema"/> within one transaction. In the SQL, <c>life</c> is a node incarnation, and <c>ac_life</c> is the membership table. <see cref="PlacementSchema.Rooms"/> explains the load columns.
+/// Reads and writes the tables of <see cref="PlacementSchema"/> within one transaction. In the SQL, <c>life</c> is a
+/// node incarnation, and <c>ac_life</c> is the membership table. <see cref="PlacementSchema.Rooms"/> explains the load
+/// columns.
 /// </summary>
 internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
 {
@@ -69,8 +71,8 @@ internal sealed class MediaRoomTable(StoreAddress store, StoreSession db)
         return rows.FirstOrDefault() ?? TypicalSize.Unknown;
     }
 
-/// <summary>Writes a room with its parts, and records its node in the <see cref="HomeTable"/>.</summary>
-public async Task WriteAsync(MediaRoom room, DateTimeOffset now)
+    /// <summary>Writes a room with its parts, and records its node in the <see cref="HomeTable"/>.</summary>
+    public async Task WriteAsync(MediaRoom room, DateTimeOffset now)
     {
         var homes = new HomeTable(store, db, HomeTable.Conference);
         await homes.DeleteAllExceptAsync($"SELECT conference FROM {_rooms}").ConfigureAwait(false);

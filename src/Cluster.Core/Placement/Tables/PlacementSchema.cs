@@ -10,8 +10,12 @@ namespace ActorCluster.Placement;
 /// <remarks>Times are Unix milliseconds, with 0 for never. The column <c>life</c> is a node incarnation.</remarks>
 internal static class PlacementSchema
 {
-/// <summary>One row for each conference: the node of its media room, and its load.</summary>
-/// <remarks><c>people</c> is the expected number of participants, and <c>most_people</c> the peak. <c>reserved</c>, <c>present</c> and <c>most</c> are the reserved, the last reported and the peak load, in the units of <see cref="MediaUse"/>.</remarks>
+    /// <summary>One row for each conference: the node of its media room, and its load.</summary>
+    /// <remarks>
+    /// <c>people</c> is the expected number of participants, and <c>most_people</c> the peak. <c>reserved</c>,
+    /// <c>present</c> and <c>most</c> are the reserved, the last reported and the peak load, in the units of
+    /// <see cref="MediaUse"/>.
+    /// </remarks>
     public const string Rooms = "ac_media_room";
 
     /// <summary>One row for each incarnation, with its last report on its media server.</summary>

@@ -15,7 +15,11 @@ namespace ActorCluster.Rooms;
 /// </remarks>
 internal sealed class ConversationNotices(string room, RoomActorSetup setup, JournalStore store)
 {
-    /// <summary>For each user who left since the last message, the sequence number of the room's newest event at that time. The database query may miss these users, because the node that handled the leave may still be writing the row that hides the conversation.</summary>
+    /// <summary>
+    /// For each user who left since the last message, the sequence number of the room's newest event at that time. The
+    /// database query may miss these users, because the node that handled the leave may still be writing the row that
+    /// hides the conversation.
+    /// </summary>
     private readonly Dictionary<string, long> _leftAt = new(StringComparer.Ordinal);
     private bool _mayBeHidden = true;
 
@@ -31,13 +35,15 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
         if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User))
             _leftAt[command.User] = head;
         else if (command is JoinCommand && _leftAt.Remove(command.User))
-            // A node of release 0.2.1 does not unhide the conversation when it handles a join, so it may still be hidden.
+            // A node of release 0.2.1 does not unhide the conversation when it handles a join, so it may still be
+            // hidden.
             _mayBeHidden = true;
     }
 
     public void OnCommitted(StoredEvent stored, long seq)
     {
-        // A creation or join without a command id was caused by a message, so the user must be notified here. After an explicit join command, the node that handled the command notifies the user.
+        // A creation or join without a command id was caused by a message, so the user must be notified here. After an
+        // explicit join command, the node that handled the command notifies the user.
         if (stored.Event is CreatedEvent or JoinedEvent && stored.Command == default)
             setup.NotifyRoomsChanged(stored.Event.User);
         switch (stored.Event)
@@ -69,7 +75,8 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
         try
         {
             hiders = await conversations.UsersWhoHidAsync(room, seq).ConfigureAwait(false);
-            // A hidden conversation is listed as long as it has a later message. Delete the row that hides it anyway, or the conversation would disappear again when the retention deletes that message.
+            // A hidden conversation is listed as long as it has a later message. Delete the row that hides it anyway,
+            // or the conversation would disappear again when the retention deletes that message.
             foreach (var user in hiders)
                 await store
                     .WriteAsync(new StatementWork(conversations.Show(room, user, seq), CancellationToken.None))

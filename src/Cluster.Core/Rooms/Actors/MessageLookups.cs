@@ -78,7 +78,7 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
         if (end is not { How: ChatRooms.StreamState.Stopped, Original.Reply: > 0 })
             return end;
         var repliedTo = await journal.FindAsync(room, end.Original.Reply).ConfigureAwait(false);
-        return end with { Asker = (repliedTo?.Event as SaidEvent)?.User };
+        return end with { RepliedToUser = (repliedTo?.Event as SaidEvent)?.User };
     }
 
     /// <summary>The result of a lookup.</summary>

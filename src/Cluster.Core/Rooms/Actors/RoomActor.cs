@@ -35,7 +35,7 @@ internal abstract class RoomActor : EntityActor
         _conversation = ConversationNotices.Of(room, setup, JournalStore.Of(Context.System));
     }
 
-    protected sealed override string Description => RoomKey.Describe(Key, asBeginning: true);
+    protected sealed override string Description => RoomKey.Describe(Key, capitalize: true);
 
     protected sealed override int Count => _committedMembers;
 
@@ -52,7 +52,7 @@ internal abstract class RoomActor : EntityActor
             case MessageLookups.Result found:
                 Execute(found);
                 break;
-            case RoomQuery query when Admit(query, sender):
+            case RoomQuery query when TryAdmit(query, sender):
                 var status = _memory.StatusOf(query.User, query.WithState, query.Part);
                 ReplyAfterConfirmation(sender, new CallReply(query.Number, status));
                 break;
@@ -77,7 +77,9 @@ internal abstract class RoomActor : EntityActor
         _committedMembers = _memory.Members;
         _retentionAppliedAt = SnapshotSeq;
 
-        // The retention normally runs after a snapshot is saved. But most rooms save their snapshot only when they stop, so apply the row limit now, at the next start. A room below that limit needs no query here, because RoomExpiry applies the age limit.
+        // The retention normally runs after a snapshot is saved. But most rooms save their snapshot only when they
+        // stop, so apply the row limit now, at the next start. A room below that limit needs no query here, because
+        // RoomExpiry applies the age limit.
         if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows)
             ApplyRetention(SnapshotSeq);
     }
@@ -136,7 +138,7 @@ internal abstract class RoomActor : EntityActor
         }
 
         var text = $"{Description} has {MessageLookups.WaitingMax} pending changes of messages. Retry later.";
-        Outbox.Reply(caller, CallReply.Failed(call.Number, new EntityFailure(HostFailure.Busy, text)));
+        Outbox.Reply(caller, CallReply.Failed(call.Number, new EntityFailure(CallFailure.Busy, text)));
     }
 
     private void Execute(MessageLookups.Result found)
@@ -165,7 +167,7 @@ internal abstract class RoomActor : EntityActor
     /// <param name="message">The stored message that the command changes; null for other commands.</param>
     private void Execute(RoomCall call, IActorRef caller, StoredEvent? message = null)
     {
-        if (!Admit(call, caller))
+        if (!TryAdmit(call, caller))
             return;
         var turn = _memory.Handle(call.Command, call.Id, call.After, NowUnixMs);
         _conversation?.OnDecided(call.Command, _memory.Head);
@@ -237,7 +239,10 @@ internal abstract class RoomActor : EntityActor
         return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;
     }
 
-    /// <summary>Returns whether the retention should run after this snapshot. It runs at most once for every <see cref="SnapshotRule.TailMax"/> events.</summary>
+    /// <summary>
+    /// Returns whether the retention should run after this snapshot. It runs at most once for every
+    /// <see cref="SnapshotRule.TailMax"/> events.
+    /// </summary>
     private bool IsRetentionDue(long snapshot) =>
         snapshot / SnapshotRule.TailMax > _retentionAppliedAt / SnapshotRule.TailMax;
 

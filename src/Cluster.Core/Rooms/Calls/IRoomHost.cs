@@ -19,7 +19,10 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <summary>The cluster members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
 
-    /// <summary>Maps room names of the classic engine (the implementation before Akka.NET) to room keys. It covers the names that collide with another name after normalization.</summary>
+    /// <summary>
+    /// Maps room names of the classic engine (the implementation before Akka.NET) to room keys. It covers the names
+    /// that collide with another name after normalization.
+    /// </summary>
     IReadOnlyDictionary<string, string> ClassicNames { get; }
 
     /// <summary>
@@ -34,13 +37,16 @@ internal interface IRoomHost : IEntitySubscriptions
     /// <see cref="Unordered"/>.
     /// </param>
     /// <returns>The room's reply, which may be a rejection.</returns>
-    /// <exception cref="HostException">
+    /// <exception cref="CallFailedException">
     /// There was no reply within the timeout. The exception's kind tells whether the command may have taken effect.
     /// </exception>
     /// <remarks>The command's order in the room is fixed by this call, not by when it is awaited.</remarks>
     Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after);
 
-    /// <summary>Like <see cref="ExecuteAsync"/>, for a client's command. With <paramref name="inline"/>, the task's continuations run on the thread that delivers the reply, and must do no more than queue the reply.</summary>
+    /// <summary>
+    /// Like <see cref="ExecuteAsync"/>, for a client's command. With <paramref name="inline"/>, the task's
+    /// continuations run on the thread that delivers the reply, and must do no more than queue the reply.
+    /// </summary>
     Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) =>
         ExecuteAsync(room, command, id, after);
 
@@ -48,7 +54,7 @@ internal interface IRoomHost : IEntitySubscriptions
     /// Returns the user's membership and the newest sequence number. The result includes everything that was
     /// acknowledged before the call.
     /// </summary>
-    /// <exception cref="HostException">There was no reply.</exception>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false);
 
     /// <summary>

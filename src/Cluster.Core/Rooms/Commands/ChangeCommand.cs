@@ -25,7 +25,10 @@ internal abstract record ChangeCommand(string User, long MessageSeq) : RoomComma
 /// <param name="MessageSeq">The message's sequence number.</param>
 internal abstract record ChangedEvent(string User, long MessageSeq) : RoomEvent(User)
 {
-    /// <summary>Whether the change removes the message's previous text. The fingerprint of the command that posted the message is then removed too, because a short text could be guessed from that hash.</summary>
+    /// <summary>
+    /// Whether the change removes the message's previous text. The fingerprint of the command that posted the message
+    /// is then removed too, because a short text could be guessed from that hash.
+    /// </summary>
     public bool RemovesText => this is EditedEvent or DeletedEvent;
 
     /// <summary>Whether the change ends a message that is still being streamed.</summary>

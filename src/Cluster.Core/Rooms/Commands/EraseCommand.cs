@@ -5,7 +5,8 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Rooms;
 
 /// <summary>
-/// The rights that a user id has gained in a room since its user was erased. They belong to a new user who was given the same id. The numbers are sent between nodes.
+/// The rights that a user id has gained in a room since its user was erased. They belong to a new user who was given
+/// the same id. The numbers are sent between nodes.
 /// </summary>
 [Flags]
 internal enum GainedRights
@@ -32,7 +33,10 @@ internal enum GainedRights
 /// <remarks>Only the erasure of a user's data sends it.</remarks>
 internal sealed record EraseCommand(string User) : RoomCommand(User)
 {
-    /// <summary>If the user's content was erased earlier and only the rights are removed now: the sequence number of the room's last event before that erasure. Otherwise 0.</summary>
+    /// <summary>
+    /// If the user's content was erased earlier and only the rights are removed now: the sequence number of the room's
+    /// last event before that erasure. Otherwise 0.
+    /// </summary>
     public long UpTo { get; init; }
 
     /// <summary>
@@ -44,7 +48,11 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
 
     public bool Keeps(GainedRights any) => (Kept & any) != 0;
 
-    /// <summary>Returns whether a membership that began at event <paramref name="since"/> belongs to a later user of the id. <see cref="Kept"/> alone cannot tell, because the membership may have begun after that value was computed from the journal.</summary>
+    /// <summary>
+    /// Returns whether a membership that began at event <paramref name="since"/> belongs to a later user of the id.
+    /// <see cref="Kept"/> alone cannot tell, because the membership may have begun after that value was computed from
+    /// the journal.
+    /// </summary>
     public bool KeepsMembership(long since) => Keeps(GainedRights.Membership) || (UpTo > 0 && since > UpTo);
 }
 

@@ -13,11 +13,16 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// </summary>
     public bool IsAttended { get; init; }
 
-    /// <summary>Identifies one of the user's clients; 0 for none. A conference admits only one client of each user at a time.</summary>
+    /// <summary>
+    /// Identifies one of the user's clients; 0 for none. A conference admits only one client of each user at a time.
+    /// </summary>
     public ulong Device { get; init; }
 
-    /// <summary>For a conference guest: the generation number in their link, by which the conference recognizes a revoked link. It is null for a signed-in user of the application.</summary>
-    public long? GuestLink { get; init; }
+    /// <summary>
+    /// For a conference guest: the generation number in their link, by which the conference recognizes a revoked link.
+    /// It is null for a signed-in user of the application.
+    /// </summary>
+    public long? GuestLinkGeneration { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("join");
 
@@ -57,14 +62,14 @@ internal sealed class JoinCodec : IRoomCodec
                 {
                     Attended = join.IsAttended,
                     Device = join.Device,
-                    Of = join.GuestLink + 1 ?? 0,
+                    Of = join.GuestLinkGeneration + 1 ?? 0,
                 },
             wire =>
                 new(wire.User)
                 {
                     IsAttended = wire.Attended,
                     Device = wire.Device,
-                    GuestLink = wire.Of > 0 ? wire.Of - 1 : null,
+                    GuestLinkGeneration = wire.Of > 0 ? wire.Of - 1 : null,
                 }
         );
         codecs.Event<JoinedEvent>(

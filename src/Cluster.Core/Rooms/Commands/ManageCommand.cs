@@ -11,8 +11,11 @@ namespace ActorCluster.Rooms;
 /// <param name="Text">The new title or topic, for <see cref="RoomAct.Title"/> and <see cref="RoomAct.Topic"/>.</param>
 internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "", string Text = "") : RoomCommand(User)
 {
-    /// <summary>Whether an invitation is stored although the user is already invited. It is set if the existing invitation is hidden from the user, because they have blocked its sender.</summary>
-    public bool Renews { get; init; }
+    /// <summary>
+    /// Whether an invitation is stored although the user is already invited. It is set if the existing invitation is
+    /// hidden from the user, because they have blocked its sender.
+    /// </summary>
+    public bool ReplacesInvitation { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("manage", Text, Whom, (long)Act);
 
@@ -72,9 +75,9 @@ internal sealed class ManageCodec : IRoomCodec
                     Act = (int)manage.Act,
                     Whom = manage.Whom,
                     Text = manage.Text,
-                    Off = manage.Renews,
+                    Off = manage.ReplacesInvitation,
                 },
-            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text) { Renews = wire.Off }
+            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text) { ReplacesInvitation = wire.Off }
         );
         codecs.Event<ManagedEvent>("room.managed.v1", Write, wire =>
             new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text)

@@ -7,7 +7,9 @@ namespace ActorCluster.Rooms;
 /// The codecs of all commands, events and room states, whether or not this node hosts their kind of room.
 /// </summary>
 /// <remarks>
-/// A codec writes only the fields of its own type; <see cref="RoomWire"/> and <see cref="LinkWire"/> add the common ones. All commands share one Protocol Buffers message, and so do all events, so a codec may use general fields such as <c>Of</c> (a number) and <c>Off</c> (a flag) for its own values. Command numbers and manifests never change.
+/// A codec writes only the fields of its own type; <see cref="RoomWire"/> and <see cref="LinkWire"/> add the common
+/// ones. All commands share one Protocol Buffers message, and so do all events, so a codec may use general fields such
+/// as <c>Of</c> (a number) and <c>Off</c> (a flag) for its own values. Command numbers and manifests never change.
 /// </remarks>
 internal sealed class RoomCodecs
 {
@@ -38,7 +40,8 @@ internal sealed class RoomCodecs
     /// <param name="write">Writes the command's own fields.</param>
     /// <param name="read">Reads the command.</param>
     /// <param name="capability">
-    /// The capability for a command that an earlier release does not know; otherwise null. The command is rejected until all members announce this capability, because a node that meets an unknown event cannot load the room.
+    /// The capability for a command that an earlier release does not know; otherwise null. The command is rejected
+    /// until all members announce this capability, because a node that meets an unknown event cannot load the room.
     /// </param>
     public void Command<T>(
         int kind,

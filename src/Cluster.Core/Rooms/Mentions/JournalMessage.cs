@@ -9,7 +9,7 @@ internal sealed record JournalMessage(long Position, string Id, RoomItem Item)
     public SaidEvent Content => (SaidEvent)Item.Event;
 
     /// <summary>The sequence number of the event that last set the message's text.</summary>
-    public long WrittenAt => Math.Max(Item.Seq, Content.EditedBy);
+    public long TextSeq => Math.Max(Item.Seq, Content.EditedBy);
 }
 
 /// <summary>A mention of a user in a message.</summary>

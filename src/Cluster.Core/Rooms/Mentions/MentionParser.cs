@@ -11,7 +11,7 @@ internal static partial class MentionParser
     /// <summary>The maximum number of <c>@</c> signs that are examined in one message.</summary>
     public const int SignsMax = 100;
 
-    public static bool HasSign(string text) => text.AsSpan().ContainsAny('@', '＠');
+    public static bool HasAtSign(string text) => text.AsSpan().ContainsAny('@', '＠');
 
     /// <summary>
     /// Returns the mentioned users. The longest name wins: "@Ann Lee" does not mention Ann. All users who share that
@@ -32,7 +32,10 @@ internal static partial class MentionParser
         return [.. users.Distinct().Take(UsersMax)];
     }
 
-    /// <summary>Returns all users whose name matches, even where a longer name wins. <see cref="UsersIn"/> returns no user outside this result, even if it is given only a subset of <paramref name="names"/>.</summary>
+    /// <summary>
+    /// Returns all users whose name matches, even where a longer name wins. <see cref="UsersIn"/> returns no user
+    /// outside this result, even if it is given only a subset of <paramref name="names"/>.
+    /// </summary>
     public static IEnumerable<string> CandidatesIn(string text, MentionNames names) =>
         Matches(text, names).SelectMany(match => match.Users);
 
@@ -42,20 +45,20 @@ internal static partial class MentionParser
         MentionNames names
     )
     {
-        if (!HasSign(text))
+        if (!HasAtSign(text))
             yield break;
         var prose = string.Join(
             '\n',
-            NoProse().Replace(text, "\n").Split('\n').Where(HasSign).Select(MentionNames.Fold)
+            NonProsePattern().Replace(text, "\n").Split('\n').Where(HasAtSign).Select(MentionNames.Fold)
         );
         var sign = -1;
         for (var signs = 0; signs < SignsMax && (sign = prose.IndexOf('@', sign + 1)) >= 0; signs++)
         {
-            if (!WordLimits.IsStart(prose, sign))
+            if (!WordBoundaries.IsStart(prose, sign))
                 continue;
             for (var end = Math.Min(prose.Length, sign + 1 + names.Longest); end > sign + 1; end--)
             {
-                if (names.Find(prose.AsSpan()[(sign + 1)..end]) is { } users && WordLimits.IsEnd(prose, sign, end))
+                if (names.Find(prose.AsSpan()[(sign + 1)..end]) is { } users && WordBoundaries.IsEnd(prose, sign, end))
                     yield return (sign, end, users);
             }
         }
@@ -83,5 +86,5 @@ internal static partial class MentionParser
             | RegexOptions.Singleline
             | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex NoProse();
+    private static partial Regex NonProsePattern();
 }

@@ -6,7 +6,9 @@ namespace ActorCluster.Rooms;
 
 /// <summary>Finds the mentions in messages by matching them against the members of their rooms. Thread-safe.</summary>
 /// <remarks>
-/// The names of a large room's members are cached for a few seconds. The cache only selects candidates, who are then read again from the database together with the users who have joined since. So a stale cache can only miss a mention by a display name that a member has just changed to.
+/// The names of a large room's members are cached for a few seconds. The cache only selects candidates, who are then
+/// read again from the database together with the users who have joined since. So a stale cache can only miss a mention
+/// by a display name that a member has just changed to.
 /// </remarks>
 internal sealed class MentionResolver(StoreAddress store, StoreReader reader, TimeProvider time)
 {
@@ -63,7 +65,7 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
                 .CandidatesIn(message.Content.Text, all)
                 .Distinct()
                 .Select(user => byUser[user]);
-            var present = candidates.Where(member => member.Since <= message.WrittenAt).ToList();
+            var present = candidates.Where(member => member.Since <= message.TextSeq).ToList();
             if (present.Count == 0)
                 continue;
             foreach (var user in MentionParser.UsersIn(message.Content.Text, NamesOf(present)))
@@ -146,7 +148,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         }
     }
 
-    /// <summary>Evicts expired entries from the cache, so that the names of an erased user do not stay in memory.</summary>
+    /// <summary>
+    /// Evicts expired entries from the cache, so that the names of an erased user do not stay in memory.
+    /// </summary>
     public void DropOutdatedNames()
     {
         lock (_largeRooms)
@@ -164,6 +168,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     /// <summary>A member as of the room's event <paramref name="Head"/>.</summary>
     private sealed record Member(string Room, string User, string Name, long Since, long Head);
 
-    /// <summary>The cached names of a room's members, as of the room's event <paramref name="Head"/>. <paramref name="ReadAt"/> is the timestamp of the read.</summary>
+    /// <summary>
+    /// The cached names of a room's members, as of the room's event <paramref name="Head"/>. <paramref name="ReadAt"/>
+    /// is the timestamp of the read.
+    /// </summary>
     private sealed record LargeRoom(MentionNames Names, int Members, long Head, long ReadAt);
 }

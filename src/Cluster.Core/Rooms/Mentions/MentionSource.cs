@@ -54,7 +54,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         ChangesAsync(
             $"{_journal} j WHERE j.ordering > @after AND j.ordering <= @last",
             [("after", after), ("last", last)],
-            MentionParser.HasSign
+            MentionParser.HasAtSign
         );
 
     /// <summary>Returns the changes in some rooms after a journal position.</summary>
@@ -63,7 +63,8 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// <param name="isRelevant">Selects the messages by their text.</param>
     public Task<MentionChanges> ChangesAsync(long position, IEnumerable<EventSpan> spans, Func<string, bool> isRelevant)
     {
-        // Find the span's last event up to the position. The search runs backwards from the span's end, because only few events usually follow the position. "+ 0" keeps the database from using the index of positions.
+        // Find the span's last event up to the position. The search runs backwards from the span's end, because only
+        // few events usually follow the position. "+ 0" keeps the database from using the index of positions.
         var start = $"""
             coalesce((
                 SELECT sequence_number FROM {_journal}

@@ -12,7 +12,11 @@ internal sealed class MentionTables(StoreAddress store)
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _members = store.Table(RoomSchema.Members);
 
-    /// <summary>The table with a row for each message and mentioned user. <c>position</c> is the message's position in the journal, <c>room</c> its persistence id, <c>seq</c> its sequence number, and <c>written_at</c> the sequence number of the event that last set its text.</summary>
+    /// <summary>
+    /// The table with a row for each message and mentioned user. <c>position</c> is the message's position in the
+    /// journal, <c>room</c> its persistence id, <c>seq</c> its sequence number, and <c>written_at</c> the sequence
+    /// number of the event that last set its text.
+    /// </summary>
     public string Mentions { get; } = store.Table(Name);
 
     /// <summary>
@@ -118,7 +122,7 @@ internal sealed class MentionTables(StoreAddress store)
             mention.User,
             message.Id,
             message.Item.Seq,
-            message.WrittenAt,
+            message.TextSeq,
             message.Content.User
         );
     }

@@ -9,7 +9,8 @@ namespace ActorCluster.Rooms;
 /// only waste work.
 /// </summary>
 /// <remarks>
-/// It reads messages after they are committed. So posting a message never waits for its mentions, and messages that nodes of older releases write are covered too.
+/// It reads messages after they are committed. So posting a message never waits for its mentions, and messages that
+/// nodes of older releases write are covered too.
 /// </remarks>
 /// <param name="journal">The journal to read.</param>
 /// <param name="write">Commits statements, together with the events of rooms.</param>
@@ -18,7 +19,10 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// <summary>The maximum number of journal positions that one step covers.</summary>
     public const int PositionsPerStep = 5_000;
 
-    /// <summary>The maximum number of mentions that one step stores. It bounds how long rooms wait for a commit that they share with the step.</summary>
+    /// <summary>
+    /// The maximum number of mentions that one step stores. It bounds how long rooms wait for a commit that they share
+    /// with the step.
+    /// </summary>
     private const int MentionsPerCommit = 2_000;
 
     private const int RowsPerCleanUp = 2_000;
@@ -26,19 +30,20 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     private readonly StoreAddress _store = journal.Store;
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
     private readonly MentionTables _tables = new(journal.Store);
-    private int _positions = PositionsPerStep;
+    private int _positionsInNextStep = PositionsPerStep;
     private long _cleanedUpTo;
 
     /// <summary>Processes the next rows of the journal. Returns true if more may be waiting.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<bool> StepAsync(CancellationToken stop)
     {
-        // This query finds only the first and last row of the next range. Neither may be a row of a warm-up or probe, because such a row is soon deleted, and SQLite then reuses its position.
+        // This query finds only the first and last row of the next range. Neither may be a row of a warm-up or probe,
+        // because such a row is soon deleted, and SQLite then reuses its position.
         var table = _store.Table(JournalSchema.Journal);
         var isPermanent = $"{_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1";
         var last = $"""
             SELECT ordering FROM {table}
-            WHERE ordering >= s.first_row AND ordering < s.first_row + {_positions} AND {isPermanent}
+            WHERE ordering >= s.first_row AND ordering < s.first_row + {_positionsInNextStep} AND {isPermanent}
             ORDER BY ordering DESC LIMIT 1
             """;
         var statement = new StoreStatement(
@@ -71,11 +76,12 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         var source = new MentionSource(_store, _reader, journal.OldestTicks);
         var (messages, changed) = await source.ChangesAsync(range.After, range.Last.Position).ConfigureAwait(false);
         var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
-        var isFull = range.Newest >= range.First + _positions;
+        var isFull = range.Newest >= range.First + _positionsInNextStep;
 
         // Adapt the size of the next step to the density of mentions. A step with too many is redone in a smaller size.
         var covered = range.Last.Position - range.First + 1;
-        _positions = (int)Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
+        _positionsInNextStep = (int)
+            Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
         if (found.Count > MentionsPerCommit)
             return true;
 
@@ -114,5 +120,5 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     }
 
     private Task WriteAsync(IReadOnlyList<StoreStatement> statements, int rows, CancellationToken stop) =>
-        write(new StatementWork(statements, stop) { Weight = 1 + rows });
+        write(new StatementWork(statements, stop) { ExpectedRows = 1 + rows });
 }

@@ -7,8 +7,13 @@ namespace ActorCluster.Rooms;
 /// <summary>The changes to one user's mentions that are in the journal, but not yet in the table of mentions.</summary>
 /// <param name="Position">The table is complete up to this position of the journal.</param>
 /// <param name="Found">The messages that mention the user, and were posted or edited after that position.</param>
-/// <param name="Changed">The positions of the messages that were edited or deleted after that position, so that their stored mentions are outdated.</param>
-/// <param name="IsPartial">Whether the time limit was reached, so that only the newest events after that position were read.</param>
+/// <param name="Changed">
+/// The positions of the messages that were edited or deleted after that position, so that their stored mentions are
+/// outdated.
+/// </param>
+/// <param name="IsPartial">
+/// Whether the time limit was reached, so that only the newest events after that position were read.
+/// </param>
 internal sealed record MentionTail(long Position, List<JournalMessage> Found, List<long> Changed, bool IsPartial)
 {
     /// <summary>
@@ -24,7 +29,10 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A long backlog, as after an upgrade, is read in slices, the newest events first. The first slice covers the same events as <see cref="UnreadCounts"/>. Release 0.2.1 counted mentions only there, so those mentions are always found. Of the further slices, only one runs at a time across all queries, so that many users at once do not overload the database.
+/// A long backlog, as after an upgrade, is read in slices, the newest events first. The first slice covers the same
+/// events as <see cref="UnreadCounts"/>. Release 0.2.1 counted mentions only there, so those mentions are always found.
+/// Of the further slices, only one runs at a time across all queries, so that many users at once do not overload the
+/// database.
 /// </remarks>
 internal sealed class UnresolvedMentions(
     StoreAddress store,

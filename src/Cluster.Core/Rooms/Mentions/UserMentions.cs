@@ -109,7 +109,8 @@ internal sealed class UserMentions
         var tail = await TailAsync(user, [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))])
             .ConfigureAwait(false);
 
-        // Concatenating '' to m.room keeps the database from using the index by room, with which it would read all mentions of each room and sort them.
+        // Concatenating '' to m.room keeps the database from using the index by room, with which it would read all
+        // mentions of each room and sort them.
         var stored = await _reader
             .ReadAsync(
                 new(
@@ -129,7 +130,8 @@ internal sealed class UserMentions
             )
             .ConfigureAwait(false);
 
-        // If the query reached its limit, older stored mentions were not read. The page must then not go below the last position that was read, or it would skip them.
+        // If the query reached its limit, older stored mentions were not read. The page must then not go below the last
+        // position that was read, or it would skip them.
         var floor = stored.Count > limit ? stored[^1].Position : 0;
         var found = stored
             .Select(row => row.Message)
@@ -162,7 +164,7 @@ internal sealed class UserMentions
                     LEFT JOIN {Tables.Mentions} m ON m.position = @position
                     """,
                     ("room", message.Id),
-                    ("writtenAt", message.WrittenAt),
+                    ("writtenAt", message.TextSeq),
                     ("position", message.Position)
                 ),
                 row => (IsResolved: row.GetBoolean(0), User: row.IsDBNull(1) ? null : row.GetString(1))

@@ -1,7 +1,10 @@
 namespace ActorCluster.Rooms;
 
 /// <summary>The state of a chat room other than its members, as snapshots store it.</summary>
-/// <param name="IsOwned">Whether the room uses the owner role. Direct conversations do not, and rooms that were taken over from the classic engine (the implementation before Akka.NET) start without it.</param>
+/// <param name="IsOwned">
+/// Whether the room uses the owner role. Direct conversations do not, and rooms that were taken over from the classic
+/// engine (the implementation before Akka.NET) start without it.
+/// </param>
 /// <param name="IsClosed">Whether the room is closed to messages and joins.</param>
 /// <param name="Banned">The banned users, in ordinal order.</param>
 /// <param name="Invited">The invited users, in ordinal order.</param>
@@ -23,7 +26,9 @@ internal sealed record ChatRoomMetadata(
     /// <summary>The users who had the guest role when they left, and get it again when they rejoin.</summary>
     public IReadOnlyList<string> FormerGuests { get; init; } = [];
 
-    /// <summary>The owner whose leave left the room without one, and who may rejoin as its owner; empty for none.</summary>
+    /// <summary>
+    /// The owner whose leave left the room without one, and who may rejoin as its owner; empty for none.
+    /// </summary>
     public string LastOwner { get; init; } = "";
 
     /// <summary>The users of a conversation who have blocked the other.</summary>

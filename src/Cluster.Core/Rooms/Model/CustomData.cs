@@ -9,7 +9,10 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal static class CustomData
 {
-    /// <summary>The capability that all cluster members must announce before a type or data is accepted. An older node would drop these fields when it forwards or rewrites a message.</summary>
+    /// <summary>
+    /// The capability that all cluster members must announce before a type or data is accepted. An older node would
+    /// drop these fields when it forwards or rewrites a message.
+    /// </summary>
     public const string Capability = "actorcluster:data";
 
     /// <summary>The maximum size of a value's compact JSON, in UTF-8.</summary>

@@ -5,7 +5,10 @@ namespace ActorCluster.Rooms;
 /// <param name="Rows">Events beyond this many of the newest may be deleted; zero keeps any number.</param>
 internal sealed record EventRetention(TimeSpan Age, long Rows)
 {
-    /// <summary>Younger events are never deleted. A room's actor that was replaced without knowing it is stopped only by the conflict between its next write and the rows that its successor wrote, so those rows must stay.</summary>
+    /// <summary>
+    /// Younger events are never deleted. A room's actor that was replaced without knowing it is stopped only by the
+    /// conflict between its next write and the rows that its successor wrote, so those rows must stay.
+    /// </summary>
     public static readonly TimeSpan AgeMin = TimeSpan.FromDays(1);
 
     /// <summary>Whether any limit is set.</summary>

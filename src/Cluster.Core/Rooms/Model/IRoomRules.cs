@@ -40,7 +40,9 @@ internal interface IRoomRules
     /// <summary>Loads a snapshot into an empty room.</summary>
     void Restore(RoomSnapshot snapshot);
 
-    /// <summary>Returns the room's state as a user may see it; null for none. For the empty user id, it returns the whole state.</summary>
+    /// <summary>
+    /// Returns the room's state as a user may see it; null for none. For the empty user id, it returns the whole state.
+    /// </summary>
     IRoomState? StateFor(string user) => null;
 
     /// <summary>Returns a part of the state that a user may see.</summary>

@@ -8,7 +8,8 @@ internal interface IRoomState;
 
 /// <summary>A state that may be too large for one frame between nodes, and is therefore sent in pages.</summary>
 /// <remarks>
-/// The room may change between two pages, so a later page may be newer than the first. A reader still gets the right state by applying all events after the sequence number that came with the first page.
+/// The room may change between two pages, so a later page may be newer than the first. A reader still gets the right
+/// state by applying all events after the sequence number that came with the first page.
 /// </remarks>
 internal interface IPagedState : IRoomState
 {

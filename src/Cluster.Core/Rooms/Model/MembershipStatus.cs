@@ -17,7 +17,10 @@ internal sealed record MembershipStatus(long JoinedSeq, long Head, int Members, 
     /// </summary>
     public long HeadAt { get; init; }
 
-    /// <summary>Returns <see cref="HeadAt"/> if <paramref name="seq"/> is the newest event; otherwise 0. A client whose cursor is older does not need the time here, because it receives the following events, with their times, at once.</summary>
+    /// <summary>
+    /// Returns <see cref="HeadAt"/> if <paramref name="seq"/> is the newest event; otherwise 0. A client whose cursor
+    /// is older does not need the time here, because it receives the following events, with their times, at once.
+    /// </summary>
     public long TimeOf(long seq) => seq == Head ? HeadAt : 0;
 
     /// <inheritdoc cref="IRoomRules.ReadsAfterEnd" />

@@ -11,7 +11,8 @@ namespace ActorCluster.Rooms;
 /// </param>
 /// <param name="From">The first event that the user may read.</param>
 /// <param name="Head">
-/// The room's newest event when the access was determined. Only a live subscription may deliver later events, because it also receives the event that ends the membership, and stops there.
+/// The room's newest event when the access was determined. Only a live subscription may deliver later events, because
+/// it also receives the event that ends the membership, and stops there.
 /// </param>
 internal readonly record struct RoomAccess(long Since, long From, long Head)
 {
@@ -28,10 +29,12 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
         );
 
     /// <summary>
-    /// Returns the access that an entry in the user's list of rooms grants. It grants none to a conference, because the entry does not record from which event on the user was admitted.
+    /// Returns the access that an entry in the user's list of rooms grants. It grants none to a conference, because the
+    /// entry does not record from which event on the user was admitted.
     /// </summary>
     /// <remarks>
-    /// In a conversation, reading starts at the membership. Normally no message precedes it; if one does, it was written before an earlier user of the same id was erased, and must stay hidden.
+    /// In a conversation, reading starts at the membership. Normally no message precedes it; if one does, it was
+    /// written before an earlier user of the same id was erased, and must stay hidden.
     /// </remarks>
     public static RoomAccess Of(OwnRoom own) =>
         RoomKey.KindOf(own.Room) switch
@@ -59,7 +62,10 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     /// <summary>Returns the first event that a member of a chat room may read.</summary>
     public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;
 
-    /// <summary>Returns whether a user may upload files to a room. Members may, and so may both users of a conversation that does not exist yet, because its first message may carry a file.</summary>
+    /// <summary>
+    /// Returns whether a user may upload files to a room. Members may, and so may both users of a conversation that
+    /// does not exist yet, because its first message may carry a file.
+    /// </summary>
     public static bool MayUpload(string room, string user, MembershipStatus status) =>
         status.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
 

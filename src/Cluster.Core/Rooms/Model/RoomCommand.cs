@@ -42,7 +42,11 @@ internal abstract record RoomCommand(string User)
     /// </summary>
     public virtual int TextLength => 0;
 
-    /// <summary>The effects that the application's policy must allow, in any state of the room. The default is <see cref="RoomEffects.Moderate"/>, so that a new command which does not override this property is still checked by the policy.</summary>
+    /// <summary>
+    /// The effects that the application's policy must allow, in any state of the room. The default is
+    /// <see cref="RoomEffects.Moderate"/>, so that a new command which does not override this property is still checked
+    /// by the policy.
+    /// </summary>
     public virtual RoomEffects Effects => RoomEffects.Moderate;
 
     /// <summary>

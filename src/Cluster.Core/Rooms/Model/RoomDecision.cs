@@ -22,7 +22,11 @@ internal readonly record struct RoomDecision(
     /// <summary>An event to store before <see cref="Event"/>, in the same commit; null for none.</summary>
     public RoomEvent? First { get; init; }
 
-    /// <summary>Events to store after <see cref="Event"/>, in the same commit; null for none. A new rule expresses its consequences as such further events, because changing the effect of an existing event would change the state that stored rooms replay to.</summary>
+    /// <summary>
+    /// Events to store after <see cref="Event"/>, in the same commit; null for none. A new rule expresses its
+    /// consequences as such further events, because changing the effect of an existing event would change the state
+    /// that stored rooms replay to.
+    /// </summary>
     public IReadOnlyList<RoomEvent>? Then { get; init; }
 
     /// <summary>With <see cref="RoomRefusal.Waiting"/>: whether no host is present who could admit the user.</summary>

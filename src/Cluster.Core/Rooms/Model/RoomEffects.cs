@@ -10,7 +10,10 @@ internal enum RoomEffects
     Create = 1,
     Join = 2,
 
-    /// <summary>Adds or changes content, such as a message or a reaction. A command with this effect also counts against its room's rate limit.</summary>
+    /// <summary>
+    /// Adds or changes content, such as a message or a reaction. A command with this effect also counts against its
+    /// room's rate limit.
+    /// </summary>
     Speak = 4,
     Invite = 8,
     Moderate = 16,

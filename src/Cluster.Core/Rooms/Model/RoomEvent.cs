@@ -13,7 +13,10 @@ internal abstract record RoomEvent(string User)
     /// </summary>
     public virtual int TextLength => 0;
 
-    /// <summary>Whether the event concerns a member of a webinar's audience. Other users' subscriptions receive a <c>digest</c> item, which counts joins and leaves, instead of the individual event.</summary>
+    /// <summary>
+    /// Whether the event concerns a member of a webinar's audience. Other users' subscriptions receive a <c>digest</c>
+    /// item, which counts joins and leaves, instead of the individual event.
+    /// </summary>
     public bool IsOfAudience { get; init; }
 
     /// <summary>Returns whether the event ends a user's membership.</summary>

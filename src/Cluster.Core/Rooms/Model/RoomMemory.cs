@@ -27,7 +27,8 @@ internal readonly record struct RoomTurn(
 /// number. It depends on no actor, clock or database.
 /// </summary>
 /// <remarks>
-/// Not thread-safe. Events are applied here before they are committed to the journal. So the actor must not send a reply until the events up to the <see cref="Head"/> of that decision are committed.
+/// Not thread-safe. Events are applied here before they are committed to the journal. So the actor must not send a
+/// reply until the events up to the <see cref="Head"/> of that decision are committed.
 /// </remarks>
 /// <param name="rules">The room's rules, in their initial state.</param>
 internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
@@ -59,11 +60,11 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public bool IsEarly(CommandId id, long after) => _window.IsEarly(id, after);
 
     void IEntityMemory.Replay(object stored, long seq) =>
-        Replay(stored as StoredEvent ?? throw JournalEvent.Unknown(stored), seq);
+        Replay(stored as StoredEvent ?? throw JournalEvent.UnknownRowError(stored), seq);
 
     bool IEntityMemory.TryRestore(object snapshot, long seq)
     {
-        Restore(snapshot as RoomSnapshot ?? throw JournalEvent.Unknown(snapshot), seq);
+        Restore(snapshot as RoomSnapshot ?? throw JournalEvent.UnknownRowError(snapshot), seq);
         return true;
     }
 
@@ -74,18 +75,18 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
         {
-            case CommandKnowledge.Retry when after != EntityCall.Unordered && !IsRetry(command, executed):
+            case CommandLookupResult.Retry when after != EntityCall.Unordered && !IsRetry(command, executed):
                 return new RoomTurn(
                     null,
                     null,
-                    new EntityFailure(HostFailure.IdUsed, DescribeReusedId(command, executed)),
+                    new EntityFailure(CallFailure.IdUsed, DescribeReusedId(command, executed)),
                     NeedsNoConfirmation: true
                 );
-            case CommandKnowledge.Retry:
+            case CommandLookupResult.Retry:
                 return ReplyToRetry(command, executed);
-            case CommandKnowledge.TooOld:
+            case CommandLookupResult.TooOld:
                 return TooOld(id);
-            case CommandKnowledge.Overtaken:
+            case CommandLookupResult.Overtaken:
                 isOvertaken = after != EntityCall.Unordered;
                 break;
         }
@@ -95,7 +96,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
         if (decision.Event is not { } roomEvent)
         {
-            _window.NoteHandled(id);
+            _window.RecordHandled(id);
             return new RoomTurn(
                 null,
                 WithoutEffect(decision),
@@ -106,7 +107,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             return TooOld(id);
         if (decision.Refusal != RoomRefusal.None)
         {
-            _window.NoteHandled(id);
+            _window.RecordHandled(id);
             return new RoomTurn(Record(roomEvent, default, 0, nowUnixMs), WithoutEffect(decision));
         }
         return RecordAccepted(decision, roomEvent, id, command.Fingerprint, nowUnixMs);
@@ -145,9 +146,15 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { AllEvents = all };
     }
 
-    /// <summary>Returns whether a command is a retry of the executed command with the same id, normally by comparing their fingerprints.</summary>
+    /// <summary>
+    /// Returns whether a command is a retry of the executed command with the same id, normally by comparing their
+    /// fingerprints.
+    /// </summary>
     /// <remarks>
-    /// The stored fingerprint is missing if the message was edited or deleted since, or if the classic engine (the implementation before Akka.NET) executed the command. A command with an idempotency key then does not count as a retry, because its caller may have reused the key. A connection never reuses a command number, so its message counts as a retry, and so does its join or leave if the effect still holds.
+    /// The stored fingerprint is missing if the message was edited or deleted since, or if the classic engine (the
+    /// implementation before Akka.NET) executed the command. A command with an idempotency key then does not count as a
+    /// retry, because its caller may have reused the key. A connection never reuses a command number, so its message
+    /// counts as a retry, and so does its join or leave if the effect still holds.
     /// </remarks>
     private bool IsRetry(RoomCommand command, ExecutedCommand executed)
     {
@@ -258,7 +265,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         else if (roomEvent is ChangedEvent { RemovesText: true } changed)
             _window.ForgetFingerprint(changed.MessageSeq);
         if (id != default)
-            _window.NoteExecuted(id, seq, Members, atUnixMs, fingerprint);
+            _window.RecordExecuted(id, seq, Members, atUnixMs, fingerprint);
         return changes;
     }
 
@@ -267,6 +274,6 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     private static RoomTurn OutOfOrder(CommandId id, long after)
     {
         var text = $"The room has not handled command {after}, which comes before {id.Sequence}. Retry both in order.";
-        return new RoomTurn(null, null, new EntityFailure(HostFailure.OutOfOrder, text));
+        return new RoomTurn(null, null, new EntityFailure(CallFailure.OutOfOrder, text));
     }
 }

@@ -13,7 +13,7 @@ internal sealed record RoomCall(string Key, long Number, RoomCommand Command, Co
     public override int Size =>
         FrameBudget.OfText(Key.Length + Command.User.Length + Command.TextLength + Trace.Length);
 
-    public override void Count(object result, Meters meters)
+    public override void RecordInMetrics(object result, Meters meters)
     {
         if (Command is SayCommand && result is RoomReply { Refusal: RoomRefusal.None })
             meters.MessageStored();

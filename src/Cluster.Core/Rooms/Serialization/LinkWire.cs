@@ -8,7 +8,10 @@ namespace ActorCluster.Rooms;
 /// Converts the messages between nodes and entities to and from those of <c>rooms.proto</c>. They are never stored.
 /// </summary>
 /// <remarks>
-/// This class serves all entities, but it cannot move to their layer, because the released format has fields for rooms in its envelopes. The format also has its own names: <c>RoomMail</c> is a batch, <c>RoomNews</c> holds events, <c>RoomQuestion</c> is a query, <c>RoomAnswers</c> holds replies, <c>RoomListen</c> is a subscription, <c>RoomListening</c> its acknowledgement, and a "standing" a membership status.
+/// This class serves all entities, but it cannot move to their layer, because the released format has fields for rooms
+/// in its envelopes. The format also has its own names: <c>RoomMail</c> is a batch, <c>RoomNews</c> holds events,
+/// <c>RoomQuestion</c> is a query, <c>RoomAnswers</c> holds replies, <c>RoomListen</c> is a subscription,
+/// <c>RoomListening</c> its acknowledgement, and a "standing" a membership status.
 /// </remarks>
 internal static class LinkWire
 {
@@ -86,7 +89,8 @@ internal static class LinkWire
             }
             catch (InvalidDataException)
             {
-                // A skipped call is retried by its caller. Skipped events leave a gap that the subscriber fills from the journal, and that read reports the error.
+                // A skipped call is retried by its caller. Skipped events leave a gap that the subscriber fills from
+                // the journal, and that read reports the error.
             }
         }
         return new EntityBatch(wire.Number, items);
@@ -147,12 +151,12 @@ internal static class LinkWire
         {
             Room = subscribe.Key,
             Stop = subscribe.Stop,
-            Attending = { subscribe.Attending },
-            Watching = { subscribe.Watching },
+            Attending = { subscribe.UsersRemovedOnDisconnect },
+            Watching = { subscribe.UsersKeptPresent },
         };
 
     private static EntitySubscribe From(Wire.RoomListen wire) =>
-        new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
+        new(wire.Room, wire.Stop) { UsersRemovedOnDisconnect = wire.Attending, UsersKeptPresent = wire.Watching };
 
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 
@@ -293,7 +297,7 @@ internal static class LinkWire
     private static CallReply From(Wire.RoomAnswers.Types.Item wire)
     {
         if (wire.Failure > 0)
-            return CallReply.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text));
+            return CallReply.Failed(wire.Number, new EntityFailure((CallFailure)(wire.Failure - 1), wire.Text));
         if (wire.Entity is { } json)
             return new CallReply(wire.Number, JsonWire.From(json));
         return wire.IsStanding

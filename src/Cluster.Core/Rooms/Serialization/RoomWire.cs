@@ -7,7 +7,10 @@ using Google.Protobuf;
 namespace ActorCluster.Rooms;
 
 /// <summary>Converts the stored events and snapshots of rooms to and from the messages of <c>rooms.proto</c>.</summary>
-/// <remarks>The format has its own names: <c>Mark</c> is a command's fingerprint, and <c>Charter</c> a <see cref="ChatRoomMetadata"/>.</remarks>
+/// <remarks>
+/// The format has its own names: <c>Mark</c> is a command's fingerprint, and <c>Charter</c> a
+/// <see cref="ChatRoomMetadata"/>.
+/// </remarks>
 internal static class RoomWire
 {
     // The manifests under which events and snapshots are stored. They are named here because SQL queries use them.
@@ -17,7 +20,10 @@ internal static class RoomWire
     public const string Joined = "room.joined.v1";
     public const string Snapshot = "room.snapshot.v1";
 
-    /// <summary>The manifest of a conference's state. That state is written without a manifest, to the field <c>conference</c> of a snapshot or reply, because earlier releases read it there.</summary>
+    /// <summary>
+    /// The manifest of a conference's state. That state is written without a manifest, to the field <c>conference</c>
+    /// of a snapshot or reply, because earlier releases read it there.
+    /// </summary>
     public const string UnnamedState = "";
 
     /// <summary>All types of rooms, for <see cref="WireSerializer"/>.</summary>

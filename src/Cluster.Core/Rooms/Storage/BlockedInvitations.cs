@@ -10,11 +10,16 @@ namespace ActorCluster.Rooms;
 /// Finds the invitations that are hidden from a user because the user has blocked their sender. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The sender is read from the invitation's event. Once the retention has deleted that event, the sender is unknown. The invitation then counts as blocked if any user whom the invitee has blocked is a member of the room, because such a member could have sent the invitation or set the title that it shows.
+/// The sender is read from the invitation's event. Once the retention has deleted that event, the sender is unknown.
+/// The invitation then counts as blocked if any user whom the invitee has blocked is a member of the room, because such
+/// a member could have sent the invitation or set the title that it shows.
 /// </remarks>
 internal sealed class BlockedInvitations
 {
-    /// <summary>Release 0.2.1 did not store the sequence number of an invitation's event in the member's row. For such a row, this many of the room's newest events are searched for the invitation.</summary>
+    /// <summary>
+    /// Release 0.2.1 did not store the sequence number of an invitation's event in the member's row. For such a row,
+    /// this many of the room's newest events are searched for the invitation.
+    /// </summary>
     private const int SearchedMax = 5_000;
 
     private readonly StoreAddress _store;

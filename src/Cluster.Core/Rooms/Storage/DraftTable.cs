@@ -88,7 +88,9 @@ internal sealed class DraftTable(StoreAddress store, StoreReader reader)
             row => new Draft(row.GetInt64(0), Encoding.UTF8.GetString(row.GetFieldValue<byte[]>(1)))
         );
 
-    /// <summary>Returns the keys of up to 1,000 rooms, chosen at random, that have a message which is still being streamed.</summary>
+    /// <summary>
+    /// Returns the keys of up to 1,000 rooms, chosen at random, that have a message which is still being streamed.
+    /// </summary>
     public Task<List<string>> RoomsAsync() =>
         reader.ReadAsync(
             new StoreStatement($"SELECT room FROM {_table} GROUP BY room ORDER BY random() LIMIT {RoomsListedMax}"),

@@ -51,7 +51,11 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
                     : (row.GetString(0), row.GetInt64(1), row.GetInt64(2))
         );
 
-    /// <summary>Returns the sequence number of a room's newest event; the sequence number up to which all events are older than <paramref name="oldest"/> and were processed by the feed handlers; and the sequence number and time of the room's snapshot, which are 0 if it has none.</summary>
+    /// <summary>
+    /// Returns the sequence number of a room's newest event; the sequence number up to which all events are older than
+    /// <paramref name="oldest"/> and were processed by the feed handlers; and the sequence number and time of the
+    /// room's snapshot, which are 0 if it has none.
+    /// </summary>
     public async Task<(long Head, long LastExpired, long SnapshotSeq, long SnapshotAt)> RangeAsync(
         string id,
         long oldest

@@ -14,15 +14,15 @@ internal sealed record FileUpload(string Room, string User, string Name, long By
     /// <summary>Stores the content as it arrives. An incomplete file is removed.</summary>
     /// <returns>The file; null if the user has too many files that are not attached to a message.</returns>
     /// <exception cref="UploadException">The content has a different length, or the upload was interrupted.</exception>
-    /// <exception cref="HostException">The database or the file store has failed.</exception>
+    /// <exception cref="CallFailedException">The database or the file store has failed.</exception>
     public async Task<RoomFile?> StoreAsync(
         IRoomFiles files,
         Stream source,
         CancellationToken cancel,
-        UploadIdleTimeout? silence = null
+        UploadIdleTimeout? idleTimeout = null
     )
     {
-        var content = new UploadStream(source, Bytes, silence);
+        var content = new UploadStream(source, Bytes, idleTimeout);
         var type = FileType.Detect((await content.PeekAsync(FileType.HeadBytes, cancel).ConfigureAwait(false)).Span);
         var file = new RoomFile(RandomNumberGenerator.GetHexString(32, lowercase: true), Name, type, Bytes);
         if (!await files.BeginAsync(file, Room, User).ConfigureAwait(false))

@@ -4,8 +4,8 @@ namespace ActorCluster.Rooms;
 
 /// <summary>Stores and reads the files that are attached to messages. Thread-safe; no call blocks.</summary>
 /// <remarks>
-/// All methods throw a <see cref="HostException"/> with <see cref="HostFailure.StoreUnavailable"/> if the database or
-/// the file store is unavailable.
+/// All methods throw a <see cref="CallFailedException"/> with <see cref="CallFailure.StoreUnavailable"/> if the
+/// database or the file store is unavailable.
 /// </remarks>
 internal interface IRoomFiles
 {

@@ -5,11 +5,15 @@ namespace ActorCluster.Rooms;
 
 /// <summary>Reads and writes the rooms' tables directly, without involving a room's actor. Thread-safe.</summary>
 /// <remarks>
-/// A result of null or false means that the database is unavailable, unless the method documents that it throws in that case.
+/// A result of null or false means that the database is unavailable, unless the method documents that it throws in that
+/// case.
 /// </remarks>
 internal interface IRoomStore
 {
-    /// <summary>The time before which events have expired and are not read, in milliseconds since 1970; 0 if events never expire.</summary>
+    /// <summary>
+    /// The time before which events have expired and are not read, in milliseconds since 1970; 0 if events never
+    /// expire.
+    /// </summary>
     long OldestUnixMs => 0;
 
     /// <summary>Returns the committed events after a sequence number, in order and without a gap.</summary>
@@ -24,7 +28,10 @@ internal interface IRoomStore
     /// <summary>Returns the stored draft of a user's open message; an empty list if there is none.</summary>
     Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user);
 
-    /// <summary>Returns a user's rooms like <see cref="OwnRooms.ListAsync"/>, with the unread counts corrected by <see cref="UnreadCounts"/>.</summary>
+    /// <summary>
+    /// Returns a user's rooms like <see cref="OwnRooms.ListAsync"/>, with the unread counts corrected by
+    /// <see cref="UnreadCounts"/>.
+    /// </summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part);
 
     /// <summary>
@@ -37,7 +44,7 @@ internal interface IRoomStore
     /// Returns the messages before a journal position that mention a user, in those of their chat rooms that a filter
     /// allows.
     /// </summary>
-    /// <exception cref="HostException">The database is unavailable.</exception>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
     Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed);
 
     /// <summary>
@@ -56,7 +63,11 @@ internal interface IRoomStore
     /// </summary>
     Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room);
 
-    /// <summary>Waits for the reply to a leave or join of a conversation. After a leave it hides the conversation from the user's list, and after a join it shows the conversation again. Calls take effect in the order in which they were made.</summary>
+    /// <summary>
+    /// Waits for the reply to a leave or join of a conversation. After a leave it hides the conversation from the
+    /// user's list, and after a join it shows the conversation again. Calls take effect in the order in which they were
+    /// made.
+    /// </summary>
     Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> reply);
 
     /// <summary>Returns a chat room's description; an empty list if the room does not exist.</summary>

@@ -32,7 +32,10 @@ internal sealed class OwnRooms
         BlockedInvitations = new BlockedInvitations(store, reader);
         var members = store.Table(RoomSchema.Members);
         var journal = store.Table(JournalSchema.Journal);
-        // The query joins three rows of the journal: h is the room's newest event, and r the first unexpired event from the user's read position on. Row a exists only for a conversation with a blocked user, and is its newest message. It replaces h as the last activity, because the blocked user can still cause other events, such as deletions, which must not move the conversation up the list.
+        // The query joins three rows of the journal: h is the room's newest event, and r the first unexpired event from
+        // the user's read position on. Row a exists only for a conversation with a blocked user, and is its newest
+        // message. It replaces h as the last activity, because the blocked user can still cause other events, such as
+        // deletions, which must not move the conversation up the list.
         _roomsSql = $"""
             SELECT m.room, m.since, m.role, m.read_to, t.title,
                 h.sequence_number, h.manifest, h.message,

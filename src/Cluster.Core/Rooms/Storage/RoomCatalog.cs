@@ -10,10 +10,17 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 {
     private const string PublicPrefix = "room/";
 
-    /// <summary>The number of persistence ids in one query grows up to this limit while too few of them are rooms.</summary>
+    /// <summary>
+    /// The number of persistence ids in one query grows up to this limit while too few of them are rooms.
+    /// </summary>
     private const int StepMax = 10_000;
 
-    /// <summary>An SQL expression for a text that sorts after the persistence ids of all rooms, of which the public ones (<c>room/…</c>) sort last. Stopping there skips the application's own actors beyond it, of which there may be millions. The bound depends on the collation. It is normally <c>room0</c>, because '0' follows '/'. A collation that ignores punctuation sorts <c>room/z</c> after <c>room0</c>, and needs <c>roon</c>.</summary>
+    /// <summary>
+    /// An SQL expression for a text that sorts after the persistence ids of all rooms, of which the public ones
+    /// (<c>room/…</c>) sort last. Stopping there skips the application's own actors beyond it, of which there may be
+    /// millions. The bound depends on the collation. It is normally <c>room0</c>, because '0' follows '/'. A collation
+    /// that ignores punctuation sorts <c>room/z</c> after <c>room0</c>, and needs <c>roon</c>.
+    /// </summary>
     private const string IdUpperBound = "CASE WHEN 'room/z' < 'room0' THEN 'room0' ELSE 'roon' END";
 
     private static readonly string[] s_prefixes = [PublicPrefix, "private/", "direct/"];

@@ -9,13 +9,15 @@ namespace ActorCluster.Rooms;
 /// nodes may do so at once.
 /// </summary>
 /// <remarks>
-/// A room's members, roles and sequence numbers are rebuilt from its events, so the events cannot simply be deleted. One pass saves a snapshot, and a later pass deletes the events that the snapshot covers. The delay lets a room that began to recover from an older snapshot finish reading them.
+/// A room's members, roles and sequence numbers are rebuilt from its events, so the events cannot simply be deleted.
+/// One pass saves a snapshot, and a later pass deletes the events that the snapshot covers. The delay lets a room that
+/// began to recover from an older snapshot finish reading them.
 /// </remarks>
 /// <param name="journal">Performs the writes, in commits that are shared with the rooms.</param>
 /// <param name="age">The maximum age of the events that are kept.</param>
-/// <param name="settlesWithin">How old a snapshot must be before its events are deleted.</param>
+/// <param name="snapshotAgeMin">How old a snapshot must be before its events are deleted.</param>
 /// <param name="time">The node's clock. The database's clock is used if it is earlier.</param>
-internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan settlesWithin, TimeProvider time)
+internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan snapshotAgeMin, TimeProvider time)
 {
     private const int RoomsAtOnce = 2;
     private const int RowsPerCommit = 500;
@@ -80,7 +82,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
         var needsSnapshot = room.SnapshotSeq < room.LastExpired;
         if (needsSnapshot)
             await SaveSnapshotAsync(id, rules, room.LastExpired, cancel).ConfigureAwait(false);
-        if (needsSnapshot || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < settlesWithin.Ticks)
+        if (needsSnapshot || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < snapshotAgeMin.Ticks)
         {
             pass.Postpone();
             return;
@@ -93,7 +95,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
             if (done == room.Head && await _rows.EventsAsync(id, done - 1, done).ConfigureAwait(false) is [var newest])
                 statements.Add(_rows.Blank(id, done, newest.Event));
             await journal
-                .WriteAsync(new StatementWork(statements, cancel) { Weight = RowsPerCommit })
+                .WriteAsync(new StatementWork(statements, cancel) { ExpectedRows = RowsPerCommit })
                 .ConfigureAwait(false);
         }
 

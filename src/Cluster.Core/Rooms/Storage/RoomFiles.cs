@@ -12,7 +12,7 @@ namespace ActorCluster.Rooms;
 /// <remarks>
 /// The column <c>message</c> holds that message's sequence number. It is 0 for a file that is not attached yet, and -1
 /// for one that is still being uploaded or was withdrawn by an erasure. Only changes that belong to a message are
-/// written in that message's commit. Calls throw <see cref="HostException"/> if they fail.
+/// written in that message's commit. Calls throw <see cref="CallFailedException"/> if they fail.
 /// </remarks>
 internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
 {
@@ -24,7 +24,10 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     private const int AttachConnectionsMax = 2;
 
-    /// <summary>A file cannot be attached during this last part of <see cref="UnattachedLifetime"/>, because another node may be about to remove it.</summary>
+    /// <summary>
+    /// A file cannot be attached during this last part of <see cref="UnattachedLifetime"/>, because another node may be
+    /// about to remove it.
+    /// </summary>
     private static readonly TimeSpan s_removalMargin = TimeSpan.FromHours(1);
 
     /// <summary>A separate reader, so that messages do not wait for downloads.</summary>
@@ -98,7 +101,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
             ])
             .ConfigureAwait(false);
         if (!await Contents.ExistsAsync(file.Id).ConfigureAwait(false)) // An erasure has removed it meanwhile.
-            throw new HostException(HostFailure.StoreUnavailable, FileContents.AbandonedUploadMessage);
+            throw new CallFailedException(CallFailure.StoreUnavailable, FileContents.AbandonedUploadMessage);
     }
 
     public Task DropAsync(string id) => DropAsync(id, "TRUE");
@@ -147,7 +150,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     }
 
     Task<IReadOnlyList<RoomFile>> IRoomFiles.FindAttachableAsync(string room, string user, IReadOnlyList<string> ids) =>
-        HostException.OfStoreAsync(() => FindAttachableAsync(room, user, ids));
+        CallFailedException.OfStoreAsync(() => FindAttachableAsync(room, user, ids));
 
     /// <summary>Returns the statement that attaches files to a message, for that message's commit.</summary>
     public StoreStatement Attach(string room, long seq, IReadOnlyList<RoomFile> files) =>
@@ -175,7 +178,8 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     /// </summary>
     public async Task DropAsync(IReadOnlyList<RoomFile> files)
     {
-        // Skip the rows that an erasure has withdrawn (message = -1). They must stay until the erasure has deleted their contents.
+        // Skip the rows that an erasure has withdrawn (message = -1). They must stay until the erasure has deleted
+        // their contents.
         foreach (var file in files)
             await DropAsync(file.Id, "message >= 0").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -186,7 +190,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public Task CleanUpAsync(CancellationToken stop = default)
     {
         NeedsCleanUp = false;
-        return CleanUpAsync(withFormerCopies: true, stop);
+        return CleanUpAsync(withPreviousCopies: true, stop);
     }
 
     /// <summary>Returns a user's completely uploaded files, except those of expired messages.</summary>
@@ -215,7 +219,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     /// <summary>Removes a user's files, and the contents of all files whose messages were deleted.</summary>
     /// <returns>Notes for the operator on data that remains in the file stores and may be the user's.</returns>
-    /// <exception cref="HostException">
+    /// <exception cref="CallFailedException">
     /// An object of the user could not be removed, or the database has failed.
     /// </exception>
     public async Task<List<string>> DropAllOfAsync(string user, CancellationToken stop)
@@ -231,9 +235,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         List<string> remains = [];
         try
         {
-            await CleanUpAsync(withFormerCopies: false, stop).ConfigureAwait(false);
+            await CleanUpAsync(withPreviousCopies: false, stop).ConfigureAwait(false);
         }
-        catch (HostException cause) when (cause.FileStore is not null)
+        catch (CallFailedException cause) when (cause.FileStore is not null)
         {
             NeedsCleanUp = true;
             remains.Add(
@@ -248,7 +252,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public void Dispose() => Contents.Dispose();
 
-    private async Task CleanUpAsync(bool withFormerCopies, CancellationToken stop)
+    private async Task CleanUpAsync(bool withPreviousCopies, CancellationToken stop)
     {
         var overdue = Tables.ReadPagedAsync(
             $"""
@@ -265,7 +269,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
             await Tables.WriteAsync($"DELETE FROM {_files} WHERE id = @id", ("id", id)).ConfigureAwait(false);
         }
 
-        await Contents.Sweeper.SweepAsync(withFormerCopies, stop).ConfigureAwait(false);
+        await Contents.Sweeper.SweepAsync(withPreviousCopies, stop).ConfigureAwait(false);
     }
 
     private async Task DropAsync(string id, string condition)

@@ -140,7 +140,8 @@ internal sealed class RoomRows
     /// Returns the statement that advances read positions. No two of them may have the same user and room.
     /// </summary>
     /// <remarks>
-    /// The positions are sorted, so that two nodes lock their rows in the same order and do not deadlock. The <c>LIMIT</c> removes no row; it only tells PostgreSQL's planner how few rows there are.
+    /// The positions are sorted, so that two nodes lock their rows in the same order and do not deadlock. The
+    /// <c>LIMIT</c> removes no row; it only tells PostgreSQL's planner how few rows there are.
     /// </remarks>
     public StoreStatement AdvanceReadPositions(IReadOnlyCollection<ReadPositionUpdate> positions)
     {

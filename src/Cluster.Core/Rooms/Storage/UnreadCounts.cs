@@ -16,7 +16,9 @@ namespace ActorCluster.Rooms;
 /// </remarks>
 internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<long> oldest)
 {
-    /// <summary>In a room that is searched at all, at least this many of the newest unread events are covered.</summary>
+    /// <summary>
+    /// In a room that is searched at all, at least this many of the newest unread events are covered.
+    /// </summary>
     private const int EventsPerRoomMin = 200;
 
     /// <summary>The maximum number of events that one query searches, over all rooms.</summary>
@@ -38,7 +40,11 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     /// <summary>Returns whether a message after a user's read position counts as unread.</summary>
     public static bool Counts(SaidEvent message, string user) => !message.IsDeleted && message.User != user;
 
-    /// <summary>Divides the budget of <see cref="EventsMax"/> events among rooms, and returns how many of the newest events are searched in each. A room with few candidates is covered completely, and the other rooms share the rest equally. The result is shorter than <paramref name="lengths"/> if the budget runs out.</summary>
+    /// <summary>
+    /// Divides the budget of <see cref="EventsMax"/> events among rooms, and returns how many of the newest events are
+    /// searched in each. A room with few candidates is covered completely, and the other rooms share the rest equally.
+    /// The result is shorter than <paramref name="lengths"/> if the budget runs out.
+    /// </summary>
     /// <param name="lengths">The number of candidate events in each room, the most active room first.</param>
     public static List<long> WindowOf(IReadOnlyList<long> lengths)
     {

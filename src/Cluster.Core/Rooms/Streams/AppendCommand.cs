@@ -11,7 +11,7 @@ namespace ActorCluster.Rooms;
 internal sealed record AppendCommand(string User, long MessageSeq, Piece Piece) : RoomCommand(User)
 {
     /// <summary>Whether the reply waits until the text so far is stored in the database.</summary>
-    public bool IsStored { get; init; }
+    public bool WaitsUntilStored { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("append", number: MessageSeq);
 
@@ -20,7 +20,10 @@ internal sealed record AppendCommand(string User, long MessageSeq, Piece Piece) 
     public override RoomEffects Effects => RoomEffects.Speak;
 }
 
-/// <summary>Ends a message that is being streamed, with its text so far. <c>How</c> is its final state. The user is empty if the room itself ends the message.</summary>
+/// <summary>
+/// Ends a message that is being streamed, with its text so far. <c>How</c> is its final state. The user is empty if the
+/// room itself ends the message.
+/// </summary>
 internal sealed record EndStreamCommand(string User, long MessageSeq, StreamState How) : ChangeCommand(User, MessageSeq)
 {
     /// <summary>If the writer sends the command: the version of its last piece.</summary>
@@ -29,8 +32,11 @@ internal sealed record EndStreamCommand(string User, long MessageSeq, StreamStat
     /// <summary>The text so far, which the room's actor looks up.</summary>
     public Draft Draft { get; init; } = Draft.Empty;
 
-    /// <summary>The author of the message that the streamed message replies to; null for none. This user may stop the stream, so the room's actor looks them up for a stop command.</summary>
-    public string? Asker { get; init; }
+    /// <summary>
+    /// The author of the message that the streamed message replies to; null for none. This user may stop the stream, so
+    /// the room's actor looks them up for a stop command.
+    /// </summary>
+    public string? RepliedToUser { get; init; }
 
     public override uint ContentFingerprint => ComputeFingerprint("end", How.ToString(), number: MessageSeq);
 
@@ -53,9 +59,13 @@ internal sealed class StreamCodec : IRoomCodec
                     Version = append.Piece.Version,
                     Keep = append.Piece.Keep,
                     Text = append.Piece.Text,
-                    Stored = append.IsStored,
+                    Stored = append.WaitsUntilStored,
                 },
-            wire => new(wire.User, wire.Of, new Piece(wire.Version, wire.Keep, wire.Text)) { IsStored = wire.Stored },
+            wire =>
+                new(wire.User, wire.Of, new Piece(wire.Version, wire.Keep, wire.Text))
+                {
+                    WaitsUntilStored = wire.Stored,
+                },
             Capability
         );
         codecs.Command<EndStreamCommand>(

@@ -6,7 +6,8 @@ namespace ActorCluster.Rooms;
 /// <param name="Key">The room's key.</param>
 /// <param name="MessageSeq">The message's sequence number.</param>
 /// <param name="Head">
-/// The sequence number of the room's newest event. A reader gets the change only after it has read up to that event, because one of those events may have ended its user's membership.
+/// The sequence number of the room's newest event. A reader gets the change only after it has read up to that event,
+/// because one of those events may have ended its user's membership.
 /// </param>
 /// <param name="Piece">The change.</param>
 internal sealed record DraftChanged(string Key, long MessageSeq, long Head, Piece Piece) : IEntitySignal, ISized

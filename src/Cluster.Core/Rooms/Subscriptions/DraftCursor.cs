@@ -26,7 +26,9 @@ internal sealed class DraftCursor
             : new DraftUpdate(messageSeq, text, Replaces: true);
     }
 
-    /// <summary>Forgets the texts of messages that are no longer being streamed, if it tracks more than are open.</summary>
+    /// <summary>
+    /// Forgets the texts of messages that are no longer being streamed, if it tracks more than are open.
+    /// </summary>
     public void KeepOnly(IReadOnlyDictionary<long, FanoutDraft> open)
     {
         if (_shown.Count <= open.Count)

@@ -16,7 +16,9 @@ internal sealed class FanoutDrafts
     private volatile ImmutableDictionary<long, FanoutDraft> _all = ImmutableDictionary<long, FanoutDraft>.Empty;
     private HashSet<long>? _requested;
 
-    /// <summary>The sequence number of the last event that ended a streamed message, or at which the subscription began.</summary>
+    /// <summary>
+    /// The sequence number of the last event that ended a streamed message, or at which the subscription began.
+    /// </summary>
     private long _lastEnd;
 
     /// <summary>The drafts, by the sequence numbers of their messages.</summary>
@@ -41,7 +43,10 @@ internal sealed class FanoutDrafts
         return true;
     }
 
-    /// <summary>Clears the drafts when the subscription begins at event <paramref name="head"/>. The fanout gets only later events, so it cannot know whether a message whose draft arrived before has already ended.</summary>
+    /// <summary>
+    /// Clears the drafts when the subscription begins at event <paramref name="head"/>. The fanout gets only later
+    /// events, so it cannot know whether a message whose draft arrived before has already ended.
+    /// </summary>
     public void BeginAfter(long head)
     {
         _all = _all.Clear();

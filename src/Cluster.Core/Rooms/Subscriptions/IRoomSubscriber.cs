@@ -13,7 +13,10 @@ internal interface IRoomSubscriber : IFanoutSubscriber
     /// </summary>
     bool OnlyWatches => false;
 
-    /// <summary>Called when the room has new events, or has acknowledged the subscription so that reading can begin. No lock of the room is held, but other subscribers wait until this method returns.</summary>
+    /// <summary>
+    /// Called when the room has new events, or has acknowledged the subscription so that reading can begin. No lock of
+    /// the room is held, but other subscribers wait until this method returns.
+    /// </summary>
     void RoomChanged(RoomFanout fanout);
 
     void IFanoutSubscriber.OnChanged(IEntityListener fanout) => RoomChanged((RoomFanout)fanout);

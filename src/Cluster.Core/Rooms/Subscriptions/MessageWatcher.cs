@@ -18,7 +18,8 @@ internal sealed class MessageWatcher(RoomFanouts fanouts, string room, long seq)
         try
         {
             RoomEntry? lastYielded = null;
-            // The stored message is read at the start, and again if there is no draft and the room has new events, one of which may have ended the message. readAt is the room's newest event at the last such read, or -1.
+            // The stored message is read at the start, and again if there is no draft and the room has new events, one
+            // of which may have ended the message. readAt is the room's newest event at the last such read, or -1.
             for (var readAt = -1L; ; await _changes.Reader.ReadAsync(cancel).ConfigureAwait(false))
             {
                 if (fanout.IsOutdated)

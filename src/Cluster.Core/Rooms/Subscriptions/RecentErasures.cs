@@ -11,7 +11,10 @@ namespace ActorCluster.Rooms;
 /// </remarks>
 internal sealed class RecentErasures
 {
-    /// <summary>How long an id is kept. It exceeds the time that a database read may run, or that a notification may be delayed on a stalled link before the sending node is downed.</summary>
+    /// <summary>
+    /// How long an id is kept. It exceeds the time that a database read may run, or that a notification may be delayed
+    /// on a stalled link before the sending node is downed.
+    /// </summary>
     private static readonly TimeSpan s_keptFor = TimeSpan.FromMinutes(2);
 
     private ImmutableDictionary<string, long> _erasedAt = ImmutableDictionary<string, long>.Empty;

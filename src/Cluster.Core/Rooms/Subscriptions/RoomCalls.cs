@@ -58,7 +58,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
     }
 
     /// <summary>Converts a failure to the exception of the public API.</summary>
-    internal static ChatRoomException ToPublicException(HostException failure, bool isQuery) =>
+    internal static ChatRoomException ToPublicException(CallFailedException failure, bool isQuery) =>
         new ChatRoomException(failure.Message, !isQuery && failure.MayHaveTakenEffect, failure.IsRetryable, failure);
 
     /// <summary>Awaits a reply, and throws a failure as the exception of the public API.</summary>
@@ -68,7 +68,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         {
             return await reply.WaitAsync(cancel).ConfigureAwait(false);
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             throw ToPublicException(failure, isQuery);
         }

@@ -24,9 +24,9 @@ internal sealed class RoomFanout(string key, RoomFanouts fanouts, RoomWindow win
 
     public override bool ReportsUsers => RoomTraits.Of(Key).HasAttendance;
 
-    public override IReadOnlyCollection<string> Attending => UsersOf(onlyWatching: false);
+    public override IReadOnlyCollection<string> UsersRemovedOnDisconnect => UsersOf(onlyWatching: false);
 
-    public override IReadOnlyCollection<string> Watching => UsersOf(onlyWatching: true);
+    public override IReadOnlyCollection<string> UsersKeptPresent => UsersOf(onlyWatching: true);
 
     private IEnumerable<IRoomSubscriber> RoomSubscribers => Subscribers.OfType<IRoomSubscriber>();
 

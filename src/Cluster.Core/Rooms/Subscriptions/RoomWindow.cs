@@ -13,7 +13,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
 
     public FanoutDrafts Drafts { get; } = new();
 
-    public override void Subscribed(long head, int count)
+    public override void OnSubscribed(long head, int count)
     {
         if (!IsLive)
         {
@@ -21,7 +21,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
             Drafts.BeginAfter(head);
         }
 
-        base.Subscribed(head, count);
+        base.OnSubscribed(head, count);
     }
 
     /// <summary>
@@ -46,7 +46,11 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
     /// <summary>Drops the events up to the last one that matches, so that readers get them from the journal.</summary>
     public void DropThrough(Predicate<RoomItem> matches) => Items.RemoveRange(0, 1 + Items.FindLastIndex(matches));
 
-    /// <summary>Copies a page of events. Returns false if part of it must be read from the journal: the window begins after the cursor, or ends before the page is full and before <paramref name="head"/>, the newest event that the room's actor has reported.</summary>
+    /// <summary>
+    /// Copies a page of events. Returns false if part of it must be read from the journal: the window begins after the
+    /// cursor, or ends before the page is full and before <paramref name="head"/>, the newest event that the room's
+    /// actor has reported.
+    /// </summary>
     public bool TryPage(long after, List<RoomItem> into, int max, long head) =>
         TryRead(after, into, max) && (into.Count == max || Last >= head);
 
@@ -75,7 +79,8 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
 
     protected override void OnAppended(RoomItem item)
     {
-        // Rows that were taken over from the classic engine (the implementation before Akka.NET) do not record the number of members.
+        // Rows that were taken over from the classic engine (the implementation before Akka.NET) do not record the
+        // number of members.
         Members = item.MembersAfter ?? Members + MemberCountDelta(item);
         item.MembersAfter = Members;
         ApplyChange(item);
@@ -95,7 +100,8 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
         }
         if (changed is ReactedEvent)
             return;
-        // The cached event of the message's previous edit also holds the replaced text. Remove it there too, even if the message itself is older than the window.
+        // The cached event of the message's previous edit also holds the replaced text. Remove it there too, even if
+        // the message itself is older than the window.
         for (var seq = change.Seq - 1; seq > Math.Max(Before, changed.MessageSeq); seq--)
         {
             if (At(seq) is not { Event: EditedEvent edited } previousEdit || edited.MessageSeq != changed.MessageSeq)

@@ -8,7 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// One WebSocket connection. It owns the connection's components and controls their lifetime. All its state can be rebuilt from the client's hello frame, so the client can reconnect to any node.
+/// One WebSocket connection. It owns the connection's components and controls their lifetime. All its state can be
+/// rebuilt from the client's hello frame, so the client can reconnect to any node.
 /// </summary>
 /// <remarks>
 /// Only the reader and the writer use the socket. The other components queue work for them under one briefly held lock.
@@ -57,7 +58,8 @@ internal sealed class GatewaySession
     public IPAddress? RemoteAddress { get; }
 
     /// <summary>
-    /// True if the client connected directly to the address on which this node's web server listens, without a proxy. Only such a client is told the listen addresses of the other nodes.
+    /// True if the client connected directly to the address on which this node's web server listens, without a proxy.
+    /// Only such a client is told the listen addresses of the other nodes.
     /// </summary>
     public bool CameByListenUrl { get; init; }
 

@@ -13,7 +13,9 @@ namespace ActorCluster.Gateway;
 internal sealed class SessionCommands(GatewaySession session)
 {
     /// <summary>
-    /// For each command that was rejected before it reached its room, maps the command's id to its <c>prev</c>, the id of its predecessor. A room executes commands in <c>prev</c> order, so the next command must name that predecessor instead. Guarded by the session's lock.
+    /// For each command that was rejected before it reached its room, maps the command's id to its <c>prev</c>, the id
+    /// of its predecessor. A room executes commands in <c>prev</c> order, so the next command must name that
+    /// predecessor instead. Guarded by the session's lock.
     /// </summary>
     private volatile Dictionary<long, long>? _prevOfRejected;
     private int _pendingCount;
@@ -41,7 +43,7 @@ internal sealed class SessionCommands(GatewaySession session)
             else if (!session.Writer.IsClosing)
                 Execute(command);
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             if (!failure.IsRetryable)
                 NoteRejected(unresolved.Id, unresolved.Prev);
@@ -67,7 +69,7 @@ internal sealed class SessionCommands(GatewaySession session)
         Interlocked.Increment(ref _pendingCount);
         _ = binding is RoomBinding change
             ? ExecuteRoomCommandAsync(command, key!, change.CreateCommand(session.User, command))
-            : QueryAsync(command, binding!, key);
+            : ExecuteUnorderedAsync(command, binding!, key);
     }
 
     public void Reject(ClientFrame.Command command, Rejection rejection)
@@ -105,7 +107,7 @@ internal sealed class SessionCommands(GatewaySession session)
     }
 
     /// <summary>Runs a query. The client gets a reply after any failure, unless the connection has ended.</summary>
-    private async Task QueryAsync(ClientFrame.Command command, CommandBinding binding, string? key)
+    private async Task ExecuteUnorderedAsync(ClientFrame.Command command, CommandBinding binding, string? key)
     {
         try
         {
@@ -196,7 +198,8 @@ internal sealed class SessionCommands(GatewaySession session)
         {
             var rejected = _prevOfRejected ??= [];
 
-            // Bound the memory. A later command may then name a predecessor that the room never received. The room replies OutOfOrder, and the client resends the command with another prev.
+            // Bound the memory. A later command may then name a predecessor that the room never received. The room
+            // replies OutOfOrder, and the client resends the command with another prev.
             if (rejected.Count >= 2 * GatewayLimits.PendingCommands)
                 rejected.Clear();
             rejected[id] = prev;
@@ -206,7 +209,7 @@ internal sealed class SessionCommands(GatewaySession session)
     private byte[] EncodeError(ClientFrame.Command command, Exception cause)
     {
         // The WebSocket protocol has no NotHosted error code.
-        if (cause is HostException { Kind: HostFailure.NotHosted })
+        if (cause is CallFailedException { Kind: CallFailure.NotHosted })
             return ServerFrames.Error(command.Id, Rejection.BadCommand, NotHostedMessage(command.Room), retry: false);
         var failure = Failures.ToRejection(cause, session.Gateway.Host.State is HostState.StoreUnavailable);
         if (failure is null)

@@ -43,7 +43,8 @@ internal sealed class SessionEntities(GatewaySession session)
                 }
             ).ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is HostException { Kind: HostFailure.Faulted } or InvalidDataException)
+        catch (Exception cause)
+            when (cause is CallFailedException { Kind: CallFailure.Faulted } or InvalidDataException)
         {
             return kind.ReportFailure(fields.Id, cause.Message);
         }
@@ -70,7 +71,8 @@ internal sealed class SessionEntities(GatewaySession session)
             if (denied is not null)
                 return denied;
 
-            // The user may have been signed out while the policy ran, so the command must not be dispatched. The rejection only ends this method: a closing connection does not send it.
+            // The user may have been signed out while the policy ran, so the command must not be dispatched. The
+            // rejection only ends this method: a closing connection does not send it.
             if (session.Writer.IsClosing)
                 return ExposedKinds.NotAllowed;
             running = session.DispatchAsync(request);

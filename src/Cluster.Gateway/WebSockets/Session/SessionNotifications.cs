@@ -48,9 +48,10 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     }
 
     /// <summary>
-    /// Handles <c>typing</c>. A notification within two seconds of the previous one for that room is dropped. It is still authorized, and gets the same reply as one that is forwarded.
+    /// Handles <c>typing</c>. A notification within two seconds of the previous one for that room is dropped. It is
+    /// still authorized, and gets the same reply as one that is forwarded.
     /// </summary>
-    public async Task<byte[]> TypeAsync(ClientFrame.Command command, string key)
+    public async Task<byte[]> HandleTypingAsync(ClientFrame.Command command, string key)
     {
         var request = new TypingRequest(key);
         var rejection = TryNoteTyping(key)

@@ -10,7 +10,7 @@ internal sealed class SessionPages(GatewaySession session)
 {
     private readonly SemaphoreSlim _oneAtATime = new(1);
 
-    public async Task QueryAsync(ClientFrame.Command command, QueryBinding query, Request request)
+    public async Task QueryAsync(ClientFrame.Command command, UnorderedBinding query, Request request)
     {
         // Contact the room before entering the queue, so that an unresponsive room does not block other queries.
         var rejection = request.Validate(session.Caller);
@@ -30,7 +30,8 @@ internal sealed class SessionPages(GatewaySession session)
     }
 
     /// <summary>
-    /// Waits for earlier pages, then reads a page and sends it. Returns false, without a reply, if <paramref name="read"/> returns null. Returns true if the reply was sent or the connection is closing.
+    /// Waits for earlier pages, then reads a page and sends it. Returns false, without a reply, if
+    /// <paramref name="read"/> returns null. Returns true if the reply was sent or the connection is closing.
     /// </summary>
     /// <remarks>
     /// The command counts as pending until its reply is queued. Otherwise a client could request an unlimited number of

@@ -5,7 +5,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Executes the commands of a connection that are unordered, and that a client can safely retry. Most are queries, but some change state, such as <c>read</c> and <c>typing</c>.</summary>
+/// <summary>
+/// Executes the commands of a connection that are unordered, and that a client can safely retry. Most are queries, but
+/// some change state, such as <c>read</c> and <c>typing</c>.
+/// </summary>
 internal static class SessionQueries
 {
     /// <summary>Executes a command and sends its reply. If this method throws, no reply was sent.</summary>
@@ -17,12 +20,12 @@ internal static class SessionQueries
     ) =>
         binding switch
         {
-            QueryBinding { IsPage: true } page => session.Pages.QueryAsync(
+            UnorderedBinding { HasLargeReply: true } page => session.Pages.QueryAsync(
                 command,
                 page,
                 page.CreateRequest(key, command)
             ),
-            QueryBinding query => SendAsync(
+            UnorderedBinding query => SendAsync(
                 session,
                 QueryAsync(session, command, query, query.CreateRequest(key, command))
             ),
@@ -32,7 +35,7 @@ internal static class SessionQueries
                 "history" => new HistoryQuery(session, command, key!).ReplyAsync(),
                 "attach" => SendAsync(session, AttachAsync(session, command, key!)),
                 "file" => SendAsync(session, FileAsync(session, command, key!)),
-                "typing" => SendAsync(session, session.Notifications.TypeAsync(command, key!)),
+                "typing" => SendAsync(session, session.Notifications.HandleTypingAsync(command, key!)),
                 "focus" => SendAsync(session, session.Notifications.FocusAsync(command, key)),
                 "watch" => session.Notifications.WatchAsync(command),
                 "ping" => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
@@ -46,7 +49,7 @@ internal static class SessionQueries
     private static Task<byte[]> QueryAsync(
         GatewaySession session,
         ClientFrame.Command command,
-        QueryBinding query,
+        UnorderedBinding query,
         Request request
     )
     {
@@ -67,7 +70,7 @@ internal static class SessionQueries
         var request = new UploadRequest(key, command.Fields.Name, command.Fields.Bytes, files.BytesMax);
         var (name, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
         return rejection is null
-            ? EncodeUrlReply(session, command, files.Issue(new FilePass(session.User, key, name, request.Bytes)))
+            ? EncodeUrlReply(session, command, files.Issue(new FileUrlGrant(session.User, key, name, request.Bytes)))
             : ServerFrames.Error(command.Id, rejection);
     }
 
@@ -82,7 +85,7 @@ internal static class SessionQueries
         return
             session.Gateway.Files is { } files
             && await files.FindAsync(access, key, command.Fields.File).ConfigureAwait(false) is { } file
-            ? EncodeUrlReply(session, command, files.Issue(new FilePass(session.User, key, file.Id)))
+            ? EncodeUrlReply(session, command, files.Issue(new FileUrlGrant(session.User, key, file.Id)))
             : ServerFrames.Error(command.Id, Rejections.Of(RoomRefusal.NoSuchFile, command.Room!));
     }
 

@@ -28,7 +28,8 @@ internal sealed class SessionResumes(GatewaySession session)
     private volatile HashSet<string>? _waiting;
 
     /// <summary>
-    /// Queues the rooms for resuming. Conferences skip the queue, because a conference removes a participant whose subscription is missing for too long.
+    /// Queues the rooms for resuming. Conferences skip the queue, because a conference removes a participant whose
+    /// subscription is missing for too long.
     /// </summary>
     public void Begin(IReadOnlyList<ResumedRoom> hello)
     {
@@ -75,7 +76,8 @@ internal sealed class SessionResumes(GatewaySession session)
     }
 
     /// <summary>
-    /// Registers a room again after a join, so that the results of earlier attempts to resume it are ignored. Pass the result to <see cref="ResumeAsync"/>.
+    /// Registers a room again after a join, so that the results of earlier attempts to resume it are ignored. Pass the
+    /// result to <see cref="ResumeAsync"/>.
     /// </summary>
     public ResumedRoom PutBack(ResumedRoom resumed)
     {
@@ -114,20 +116,22 @@ internal sealed class SessionResumes(GatewaySession session)
                 if (await TryOpenAsync(resumed).ConfigureAwait(false) is not { } rejection)
                     return;
 
-                // The first NotInRoom may be due to the client's own leave, whose reply was lost with the previous connection. So wait and try once more: the client retries that leave, and its reply ends the stream properly.
+                // The first NotInRoom may be due to the client's own leave, whose reply was lost with the previous
+                // connection. So wait and try once more: the client retries that leave, and its reply ends the stream
+                // properly.
                 var isFinal = wasRejected || rejection.Code != nameof(RoomRefusal.NotInRoom);
                 if (isFinal && TrySendLeft(resumed, rejection))
                     return;
                 wasRejected = true;
             }
-            catch (HostException failure) when (failure.Kind is HostFailure.NotHosted)
+            catch (CallFailedException failure) when (failure.Kind is CallFailure.NotHosted)
             {
                 if (TrySendLeft(resumed, new Rejection("NoSuchRoom", SessionCommands.NotHostedMessage(resumed.Room))))
                     return;
             }
             catch (Exception cause)
             {
-                if (cause is not HostException)
+                if (cause is not CallFailedException)
                     session.Log.SessionFailed(cause, session.User);
 
                 // Back off exponentially, because failures tend to last.
@@ -176,7 +180,8 @@ internal sealed class SessionResumes(GatewaySession session)
     }
 
     /// <summary>
-    /// Returns true if the user joined the conference on another device while this one was offline. Without this check, this connection would resume the stream as if the other device's membership were its own.
+    /// Returns true if the user joined the conference on another device while this one was offline. Without this check,
+    /// this connection would resume the stream as if the other device's membership were its own.
     /// </summary>
     private async Task<bool> WasTakenOverAsync(ResumedRoom resumed, StreamStart start)
     {

@@ -8,7 +8,9 @@ namespace ActorCluster.Gateway;
 
 /// <summary>Notifies a connection of changes to its user's room list. Thread-safe.</summary>
 /// <remarks>
-/// The <c>rooms</c> frame makes the client reload the whole list. Read positions change too often for that. So a client that has asked for <c>read</c> frames gets one with the changed entry, and other clients get a rate-limited <c>rooms</c> frame.
+/// The <c>rooms</c> frame makes the client reload the whole list. Read positions change too often for that. So a client
+/// that has asked for <c>read</c> frames gets one with the changed entry, and other clients get a rate-limited
+/// <c>rooms</c> frame.
 /// </remarks>
 internal sealed class SessionRoomList(GatewaySession session)
 {
@@ -18,12 +20,16 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// </summary>
     private const int OutdatedMax = 32;
 
-    /// <summary>The maximum number of cached items that are examined to count unread messages. With more, the entry is read from the database.</summary>
+    /// <summary>
+    /// The maximum number of cached items that are examined to count unread messages. With more, the entry is read from
+    /// the database.
+    /// </summary>
     private const int CountedItemsMax = 200;
     private const long Never = long.MaxValue;
 
     /// <summary>
-    /// The minimum interval between reloads during a rolling update. A node of an older release reports each changed read position as a change of the list, which would otherwise cause a reload each time.
+    /// The minimum interval between reloads during a rolling update. A node of an older release reports each changed
+    /// read position as a change of the list, which would otherwise cause a reload each time.
     /// </summary>
     private static readonly TimeSpan s_reloadIntervalDuringUpdate = TimeSpan.FromSeconds(1);
 
@@ -128,7 +134,7 @@ internal sealed class SessionRoomList(GatewaySession session)
             .OfType<SaidEvent>()
             .Where(message => UnreadCounts.Counts(message, session.User))
             .ToList();
-        return unread.Exists(message => MentionParser.HasSign(message.Text))
+        return unread.Exists(message => MentionParser.HasAtSign(message.Text))
             ? null
             : new OwnRoom(position.Room, cursor.Access.Since, RoomRole.Member)
             {
@@ -173,7 +179,7 @@ internal sealed class SessionRoomList(GatewaySession session)
             }
             catch (Exception cause)
             {
-                if (cause is not HostException)
+                if (cause is not CallFailedException)
                     session.Log.SessionFailed(cause, session.User);
                 RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
             }

@@ -11,7 +11,10 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionSignIn(GatewaySession session, Credentials credentials)
 {
-    /// <summary>The client is sent a new reconnect period (<see cref="ClusterGateway.SpreadMs"/>) only if the period has changed by more than this, and by more than half.</summary>
+    /// <summary>
+    /// The client is sent a new reconnect period (<see cref="ClusterGateway.SpreadMs"/>) only if the period has changed
+    /// by more than this, and by more than half.
+    /// </summary>
     private const int SpreadStepMs = 50;
 
     private volatile Credentials _credentials = credentials;
@@ -119,7 +122,8 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     }
 
     /// <summary>
-    /// Closes the connection if its credentials have expired. Also refreshes two values that the welcome frame gave the client: the session token, and the period over which clients spread their reconnects.
+    /// Closes the connection if its credentials have expired. Also refreshes two values that the welcome frame gave the
+    /// client: the session token, and the period over which clients spread their reconnects.
     /// </summary>
     public void Tick(TimeSpan now, int spreadMs)
     {
@@ -160,7 +164,8 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     {
         var previous = _credentials;
 
-        // Switch before the policy check. The new token may belong to another sign-in session (sid claim), and a sign-out of that session during the check must find this connection.
+        // Switch before the policy check. The new token may belong to another sign-in session (sid claim), and a
+        // sign-out of that session during the check must find this connection.
         _credentials = renewed;
         try
         {
@@ -169,7 +174,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
                 await entities.RecheckAsync().ConfigureAwait(false);
             return null;
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             _credentials = previous;
             return Failures.ToRejection(failure);

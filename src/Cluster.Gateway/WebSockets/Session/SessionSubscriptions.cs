@@ -27,7 +27,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     private readonly Dictionary<string, RoomCursor> _rooms = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Set whenever a stream still has a pending digest or leave after the writer has processed it. While it is false, a tick need not check any stream.
+    /// Set whenever a stream still has a pending digest or leave after the writer has processed it. While it is false,
+    /// a tick need not check any stream.
     /// </summary>
     private volatile bool _mayHaveTimedWork;
 
@@ -60,7 +61,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// </summary>
     /// <param name="room">The room's address.</param>
     /// <param name="start">
-    /// The start of the stream. Its access is that of a non-member if the join was a retry, and the user has left since its first attempt.
+    /// The start of the stream. Its access is that of a non-member if the join was a retry, and the user has left since
+    /// its first attempt.
     /// </param>
     /// <param name="ok">The encoded reply.</param>
     public void OnJoined(string room, StreamStart start, byte[] ok)
@@ -80,7 +82,9 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         {
             if (_rooms.TryGetValue(room, out cursor))
             {
-                // This join began a newer membership than the one being streamed. The older one was ended by another user or on another connection, and the stream has not reached that event yet. So queue a leave that has no reply.
+                // This join began a newer membership than the one being streamed. The older one was ended by another
+                // user or on another connection, and the stream has not reached that event yet. So queue a leave that
+                // has no reply.
                 if (cursor.Transitions.Count == 0 && access.Since > cursor.Access.Since)
                     cursor.Transitions.Enqueue(
                         new RoomCursor.Transition(IsJoin: false, access.Since - 1, Ok: null, session.Now)
@@ -94,7 +98,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             }
             else if (Resumes.Take(room) is { } resumed && resumed.After >= start.After)
             {
-                // The client's hello gave a position at or after this join's start. Resume from there, which makes the room check that position, because a client's cursor is not trusted.
+                // The client's hello gave a position at or after this join's start. Resume from there, which makes the
+                // room check that position, because a client's cursor is not trusted.
                 resumeAgain = Resumes.PutBack(resumed);
             }
 
@@ -154,7 +159,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         RoomCursor? cursor;
         lock (_lock)
         {
-            // If the stream has already passed the user's leave event, it is waiting for this command's reply to end it. The command has failed, so end the stream here, unless another leave or join is pending.
+            // If the stream has already passed the user's leave event, it is waiting for this command's reply to end
+            // it. The command has failed, so end the stream here, unless another leave or join is pending.
             if (
                 !_rooms.TryGetValue(room, out cursor)
                 || !cursor.HasLeft
@@ -256,14 +262,16 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                 return;
             while (cursor.Transitions.TryPeek(out var transition))
             {
-                // The reply to a leave waits until the stream has sent all items up to the leave, however slow the client is. Only if the stream makes no progress for the stall timeout is the reply sent early, with the flag "cut".
-                var isCut = !transition.IsJoin && !cursor.HasLeft && cursor.After < transition.Seq;
+                // The reply to a leave waits until the stream has sent all items up to the leave, however slow the
+                // client is. Only if the stream makes no progress for the stall timeout is the reply sent early, with
+                // the flag "cut".
+                var hasUnsentItems = !transition.IsJoin && !cursor.HasLeft && cursor.After < transition.Seq;
                 var lastProgressAt = transition.Since > cursor.SentAt ? transition.Since : cursor.SentAt;
-                if (isCut && session.Now - lastProgressAt < s_stallTimeout)
+                if (hasUnsentItems && session.Now - lastProgressAt < s_stallTimeout)
                     break;
                 cursor.Transitions.Dequeue();
                 if (transition.Ok is { } ok)
-                    _writer.Send(isCut ? ServerFrames.WithCutFlag(ok) : ok);
+                    _writer.Send(hasUnsentItems ? ServerFrames.WithCutFlag(ok) : ok);
                 cursor.HasLeft = !transition.IsJoin;
                 if (!transition.IsJoin)
                     continue;
@@ -324,7 +332,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     }
 
     /// <summary>
-    /// Sends <c>left</c> and ends the stream. The caller must hold the session's lock, so that both steps are atomic. Otherwise a later leave could wait for an ended stream, and the reply to a later join could overtake this frame.
+    /// Sends <c>left</c> and ends the stream. The caller must hold the session's lock, so that both steps are atomic.
+    /// Otherwise a later leave could wait for an ended stream, and the reply to a later join could overtake this frame.
     /// </summary>
     private void SendLeftAndEnd(RoomCursor cursor, Rejection reason)
     {

@@ -13,7 +13,8 @@ namespace ActorCluster.Gateway;
 internal sealed class SessionWriter(GatewaySession session, WebSocket socket, CancellationTokenSource closed)
     : IThreadPoolWorkItem
 {
-    // The states of the pump. RunningWithNewWork means that work arrived while the pump was running, so it must check the queues again before it stops.
+    // The states of the pump. RunningWithNewWork means that work arrived while the pump was running, so it must check
+    // the queues again before it stops.
     private const int Idle = 0;
     private const int Running = 1;
     private const int RunningWithNewWork = 2;
@@ -28,7 +29,10 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     private int _queuedBytes;
     private int _pumpState;
 
-    /// <summary>When the send that is blocked began; <see cref="long.MaxValue"/> if none is blocked. It is in ticks, because a <see cref="TimeSpan"/> cannot be written atomically.</summary>
+    /// <summary>
+    /// When the send that is blocked began; <see cref="long.MaxValue"/> if none is blocked. It is in ticks, because a
+    /// <see cref="TimeSpan"/> cannot be written atomically.
+    /// </summary>
     private long _sendingSince = long.MaxValue;
 
     /// <summary>When the send queue became full; <see cref="TimeSpan.MaxValue"/> if it is not full.</summary>
@@ -36,8 +40,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
     private enum SendResult
     {
-        Something,
-        Nothing,
+        DidWork,
+        NoWork,
 
         /// <summary>All frames are sent, and the connection must be closed.</summary>
         Last,
@@ -59,7 +63,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         {
             if (_isClosing)
                 return;
-            Queue(frame);
+            QueueFrame(frame);
         }
 
         Wake();
@@ -81,7 +85,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                 _queuedBytes = 0;
             }
 
-            Queue(last);
+            QueueFrame(last);
             _isClosing = true;
         }
 
@@ -103,14 +107,14 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             return; // The subscription is still queued, so the pump will see the new items.
         if (Interlocked.CompareExchange(ref _pumpState, Running, Idle) == Idle)
             SendShared(cursor, fanout);
-        else if (Enqueue(cursor) && MustStartPump())
+        else if (TryQueueCursor(cursor) && MustStartPump())
             _ = PumpAsync(ValueTask.CompletedTask);
     }
 
     /// <summary>Queues a subscription for the pump, which checks it on another thread.</summary>
     public void MarkDirty(RoomCursor cursor)
     {
-        if (Enqueue(cursor))
+        if (TryQueueCursor(cursor))
             Wake();
     }
 
@@ -182,11 +186,11 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             && Interlocked.CompareExchange(ref _pumpState, Idle, Running) == Running
         )
             return;
-        Enqueue(cursor);
+        TryQueueCursor(cursor);
         _ = PumpAsync(ValueTask.CompletedTask);
     }
 
-    private void Queue(byte[] frame)
+    private void QueueFrame(byte[] frame)
     {
         _queuedFrames.Enqueue(frame);
         _queuedBytes += frame.Length;
@@ -195,7 +199,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     }
 
     /// <summary>Adds a subscription to the pump's queue. Returns false if it is already queued or has ended.</summary>
-    private bool Enqueue(RoomCursor cursor)
+    private bool TryQueueCursor(RoomCursor cursor)
     {
         lock (_lock)
         {
@@ -209,7 +213,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
     private void Wake()
     {
-        // In measurements, the thread's local work queue gave about a sixth more messages per second than the global queue.
+        // In measurements, the thread's local work queue gave about a sixth more messages per second than the global
+        // queue.
         if (MustStartPump())
             ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
@@ -258,7 +263,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                         // Limit the wait, because a client might never close its side.
                         closed.CancelAfter(2 * GatewaySession.CloseTimeout);
                         return;
-                    case SendResult.Nothing:
+                    case SendResult.NoWork:
                         if (Interlocked.CompareExchange(ref _pumpState, Idle, Running) == Running)
                             return;
                         Interlocked.Exchange(ref _pumpState, Running);
@@ -321,11 +326,11 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         if (queuedFrame is not null)
         {
             await WriteAsync(queuedFrame).ConfigureAwait(false);
-            return SendResult.Something;
+            return SendResult.DidWork;
         }
 
         if (cursor is null)
-            return SendResult.Nothing;
+            return SendResult.NoWork;
         _framer ??= new StreamFramer(session);
         if (await _framer.FillAsync(cursor).ConfigureAwait(false))
         {
@@ -343,12 +348,12 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
         if (cursor is { Fanout.Drafts.IsEmpty: false, HasLeft: false, HasEnded: false })
         {
-            foreach (var growth in cursor.TakeGrowth())
+            foreach (var growth in cursor.TakeDraftUpdates())
                 await WriteAsync(ServerFrames.Grow(growth, cursor.Room)).ConfigureAwait(false);
         }
 
         session.Subscriptions.ApplyTransitions(cursor);
-        return SendResult.Something;
+        return SendResult.DidWork;
     }
 
     private ValueTask WriteAsync(ReadOnlyMemory<byte> frame)

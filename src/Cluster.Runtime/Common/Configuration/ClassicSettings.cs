@@ -1,7 +1,8 @@
 namespace ActorCluster.Common;
 
 /// <summary>
-/// The setting keys of the classic engine, ActorCluster's earlier implementation, that have no effect in the current one. They are still accepted, because existing applications and service files contain them.
+/// The setting keys of the classic engine, ActorCluster's earlier implementation, that have no effect in the current
+/// one. They are still accepted, because existing applications and service files contain them.
 /// </summary>
 internal static class ClassicSettings
 {

@@ -6,7 +6,8 @@ namespace ActorCluster.Common;
 
 /// <summary>
 /// The text of a settings file that another program or an editor has written, in an unknown encoding. The encoding is
-/// detected from the bytes, because an editor may save a file in another encoding than the file declares, as in an XML header.
+/// detected from the bytes, because an editor may save a file in another encoding than the file declares, as in an XML
+/// header.
 /// </summary>
 internal sealed partial record ForeignFile(string Path, string Text)
 {
@@ -66,7 +67,8 @@ internal sealed partial record ForeignFile(string Path, string Text)
     }
 
     /// <summary>
-/// Whether all lines except comments are valid UTF-8. Comments are ignored, because one may have been added with an editor that uses another encoding.
+    /// Whether all lines except comments are valid UTF-8. Comments are ignored, because one may have been added with an
+    /// editor that uses another encoding.
     /// </summary>
     private static bool IsUtf8(byte[] bytes) =>
         Encoding

@@ -4,7 +4,8 @@ namespace ActorCluster.Common;
 internal static class SharedFile
 {
     /// <summary>
-/// Reads the file while other processes may write, rename or delete it. On Windows, <see cref="File.ReadAllText(string)"/> would fail until the process that renames the file has closed it.
+    /// Reads the file while other processes may write, rename or delete it. On Windows,
+    /// <see cref="File.ReadAllText(string)"/> would fail until the process that renames the file has closed it.
     /// </summary>
     public static string ReadAllText(string path)
     {

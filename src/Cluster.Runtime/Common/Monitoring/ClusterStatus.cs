@@ -27,7 +27,10 @@ namespace ActorCluster.Hosting;
 /// <param name="LastEnd">Why this node's incarnation has ended; null if it has not.</param>
 /// <param name="ActiveEntities">The number of entities in this node's memory.</param>
 /// <param name="UncommittedRows">Always 0; kept for compatibility.</param>
-/// <param name="Witnesses">This node's last probe of each witness in <c>Cluster:Downing:Witnesses</c>. A witness is an external address that helps to resolve network partitions.</param>
+/// <param name="Witnesses">
+/// This node's last probe of each witness in <c>Cluster:Downing:Witnesses</c>. A witness is an external address that
+/// helps to resolve network partitions.
+/// </param>
 /// <param name="BrokenLinks">The members that this node reaches only through an intermediate node.</param>
 /// <param name="Settings">The settings that the cluster shares.</param>
 /// <param name="FailingTimers">Always 0; kept for compatibility.</param>
@@ -61,7 +64,8 @@ public sealed record ClusterStatus(
 )
 {
     /// <summary>
-/// The problems that this node has found with itself, the database or the settings. Violated guarantees (<see cref="Finding.IsFault"/>) come before warnings.
+    /// The problems that this node has found with itself, the database or the settings. Violated guarantees
+    /// (<see cref="Finding.IsFault"/>) come before warnings.
     /// </summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 

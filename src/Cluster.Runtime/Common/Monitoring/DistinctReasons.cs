@@ -1,7 +1,8 @@
 namespace ActorCluster.Common;
 
 /// <summary>
-/// Selects which error messages of one outage are logged: each distinct one, up to a limit. Logging only the first would not be enough, because it often reports just a lost connection, while a later one names the cause.
+/// Selects which error messages of one outage are logged: each distinct one, up to a limit. Logging only the first
+/// would not be enough, because it often reports just a lost connection, while a later one names the cause.
 /// </summary>
 internal sealed class DistinctReasons
 {

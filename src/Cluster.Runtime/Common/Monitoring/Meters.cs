@@ -15,12 +15,12 @@ internal sealed class Meters : IDisposable
     {
         _callDurations = CreateDurationHistogram(
             "room.call.duration",
-"The time from sending a command to a room until its reply arrives, including retries.",
+            "The time from sending a command to a room until its reply arrives, including retries.",
             [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
         );
         _jobDurations = CreateDurationHistogram(
             "job.duration",
-"The duration of each attempt to run a job, tagged with the job's state after the attempt.",
+            "The duration of each attempt to run a job, tagged with the job's state after the attempt.",
             [0.01, 0.1, 1, 10, 60, 600, 3_600]
         );
         _meter.CreateObservableCounter(
@@ -41,7 +41,8 @@ internal sealed class Meters : IDisposable
     public long Messages => Volatile.Read(ref _messages);
 
     /// <summary>
-/// The latencies of commands to rooms. They are recorded even without a metrics listener, because the control centre (the operators' web page) shows them.
+    /// The latencies of commands to rooms. They are recorded even without a metrics listener, because the control
+    /// centre (the operators' web page) shows them.
     /// </summary>
     public LatencyCounts Latencies { get; } = new();
 
@@ -50,13 +51,13 @@ internal sealed class Meters : IDisposable
 
     public void MessageStored() => Interlocked.Increment(ref _messages);
 
-/// <summary>Counts a command that was rejected because rooms could not keep up.</summary>
+    /// <summary>Counts a command that was rejected because rooms could not keep up.</summary>
     public void Overloaded() => Interlocked.Increment(ref _overloads);
 
     /// <summary>Whether a listener collects the durations of calls.</summary>
     public bool IsCallTimingEnabled => _callDurations.Enabled;
 
-/// <summary>Records the duration of a call. <paramref name="error"/> is null if the call succeeded.</summary>
+    /// <summary>Records the duration of a call. <paramref name="error"/> is null if the call succeeded.</summary>
     public void CallEnded(string method, string? error, TimeSpan duration)
     {
         KeyValuePair<string, object?> methodTag = new("rpc.method", method);

@@ -1,6 +1,8 @@
 namespace ActorCluster.Hosting;
 
-/// <summary>The order of the list of nodes that a client receives, and that it uses to reconnect when its node fails.</summary>
+/// <summary>
+/// The order of the list of nodes that a client receives, and that it uses to reconnect when its node fails.
+/// </summary>
 public enum Affinity
 {
     /// <summary>

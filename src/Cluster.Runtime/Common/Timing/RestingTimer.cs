@@ -28,7 +28,7 @@ internal sealed class RestingTimer : IAsyncDisposable
         _timer.Change(busyPeriod, busyPeriod);
     }
 
-/// <summary>Signals new work, so that the next tick comes within the busy period.</summary>
+    /// <summary>Signals new work, so that the next tick comes within the busy period.</summary>
     public void Wake()
     {
         if (_isWoken)

@@ -4,7 +4,8 @@ namespace ActorCluster.Common;
 
 /// <summary>
 /// Creates tracing spans that follow OpenTelemetry's conventions for RPC and messaging. No span names a user or a room.
-/// The methods that start a span return null while there is no listener. Their parameter <c>parent</c> is the W3C <c>traceparent</c> of a remote parent span, or empty for none.
+/// The methods that start a span return null while there is no listener. Their parameter <c>parent</c> is the W3C
+/// <c>traceparent</c> of a remote parent span, or empty for none.
 /// </summary>
 internal static class Spans
 {

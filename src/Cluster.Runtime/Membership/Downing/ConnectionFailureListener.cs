@@ -10,8 +10,8 @@ namespace ActorCluster.Membership;
 /// </summary>
 internal sealed class ConnectionFailureListener : ReceiveActor
 {
-/// <param name="suspect">Called with the address of a node that may have crashed.</param>
-/// <param name="quarantinedBy">Called with the address of a node that has quarantined this one.</param>
+    /// <param name="suspect">Called with the address of a node that may have crashed.</param>
+    /// <param name="quarantinedBy">Called with the address of a node that has quarantined this one.</param>
     public ConnectionFailureListener(Action<Address> suspect, Action<Address> quarantinedBy)
     {
         Receive<DisassociatedEvent>(e => suspect(e.RemoteAddress));

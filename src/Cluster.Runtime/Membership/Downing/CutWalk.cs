@@ -106,7 +106,8 @@ public static class CutWalk
                     .Where(row => row.Verdicts.Any(v => v.Reasons.Contains(DownReason.Partitioned)))
                     .DistinctBy(row => groupOf[incarnations[row.Id].Name])
                     .Count() > 1;
-// As in a real cluster, the first decision wins: a node that has just been downed can no longer down others. No process crashes in the simulation, so a suspected crash downs no node.
+            // As in a real cluster, the first decision wins: a node that has just been downed can no longer down
+            // others. No process crashes in the simulation, so a suspected crash downs no node.
             foreach (var (id, verdicts) in decisions.Where(row => IsUp(incarnations[row.Id])))
             {
                 var toDown = deciders[id].StopReason is null

@@ -3,10 +3,13 @@ namespace ActorCluster.Membership;
 /// <summary>Why an incarnation, which is one run of a node, may be downed.</summary>
 internal enum DownReason
 {
-/// <summary>Its process has ended: another node could take the lock that the process holds while it runs.</summary>
+    /// <summary>Its process has ended: another node could take the lock that the process holds while it runs.</summary>
     Crashed,
 
-/// <summary>It has written no database heartbeat for a long time, while the deciding node could reach the database throughout.</summary>
+    /// <summary>
+    /// It has written no database heartbeat for a long time, while the deciding node could reach the database
+    /// throughout.
+    /// </summary>
     Silent,
 
     /// <summary>

@@ -9,16 +9,18 @@ namespace ActorCluster.Membership;
 internal static class DowningCandidates
 {
     /// <summary>
-/// Only this many of the oldest members check without delay whether a suspected node has crashed. Each check locks the same database row, so in a cluster of twenty members the checks would queue for seconds.
+    /// Only this many of the oldest members check without delay whether a suspected node has crashed. Each check locks
+    /// the same database row, so in a cluster of twenty members the checks would queue for seconds.
     /// </summary>
     private const int FirstToCheck = 4;
 
     /// <summary>
-/// Links that failed together recover one after the other. So after one link recovers, no node is downed as partitioned for this time, which lets the other links recover too.
+    /// Links that failed together recover one after the other. So after one link recovers, no node is downed as
+    /// partitioned for this time, which lets the other links recover too.
     /// </summary>
     private static readonly TimeSpan SettledAfter = TimeSpan.FromSeconds(1);
 
-/// <summary>Returns the incarnations that this node may try to down.</summary>
+    /// <summary>Returns the incarnations that this node may try to down.</summary>
     /// <param name="snapshot">The membership table.</param>
     /// <param name="self">The deciding incarnation.</param>
     /// <param name="monitor">What the deciding node has observed of the others.</param>
@@ -53,7 +55,10 @@ internal static class DowningCandidates
                 isMember && incarnation.State == IncarnationState.Up
                     ? isUnreachable
                     : monitor.SilentFor(incarnation) >= times.CrashCheckAfter;
-// A crash is proved by taking the lock that each node holds while it runs. A running member also loses that lock for a moment when its database session breaks, and a starting node that is partitioned from it would mistake that for a crash. So a suspect is checked only after a delay. An incarnation that had this node's own address cannot be running, and needs no delay.
+            // A crash is proved by taking the lock that each node holds while it runs. A running member also loses that
+            // lock for a moment when its database session breaks, and a starting node that is partitioned from it would
+            // mistake that for a crash. So a suspect is checked only after a delay. An incarnation that had this node's
+            // own address cannot be running, and needs no delay.
             if (
                 mayHaveCrashed
                 || incarnation.Address == self.Address

@@ -11,7 +11,9 @@ namespace ActorCluster.Membership;
 internal sealed class DowningDecider(long self, NodeTimes times, DowningRules rules)
 {
     /// <summary>
-/// A side of a network partition that must stop does so after this delay, whatever it observes in the meantime. If two sides both must stop, a slow node could otherwise find the other side gone, conclude that the partition is over, and keep running.
+    /// A side of a network partition that must stop does so after this delay, whatever it observes in the meantime. If
+    /// two sides both must stop, a slow node could otherwise find the other side gone, conclude that the partition is
+    /// over, and keep running.
     /// </summary>
     private static readonly TimeSpan StopsAfter = TimeSpan.FromSeconds(2);
 

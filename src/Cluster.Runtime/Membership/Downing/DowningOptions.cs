@@ -5,7 +5,8 @@ using ActorCluster.Downing;
 namespace ActorCluster.Hosting;
 
 /// <summary>
-/// Which side survives a network partition. A side <i>acts</i> by downing the nodes that it cannot reach. The database lets only the first side act, and the strategy determines how long each side waits before it tries.
+/// Which side survives a network partition. A side <i>acts</i> by downing the nodes that it cannot reach. The database
+/// lets only the first side act, and the strategy determines how long each side waits before it tries.
 /// </summary>
 public sealed class DowningOptions
 {
@@ -15,11 +16,15 @@ public sealed class DowningOptions
     /// </summary>
     public string Strategy { get; set; } = "keep-majority";
 
-/// <summary>The strategies count only members with this role, which are called voters. If it is empty, or no member has it, all members vote.</summary>
+    /// <summary>
+    /// The strategies count only members with this role, which are called voters. If it is empty, or no member has it,
+    /// all members vote.
+    /// </summary>
     public string Role { get; set; } = "";
 
     /// <summary>
-/// For keep-majority: what the smaller side does. With <c>late</c>, it waits longer than the larger side, and survives only if that side has not downed it by then. With <c>stop</c>, it always stops.
+    /// For keep-majority: what the smaller side does. With <c>late</c>, it waits longer than the larger side, and
+    /// survives only if that side has not downed it by then. With <c>stop</c>, it always stops.
     /// </summary>
     public string Minority { get; set; } = "late";
 
@@ -48,7 +53,8 @@ public sealed class DowningOptions
     public int WitnessQuorum { get; set; } = 1;
 
     /// <summary>
-/// For keep-oldest and keep-referee: whether the losing side stops even if no other side survives. With any strategy, true also prevents a broken link from being relayed through a third node.
+    /// For keep-oldest and keep-referee: whether the losing side stops even if no other side survives. With any
+    /// strategy, true also prevents a broken link from being relayed through a third node.
     /// </summary>
     public bool Strict { get; set; }
 

@@ -49,7 +49,7 @@ internal static class DowningOptionsValidator
             yield return $"Referee is '{options.Referee}', which is no member; give one of {string.Join(", ", hosts)}.";
         else if (options.Referee.Contains('/', StringComparison.Ordinal))
             yield return $"Referee is '{options.Referee}'; "
-+ "give the name of a node, or move this address to Cluster:Downing:Witnesses.";
+                + "give the name of a node, or move this address to Cluster:Downing:Witnesses.";
         if (options.RefereeVoters < 1 || options.RefereeVoters > nodesMax)
             yield return $"RefereeVoters is {options.RefereeVoters}; give {range}.";
     }

@@ -13,7 +13,9 @@ internal sealed class DowningProvider : IDowningProvider
     public DowningProvider(ActorSystem system, Cluster cluster) => _ = (system, cluster);
 
     /// <summary>
-/// No margin is needed before a downed node's entities start elsewhere. <see cref="MemberDowner"/> has already given that node time to read that it is down. Even if it keeps running, the journal accepts only one writer's event for each sequence number.
+    /// No margin is needed before a downed node's entities start elsewhere. <see cref="MemberDowner"/> has already
+    /// given that node time to read that it is down. Even if it keeps running, the journal accepts only one writer's
+    /// event for each sequence number.
     /// </summary>
     public TimeSpan DownRemovalMargin => TimeSpan.Zero;
 

@@ -6,7 +6,10 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Membership;
 
 /// <summary>The rules by which a node resolves a network partition.</summary>
-/// <param name="Resolver">Determines how long a side of the partition waits before it downs the nodes that it cannot reach. The first side to do so survives.</param>
+/// <param name="Resolver">
+/// Determines how long a side of the partition waits before it downs the nodes that it cannot reach. The first side to
+/// do so survives.
+/// </param>
 /// <param name="Role">The role of the voters; empty if all members vote.</param>
 internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = "")
 {
@@ -16,7 +19,8 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
-/// Selects the <i>spared</i> member. If only the link between two members fails, and the resolver lets both act first, the spared one survives. Null for no preference.
+    /// Selects the <i>spared</i> member. If only the link between two members fails, and the resolver lets both act
+    /// first, the spared one survives. Null for no preference.
     /// </summary>
     public Func<Incarnation, bool>? IsSpared { get; init; }
 
@@ -79,7 +83,8 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         TimeSpan partitionedFor
     )
     {
-// All members are reachable, so the unreachable node is still joining. It cannot down any member, so there is no other side to wait for.
+        // All members are reachable, so the unreachable node is still joining. It cannot down any member, so there is
+        // no other side to wait for.
         if (members.All(isReachable))
             return Side.First;
         var allVote = !members.Any(m => m.Has(Role));
@@ -92,7 +97,9 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         if (IsSpared is null || members.Count < 3)
             return wait;
         var wouldDownSpared = wait == Side.First && members.Any(m => !isReachable(m) && IsSpared(m));
-// A side that would down the spared member waits longer. All sides that do not act first are delayed by as much. Otherwise a spared member with several failed links could act before the others, which have delayed for its sake.
+        // A side that would down the spared member waits longer. All sides that do not act first are delayed by as
+        // much. Otherwise a spared member with several failed links could act before the others, which have delayed for
+        // its sake.
         return wait == Side.First && !wouldDownSpared ? wait : wait + SparedFor;
     }
 

@@ -37,7 +37,8 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
                 _quarantined.Remove(incarnation.Id);
                 continue;
             }
-// A member that is already down in Akka.Cluster needs no grace period: either it has read its row and downed itself, or another node has downed it after the grace period.
+            // A member that is already down in Akka.Cluster needs no grace period: either it has read its row and
+            // downed itself, or another node has downed it after the grace period.
             if (member.Status != MemberStatus.Down && !IsGracePeriodOver(incarnation, now))
             {
                 isAnyInGracePeriod = true;
@@ -55,7 +56,8 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
 
     /// <summary>Downs members that have no row, and returns their addresses.</summary>
     /// <param name="members">
-/// The members of Akka.Cluster as of before the table was read. A node writes its row before it joins, so each of these members must have a row in the snapshot, while a later member might not.
+    /// The members of Akka.Cluster as of before the table was read. A node writes its row before it joins, so each of
+    /// these members must have a row in the snapshot, while a later member might not.
     /// </param>
     /// <param name="snapshot">The membership table.</param>
     public List<Address> DownUnregistered(IEnumerable<Member> members, MembershipSnapshot snapshot)

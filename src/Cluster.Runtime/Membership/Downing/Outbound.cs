@@ -10,7 +10,9 @@ namespace ActorCluster.Membership;
 /// </summary>
 internal static class Outbound
 {
-/// <summary>The limit on a response's headers, and on an unread body that is drained to reuse the connection.</summary>
+    /// <summary>
+    /// The limit on a response's headers, and on an unread body that is drained to reuse the connection.
+    /// </summary>
     private const int KilobytesMax = 64;
 
     /// <summary>Creates an HTTP client without a timeout. Each request must have its own.</summary>
@@ -44,7 +46,8 @@ internal static class Outbound
         };
 
     /// <summary>
-/// Resolves the host name and connects to one of its addresses that is not link-local. It connects by address, because a second resolution of the name could return an address that was not checked.
+    /// Resolves the host name and connects to one of its addresses that is not link-local. It connects by address,
+    /// because a second resolution of the name could return an address that was not checked.
     /// </summary>
     public static async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancel)
     {

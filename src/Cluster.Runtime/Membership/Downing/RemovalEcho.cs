@@ -5,7 +5,10 @@ namespace ActorCluster.Membership;
 
 /// <summary>Tells Akka's remote watcher again, a few times, that a downed member was removed.</summary>
 /// <remarks>
-/// A shard region that asks for a shard before the coordinator knows of the removal is directed to the removed node, and starts watching the region there. The remote watcher has already handled the removal, so it would report that region as terminated only when a connection fails. That happens at once if the node's process has ended, but takes seconds if it is paused. Repeating the removal ends the watch at once.
+/// A shard region that asks for a shard before the coordinator knows of the removal is directed to the removed node,
+/// and starts watching the region there. The remote watcher has already handled the removal, so it would report that
+/// region as terminated only when a connection fails. That happens at once if the node's process has ended, but takes
+/// seconds if it is paused. Repeating the removal ends the watch at once.
 /// </remarks>
 internal sealed class RemovalEcho : UntypedActor, IWithTimers
 {

@@ -15,11 +15,11 @@ internal static class SettingsChecks
         var provider = config.GetString("akka.cluster.downing-provider-class");
         if (provider != typeof(DowningProvider).AssemblyQualifiedName)
             yield return $"akka.cluster.downing-provider-class is '{provider}': "
-+ "that provider and the database may keep different sides of a network partition, which stops both. "
+                + "that provider and the database may keep different sides of a network partition, which stops both. "
                 + "Remove the setting.";
         if (config.GetInt("akka.cluster.min-nr-of-members") is > 1 and var minimum)
             yield return $"akka.cluster.min-nr-of-members is {minimum}: "
-+ "with fewer members no room opens, and no node can bootstrap the cluster. Set it to 1.";
+                + "with fewer members no room opens, and no node can bootstrap the cluster. Set it to 1.";
         if (
             CheckMonitoring(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is
             { } monitoringWarning
@@ -27,7 +27,7 @@ internal static class SettingsChecks
             yield return monitoringWarning;
         if (config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size", null) is < 1 << 20 and var frameBytes)
             yield return $"akka.remote.dot-netty.tcp.maximum-frame-size is {frameBytes} bytes: "
-+ "larger messages are dropped, among them the list of shards. Give 4MiB.";
+                + "larger messages are dropped, among them the list of shards. Give 4MiB.";
     }
 
     /// <summary>
@@ -48,8 +48,8 @@ internal static class SettingsChecks
     {
         var voters = members.Count(m => m.Has(options.Role));
         if (options.Role.Length > 0 && voters == 0)
-yield return $"Cluster:Downing:Role is '{options.Role}', which no member has, so all members vote. "
-+ "Start a node that has this role in Cluster:Node:Roles, or empty the key.";
+            yield return $"Cluster:Downing:Role is '{options.Role}', which no member has, so all members vote. "
+                + "Start a node that has this role in Cluster:Node:Roles, or empty the key.";
         if (voters == 0)
             voters = members.Count;
         if (resolver is StaticQuorum && voters <= options.QuorumSize)

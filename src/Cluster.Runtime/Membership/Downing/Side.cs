@@ -11,10 +11,13 @@ namespace ActorCluster.Downing;
 /// </param>
 public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen = 0)
 {
-/// <summary>The wait of the side that should survive, before it downs the members that it cannot reach. It is a value for <see cref="ISplitBrainResolver.Wait"/>.</summary>
+    /// <summary>
+    /// The wait of the side that should survive, before it downs the members that it cannot reach. It is a value for
+    /// <see cref="ISplitBrainResolver.Wait"/>.
+    /// </summary>
     public static readonly TimeSpan First = TimeSpan.Zero;
 
-/// <summary>The wait of a side that should survive only if no other side has downed it by then.</summary>
+    /// <summary>The wait of a side that should survive only if no other side has downed it by then.</summary>
     public static readonly TimeSpan Last = TimeSpan.FromSeconds(3);
 
     /// <summary>How many members vote.</summary>
@@ -27,7 +30,9 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     public bool HearsOldest => Members.FirstOrDefault(m => m.Votes)?.IsHeard == true;
 
     /// <summary>
-/// The wait of a side that should survive, as the built-in resolvers use it. It is longer if the side would down more than one voter. Suppose that one node has lost its links to several others: each of those would down only that node, so they act first, and only that node is lost.
+    /// The wait of a side that should survive, as the built-in resolvers use it. It is longer if the side would down
+    /// more than one voter. Suppose that one node has lost its links to several others: each of those would down only
+    /// that node, so they act first, and only that node is lost.
     /// </summary>
     internal TimeSpan WinnerWait
     {

@@ -30,13 +30,17 @@ internal static partial class WitnessAddress
     }
 
     /// <summary>
-/// Whether an address is link-local. Such addresses are rejected for two reasons. Each side of a network partition may reach a different machine under the same link-local address, and cloud providers serve a machine's credentials at such an address.
+    /// Whether an address is link-local. Such addresses are rejected for two reasons. Each side of a network partition
+    /// may reach a different machine under the same link-local address, and cloud providers serve a machine's
+    /// credentials at such an address.
     /// </summary>
     public static bool IsLinkLocal(IPAddress address) =>
         address.IsIPv6LinkLocal
         || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
 
-/// <summary>Returns the address without credentials and query, because the node's status shows it without a sign-in.</summary>
+    /// <summary>
+    /// Returns the address without credentials and query, because the node's status shows it without a sign-in.
+    /// </summary>
     public static string Redact(string witness) => Secrets().Replace(witness, "");
 
     [GeneratedRegex(@"(?<=//)[^/]*@|\?.*")]

@@ -18,7 +18,7 @@ internal static class WitnessProbe
     public static async Task<(bool IsSeen, string Description)> ProbeAsync(string witness, CancellationToken stop)
     {
         if (WitnessAddress.IsStore(witness))
-return (true, "the database counts as a witness for every node that reaches it");
+            return (true, "the database counts as a witness for every node that reaches it");
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
         timeout.CancelAfter(ProbeTimeout);
         try
@@ -27,7 +27,7 @@ return (true, "the database counts as a witness for every node that reaches it")
             // A hanging file share blocks only one thread, because it is not probed again before this call returns.
             if (url.IsFile)
                 return await Task.Run(() => Path.Exists(url.LocalPath), stop).ConfigureAwait(false)
-? (true, "the file exists")
+                    ? (true, "the file exists")
                     : (false, "the file does not exist");
             if (url.Scheme == "tcp")
             {

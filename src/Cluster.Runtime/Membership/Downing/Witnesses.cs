@@ -27,7 +27,8 @@ internal sealed class Witnesses : IDisposable
         [.. _results.Select(w => new WitnessStatusLine(w.Witness, w.IsSeen, w.Answer, w.Age?.TotalSeconds))];
 
     /// <summary>
-/// Returns how many witnesses passed their latest probe within this time. Callers pass the duration of a network partition, because an earlier response does not show that this side still reaches the witness.
+    /// Returns how many witnesses passed their latest probe within this time. Callers pass the duration of a network
+    /// partition, because an earlier response does not show that this side still reaches the witness.
     /// </summary>
     public int SeenWithin(TimeSpan time) => _results.Count(w => w.IsSeen && w.Age <= time);
 

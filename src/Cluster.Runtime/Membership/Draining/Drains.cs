@@ -20,7 +20,7 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
             throw new ArgumentOutOfRangeException(
                 nameof(within),
                 within,
-$"The duration of a drain must be 0 to {DurationMax.TotalDays:0} days."
+                $"The duration of a drain must be 0 to {DurationMax.TotalDays:0} days."
             );
         return RequestAsync(node, time.GetUtcNow() + within, cancel);
     }

@@ -5,10 +5,12 @@ using Akka.Actor;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Asks members whether their database has this node's row. If it does not, this node runs on a copy of the cluster's database. Thread-safe.
+/// Asks members whether their database has this node's row. If it does not, this node runs on a copy of the cluster's
+/// database. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Release 0.2.0 does not have this check, so its nodes never reply. A starting node joins such members only if it sees their heartbeats in its own database.
+/// Release 0.2.0 does not have this check, so its nodes never reply. A starting node joins such members only if it sees
+/// their heartbeats in its own database.
 /// </remarks>
 internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
 {
@@ -26,7 +28,8 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
         system.ActorOf(Props.Create(() => new Responder(read)), ActorName);
 
     /// <summary>
-/// Returns true once the member has replied that its database lacks this node's row. It never blocks: it starts a query at the first call, and again after a query has failed.
+    /// Returns true once the member has replied that its database lacks this node's row. It never blocks: it starts a
+    /// query at the first call, and again after a query has failed.
     /// </summary>
     public bool IsUnknownTo(Incarnation member)
     {

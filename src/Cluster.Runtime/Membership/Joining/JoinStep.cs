@@ -9,7 +9,7 @@ internal abstract record JoinStep
     /// <summary>Bootstrap a new cluster, because there is none.</summary>
     public sealed record Bootstrap : JoinStep;
 
-/// <summary>Check again shortly. <c>For</c> tells operators what the node waits for.</summary>
+    /// <summary>Check again shortly. <c>For</c> tells operators what the node waits for.</summary>
     public sealed record Wait(string For) : JoinStep;
 
     /// <summary>Stop, because only an operator can fix the problem.</summary>
@@ -36,7 +36,8 @@ internal abstract record JoinStep
         );
         if (sameName is not null)
         {
-// If the other incarnation still writes heartbeats after this node has observed it for two seconds, it is running. Before that, it may be this node's previous process, which is just ending.
+            // If the other incarnation still writes heartbeats after this node has observed it for two seconds, it is
+            // running. Before that, it may be this node's previous process, which is just ending.
             var isRunning =
                 monitor.InStateFor(sameName) >= TimeSpan.FromSeconds(2)
                 && monitor.SilentFor(sameName) < TimeSpan.FromSeconds(2);

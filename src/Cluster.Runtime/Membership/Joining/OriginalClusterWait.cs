@@ -13,7 +13,8 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnec
     private static readonly TimeSpan WaitMin = TimeSpan.FromSeconds(8);
 
     /// <summary>
-/// The wait is limited, because the process that listens at a member's address may never reply. It may be another program, or a node of release 0.2.0, which has no <see cref="DatabaseCopyCheck"/>.
+    /// The wait is limited, because the process that listens at a member's address may never reply. It may be another
+    /// program, or a node of release 0.2.0, which has no <see cref="DatabaseCopyCheck"/>.
     /// </summary>
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 
@@ -27,7 +28,8 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnec
         if (waited >= WaitMax)
             return false;
 
-// If a second row has a member's address, a node at that address has started on this database. That member is then no longer running on the original, so there is no need to wait for it.
+        // If a second row has a member's address, a node at that address has started on this database. That member is
+        // then no longer running on the original, so there is no need to wait for it.
         var silent = snapshot
             .Members.Where(member =>
                 !monitor.HasHeartbeat(member)

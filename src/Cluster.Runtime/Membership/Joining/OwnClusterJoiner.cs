@@ -40,7 +40,8 @@ internal sealed class OwnClusterJoiner(
 
     public string? WaitsFor => _waitsFor;
 
-// If this node has another secret than the database records, the original cluster's members would reject its links and never reply. It does not wait then, because another secret is how operators run a separate cluster on a copy.
+    // If this node has another secret than the database records, the original cluster's members would reject its links
+    // and never reply. It does not wait then, because another secret is how operators run a separate cluster on a copy.
     public bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) =>
         originalClusterWait is not null
         && secretFingerprints.Contains(snapshot.SecretFingerprint)
@@ -99,7 +100,8 @@ internal sealed class OwnClusterJoiner(
                     .ConfigureAwait(false);
                 return new JoinOutcome(); // The next read shows which node bootstraps.
             case JoinStep.Join(var member):
-// Shard coordinators wait for a node's shard regions as soon as it is a member. So the node joins only after its warm-up, when the regions can start at once.
+                // Shard coordinators wait for a node's shard regions as soon as it is a member. So the node joins only
+                // after its warm-up, when the regions can start at once.
                 if (!warmUp.IsCompleted)
                     return new JoinOutcome();
                 if (member.Id == _contactedMemberId && now - _contactedAt < AdmissionTimeout)

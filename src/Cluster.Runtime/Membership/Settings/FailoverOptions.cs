@@ -3,7 +3,10 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Controller;
 
-/// <summary>How controllers (work that runs on one node at a time) fail over. All nodes share these settings, which can be changed at run time.</summary>
+/// <summary>
+/// How controllers (work that runs on one node at a time) fail over. All nodes share these settings, which can be
+/// changed at run time.
+/// </summary>
 public sealed class FailoverOptions
 {
     /// <summary>
@@ -18,7 +21,8 @@ public sealed class FailoverOptions
     public bool AtShutdown { get; set; } = true;
 
     /// <summary>
-/// For controllers without their own list of hosts: node names in order of preference, separated by commas. Nodes that are not listed follow, the oldest first.
+    /// For controllers without their own list of hosts: node names in order of preference, separated by commas. Nodes
+    /// that are not listed follow, the oldest first.
     /// </summary>
     public string Prefer { get; set; } = "";
 
@@ -28,7 +32,8 @@ public sealed class FailoverOptions
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
     /// <summary>
-/// The hours in which <see cref="SingletonMode.PreferFirst"/> moves a controller back to a preferred node, such as <c>22:00-05:00</c>, in the local time of the node that runs the controller. If empty, it does so at any hour.
+    /// The hours in which <see cref="SingletonMode.PreferFirst"/> moves a controller back to a preferred node, such as
+    /// <c>22:00-05:00</c>, in the local time of the node that runs the controller. If empty, it does so at any hour.
     /// </summary>
     public string Hours { get; set; } = "";
 

@@ -3,23 +3,32 @@ namespace ActorCluster.Jobs;
 /// <summary>
 /// Where jobs run and for how long. All nodes share these settings, which can be changed at run time.
 /// </summary>
-/// <remarks>"The controller's node" is the node that currently runs the controller <c>node-controller</c>, which runs schedules and hooks.</remarks>
+/// <remarks>
+/// "The controller's node" is the node that currently runs the controller <c>node-controller</c>, which runs schedules
+/// and hooks.
+/// </remarks>
 public sealed class JobOptions
 {
     /// <summary>If false, all jobs run on the controller's node.</summary>
     public bool EnableLoadbalance { get; set; } = true;
 
     /// <summary>
-/// How many concurrent jobs the controller's node takes before other nodes get any, 0 to 1,000. This is also its limit, even above <see cref="AtOnce"/>: it takes more only of job kinds that no other node can run. With 0, it runs only such kinds.
+    /// How many concurrent jobs the controller's node takes before other nodes get any, 0 to 1,000. This is also its
+    /// limit, even above <see cref="AtOnce"/>: it takes more only of job kinds that no other node can run. With 0, it
+    /// runs only such kinds.
     /// </summary>
     public int ControllerRequestSize { get; set; }
 
     /// <summary>
-/// <see cref="ControllerRequestSize"/> applies only to job kinds whose average run time is below this many milliseconds. With 0, it applies to all kinds.
+    /// <see cref="ControllerRequestSize"/> applies only to job kinds whose average run time is below this many
+    /// milliseconds. With 0, it applies to all kinds.
     /// </summary>
     public int ControllerThreshold { get; set; }
 
-/// <summary>How many jobs a node runs concurrently, 0 to 1,000; 0 holds all jobs back. For the controller's node, see also <see cref="ControllerRequestSize"/>.</summary>
+    /// <summary>
+    /// How many jobs a node runs concurrently, 0 to 1,000; 0 holds all jobs back. For the controller's node, see also
+    /// <see cref="ControllerRequestSize"/>.
+    /// </summary>
     public int AtOnce { get; set; } = 16;
 
     /// <summary>How many times a job may throw or time out before it counts as failed, 1 to 100.</summary>

@@ -55,7 +55,8 @@ internal sealed class LiveSettings
     /// </summary>
     public LiveSettings WithJoinedNode(string cluster, string node, LiveOptions own)
     {
-// Values that earlier nodes of the same cluster have supplied take precedence over the joining node's. The exception is the joining node's own mode.
+        // Values that earlier nodes of the same cluster have supplied take precedence over the joining node's. The
+        // exception is the joining node's own mode.
         var earlier = cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None;
         var configured = NonDefaultValues(own).SetItems(earlier);
         var isSame = configured.SequenceEqual(Configured);
@@ -65,7 +66,8 @@ internal sealed class LiveSettings
     }
 
     /// <summary>
-/// Applies an operator's changes. A null value removes the value that an operator has set for the key. If there is none, it removes the value from the nodes' configurations.
+    /// Applies an operator's changes. A null value removes the value that an operator has set for the key. If there is
+    /// none, it removes the value from the nodes' configurations.
     /// </summary>
     /// <exception cref="ArgumentException">A change is invalid; the message says why.</exception>
     public LiveSettings WithChanges(IEnumerable<KeyValuePair<string, string?>> changes)
@@ -82,7 +84,7 @@ internal sealed class LiveSettings
                 else if (configured.ContainsKey(key))
                     configured = configured.Remove(key);
                 else
-throw new ArgumentException($"{key} is not set, so there is nothing to take back.");
+                    throw new ArgumentException($"{key} is not set, so there is nothing to take back.");
                 continue;
             }
             var withOnlyThisValue = new LiveSettings(0, "", None, None.Add(key, value));
@@ -97,7 +99,7 @@ throw new ArgumentException($"{key} is not set, so there is nothing to take back
                 );
             overrides = overrides.SetItem(
                 parsed.Key
-?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
+                    ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
                 parsed.Value
             );
         }

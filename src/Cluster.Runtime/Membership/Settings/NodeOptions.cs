@@ -7,7 +7,9 @@ namespace ActorCluster.Hosting;
 public sealed class NodeOptions
 {
     /// <summary>
-/// The node's unique name: 1 to 64 ASCII letters, digits, '-', '_' and '.', the first a letter or digit. The default is the machine's name. With <c>WithClusterNode</c>, a '*' at the end of the name is replaced by eight characters that differ in each process.
+    /// The node's unique name: 1 to 64 ASCII letters, digits, '-', '_' and '.', the first a letter or digit. The
+    /// default is the machine's name. With <c>WithClusterNode</c>, a '*' at the end of the name is replaced by eight
+    /// characters that differ in each process.
     /// </summary>
     public string Name { get; set; } = Environment.MachineName;
 
@@ -21,7 +23,9 @@ public sealed class NodeOptions
     public string Bind { get; set; } = "";
 
     /// <summary>
-/// The URL at which clients reach this node. If it is empty, a node with a gateway uses the first address that its web server listens on (<c>urls</c>). Such an address may be hidden behind a proxy, so the listening addresses of other nodes are passed only to clients that have connected directly to this node's.
+    /// The URL at which clients reach this node. If it is empty, a node with a gateway uses the first address that its
+    /// web server listens on (<c>urls</c>). Such an address may be hidden behind a proxy, so the listening addresses of
+    /// other nodes are passed only to clients that have connected directly to this node's.
     /// </summary>
     public string Clients { get; set; } = "";
 
@@ -42,7 +46,8 @@ public sealed class NodeOptions
     internal TimeProvider Clock { get; set; } = TimeProvider.System;
 
     /// <summary>
-/// Whether a settings file that was imported from another product lists <see cref="Clients"/> as an address for clients. The address is then announced even if it is in a local network and <see cref="DisableLan"/> is set.
+    /// Whether a settings file that was imported from another product lists <see cref="Clients"/> as an address for
+    /// clients. The address is then announced even if it is in a local network and <see cref="DisableLan"/> is set.
     /// </summary>
     internal bool IsListed { get; set; }
 

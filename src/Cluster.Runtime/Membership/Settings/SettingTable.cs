@@ -53,8 +53,8 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
                 foreach (var (mode, lacking) in new[] { (NodeMode.FrontEnd, "rooms"), (NodeMode.BackEnd, "clients") })
                     if (AreAllMembersIn(next, mode) && !AreAllMembersIn(live, mode))
                         throw new ArgumentException(
-$"No node would be left for {lacking}. "
-+ "First start one, or change another node's mode or cancel its drain."
+                            $"No node would be left for {lacking}. "
+                                + "First start one, or change another node's mode or cancel its drain."
                         );
                 return next;
             })

@@ -32,7 +32,10 @@ internal sealed record Incarnation
     /// </summary>
     public const string NoLan = "no-lan";
 
-/// <summary>The incarnation's random id. It is also the key of the lock that the node holds while it runs, by which other nodes detect a crash.</summary>
+    /// <summary>
+    /// The incarnation's random id. It is also the key of the lock that the node holds while it runs, by which other
+    /// nodes detect a crash.
+    /// </summary>
     public required long Id { get; init; }
 
     public required string Name { get; init; }
@@ -52,10 +55,10 @@ internal sealed record Incarnation
     /// <summary>The node's roles and capabilities, separated by commas.</summary>
     public string Roles { get; init; } = "";
 
-/// <summary>The node's <c>Cluster:Node:Zone</c>; empty for none.</summary>
+    /// <summary>The node's <c>Cluster:Node:Zone</c>; empty for none.</summary>
     public string Zone { get; init; } = "";
 
-/// <summary>The capacity of the node's media server; 1 is a machine with two cores.</summary>
+    /// <summary>The capacity of the node's media server; 1 is a machine with two cores.</summary>
     public double Capacity { get; init; } = 1;
 
     /// <summary>The id of the cluster that it belongs to or bootstraps; empty before that.</summary>
@@ -81,7 +84,8 @@ internal sealed record Incarnation
     public NodeMode Mode { get; init; }
 
     /// <summary>
-/// The time by which the node should be free of rooms and other shared work: the deadline of its drain, or a time in the past for a front end. Null if the node takes its share of the work.
+    /// The time by which the node should be free of rooms and other shared work: the deadline of its drain, or a time
+    /// in the past for a front end. Null if the node takes its share of the work.
     /// </summary>
     public DateTimeOffset? FreeBy => Mode == NodeMode.FrontEnd ? DateTimeOffset.UnixEpoch : DrainBy;
 

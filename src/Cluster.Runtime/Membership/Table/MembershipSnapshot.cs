@@ -8,7 +8,10 @@ namespace ActorCluster.Membership;
 /// What all nodes must agree on, as <see cref="SharedSettings"/> writes it; empty before the first bootstrap.
 /// </param>
 /// <param name="SecretFingerprint">Identifies the cluster's secret (<see cref="ClusterSecret.Fingerprints"/>).</param>
-/// <param name="Incarnations">The table's rows, one for each run of a node, sorted by <see cref="Incarnation.Ordinal"/> and then by id. Those that ended recently are included.</param>
+/// <param name="Incarnations">
+/// The table's rows, one for each run of a node, sorted by <see cref="Incarnation.Ordinal"/> and then by id. Those that
+/// ended recently are included.
+/// </param>
 internal sealed record MembershipSnapshot(
     string Cluster,
     string Settings,
@@ -24,7 +27,7 @@ internal sealed record MembershipSnapshot(
     /// <summary>The incarnations that are up, the oldest first.</summary>
     public IEnumerable<Incarnation> Members => Incarnations.Where(row => row.State == IncarnationState.Up);
 
-/// <summary>Whether any member accepts rooms, apart from the incarnation with the given id.</summary>
+    /// <summary>Whether any member accepts rooms, apart from the incarnation with the given id.</summary>
     public bool HasOtherRoomHost(long id) => Members.Any(row => row.Id != id && row.FreeBy is null);
 
     public Incarnation? Find(long id) => Incarnations.FirstOrDefault(row => row.Id == id);

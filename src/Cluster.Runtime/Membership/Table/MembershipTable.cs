@@ -22,7 +22,8 @@ namespace ActorCluster.Membership;
 internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
 {
     /// <summary>
-/// Ended incarnations are kept for operators until this many further membership changes have happened. If a node is still running when its row is deleted, it concludes from the missing row that it is down.
+    /// Ended incarnations are kept for operators until this many further membership changes have happened. If a node is
+    /// still running when its row is deleted, it concludes from the missing row that it is down.
     /// </summary>
     private const int EndedKept = 100;
 
@@ -100,7 +101,8 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         });
 
     /// <summary>
-/// Deletes this incarnation's row unless it is still starting, so that the incarnation can register again after it was marked as down, or its cluster was replaced.
+    /// Deletes this incarnation's row unless it is still starting, so that the incarnation can register again after it
+    /// was marked as down, or its cluster was replaced.
     /// </summary>
     public Task ForgetSelfAsync() =>
         CallAsync(async db =>
@@ -169,7 +171,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
                 reason == DownReason.Crashed ? await ProveCrashAsync(db, incarnation).ConfigureAwait(false) : null;
             if (reason == DownReason.Crashed && proof is null)
                 return false;
-// The other node may have written a heartbeat while this transaction waited for the cluster's row.
+            // The other node may have written a heartbeat while this transaction waited for the cluster's row.
             if (
                 reason is DownReason.Silent or DownReason.Unresponsive
                 && (await ReadAsync(db).ConfigureAwait(false)).Find(incarnation.Id)?.Heartbeat != incarnation.Heartbeat

@@ -22,7 +22,8 @@ namespace ActorCluster.Membership;
 internal static class NodeSchema
 {
     /// <summary>
-/// The schema version in <c>ac_cluster</c>. It stays 1 while older releases may share the database, because they reject a higher version. Change the schema by adding a <see cref="Migration"/> instead.
+    /// The schema version in <c>ac_cluster</c>. It stays 1 while older releases may share the database, because they
+    /// reject a higher version. Change the schema by adding a <see cref="Migration"/> instead.
     /// </summary>
     public const int Version = 1;
 

@@ -4,7 +4,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The membership table on PostgreSQL. Each incarnation (one run of a node) holds an advisory lock on its connection. The server releases the lock when the process or its machine is gone, which lets other nodes detect a crash.
+/// The membership table on PostgreSQL. Each incarnation (one run of a node) holds an advisory lock on its connection.
+/// The server releases the lock when the process or its machine is gone, which lets other nodes detect a crash.
 /// </summary>
 internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes times) : MembershipTable(store)
 {
@@ -12,7 +13,9 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     private bool _holdsLock;
     private bool _knowsTimeline;
 
-/// <summary>Whether an incarnation holds its lock, in any database of the server or only in the session's.</summary>
+    /// <summary>
+    /// Whether an incarnation holds its lock, in any database of the server or only in the session's.
+    /// </summary>
     public static async Task<bool> IsLockedAsync(StoreSession db, long incarnationId, bool inAnyDatabase = true)
     {
         const string CountLocks =

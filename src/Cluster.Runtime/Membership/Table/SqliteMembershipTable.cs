@@ -6,7 +6,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The membership table on SQLite. Each incarnation (one run of a node) locks a file beside the database. The kernel releases the lock when the process ends, which lets other nodes detect a crash. The heartbeat is written to a file too, so that it never waits for SQLite's write lock.
+/// The membership table on SQLite. Each incarnation (one run of a node) locks a file beside the database. The kernel
+/// releases the lock when the process ends, which lets other nodes detect a crash. The heartbeat is written to a file
+/// too, so that it never waits for SQLite's write lock.
 /// </summary>
 internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTable(store)
 {
@@ -21,7 +23,9 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     private long _heartbeat;
 
     /// <summary>
-/// Returns the folder of the lock and heartbeat files. A symbolic link to the database is resolved. Otherwise a node that opens the database through the link would look in another folder, find no locks there, and conclude that the other nodes have crashed.
+    /// Returns the folder of the lock and heartbeat files. A symbolic link to the database is resolved. Otherwise a
+    /// node that opens the database through the link would look in another folder, find no locks there, and conclude
+    /// that the other nodes have crashed.
     /// </summary>
     public static string FolderOf(StoreAddress store)
     {
@@ -99,7 +103,8 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
         {
             using var file = File.OpenHandle(HeartbeatFileOf(incarnationId), share: ShareWithAll);
             Span<byte> bytes = stackalloc byte[sizeof(long)];
-// A short read means that the file is being written, so its owner is running. The value -1 differs from every real heartbeat, and so counts as a change.
+            // A short read means that the file is being written, so its owner is running. The value -1 differs from
+            // every real heartbeat, and so counts as a change.
             return RandomAccess.Read(file, bytes, 0) == sizeof(long)
                 ? BinaryPrimitives.ReadInt64LittleEndian(bytes)
                 : -1;

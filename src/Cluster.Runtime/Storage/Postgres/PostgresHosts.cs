@@ -6,7 +6,8 @@ namespace ActorCluster.Storage;
 /// Chooses the host of a connection string that accepts writes, and keeps it until it fails. Thread-safe.
 /// </summary>
 /// <remarks>
-/// This class passes Npgsql one host at a time. Given several, Npgsql reconnects to an unresponsive host every 10 seconds, and marks a healthy host as down when one session is terminated.
+/// This class passes Npgsql one host at a time. Given several, Npgsql reconnects to an unresponsive host every 10
+/// seconds, and marks a healthy host as down when one session is terminated.
 /// </remarks>
 internal sealed class PostgresHosts
 {
@@ -64,7 +65,8 @@ internal sealed class PostgresHosts
 
     private async Task<ChosenHost> SearchAsync()
     {
-// The host in use comes first. If it accepts writes again while a standby was promoted too, the two are separate databases, and this node must stay with the one that it has been writing to.
+        // The host in use comes first. If it accepts writes again while a standby was promoted too, the two are
+        // separate databases, and this node must stay with the one that it has been writing to.
         var hosts = _hosts.OrderBy(host => host != _current?.Host).ToList();
         var precedence = Task.Delay(PrecedenceWindow);
         var firstProbes = hosts.ConvertAll(ProbeAsync);

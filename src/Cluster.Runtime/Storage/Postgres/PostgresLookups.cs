@@ -11,14 +11,18 @@ namespace ActorCluster.Storage;
 internal sealed class PostgresLookups
 {
     /// <summary>
-/// Forces a generic plan, which PostgreSQL reuses for all parameter values. Bitmap scans are disabled, because such a plan would collect all rows of a chat room, however large, to return a few. Both settings last only for the lookup.
+    /// Forces a generic plan, which PostgreSQL reuses for all parameter values. Bitmap scans are disabled, because such
+    /// a plan would collect all rows of a chat room, however large, to return a few. Both settings last only for the
+    /// lookup.
     /// </summary>
     private const string PlannerSettings =
         "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), "
         + "set_config('enable_bitmapscan', 'off', true)";
 
-/// <summary>The ids of the server processes that have discarded their plans since <see cref="_renewedAt"/>.</summary>
-    private readonly HashSet<int> _renewed = [];
+    /// <summary>
+    /// The ids of the server processes that have discarded their plans since <see cref="_renewedAt"/>.
+    /// </summary>
+    private readonly HashSet<int> _backendsWithFreshPlans = [];
     private long _renewedAt = Stopwatch.GetTimestamp();
 
     /// <summary>
@@ -46,15 +50,15 @@ internal sealed class PostgresLookups
 
     private bool ShouldDiscardPlans(int backend)
     {
-        lock (_renewed)
+        lock (_backendsWithFreshPlans)
         {
             if (Stopwatch.GetElapsedTime(_renewedAt) >= PlansKeptFor)
             {
-                _renewed.Clear();
+                _backendsWithFreshPlans.Clear();
                 _renewedAt = Stopwatch.GetTimestamp();
             }
 
-            return _renewed.Add(backend);
+            return _backendsWithFreshPlans.Add(backend);
         }
     }
 }

@@ -20,7 +20,8 @@ internal static class PostgresRequirements
     /// <exception cref="ClusterStartException">The session does not keep its backend.</exception>
     public static async Task ExpectOwnSessionAsync(StoreSession db, StoreAddress store)
     {
-// The second session's open transaction occupies a backend. A pooling proxy would give it the first session's backend, or move the first session to another one.
+        // The second session's open transaction occupies a backend. A pooling proxy would give it the first session's
+        // backend, or move the first session to another one.
         const string SelectBackendId = "SELECT pg_backend_pid()";
         var firstBackend = await db.ScalarAsync(SelectBackendId).ConfigureAwait(false);
         await using var other = await store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);

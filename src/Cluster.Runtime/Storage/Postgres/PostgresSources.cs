@@ -9,7 +9,8 @@ namespace ActorCluster.Storage;
 /// Thread-safe.
 /// </summary>
 /// <remarks>
-/// This class builds the data sources itself. If connections were created from a connection string, Npgsql would keep a data source in a static table for each password that was ever used.
+/// This class builds the data sources itself. If connections were created from a connection string, Npgsql would keep a
+/// data source in a static table for each password that was ever used.
 /// </remarks>
 /// <param name="connectionString">The connection string, with all hosts.</param>
 /// <param name="login">Provides the current user name and password.</param>

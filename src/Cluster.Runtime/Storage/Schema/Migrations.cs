@@ -75,7 +75,8 @@ internal static partial class Migrations
 
     private static async Task RunAsync(StoreSession db, StoreAddress store, string statement)
     {
-// Skip CREATE INDEX IF NOT EXISTS for an index that exists. PostgreSQL would lock the table, and require this role to own it, before it checks for the index.
+        // Skip CREATE INDEX IF NOT EXISTS for an index that exists. PostgreSQL would lock the table, and require this
+        // role to own it, before it checks for the index.
         if (
             NewIndex().Match(statement) is { Success: true } index
             && await ExistsAsync(db, store, index.Groups[1].Value).ConfigureAwait(false)

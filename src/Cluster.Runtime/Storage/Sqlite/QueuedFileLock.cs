@@ -9,7 +9,9 @@ namespace ActorCluster.Storage;
 /// An exclusive <c>flock</c>, for which the kernel queues the waiters. .NET itself can only try to take that lock, not
 /// wait for it.
 /// </summary>
-/// <remarks>Nodes of all releases lock the same file in this way, so they queue together during a rolling update.</remarks>
+/// <remarks>
+/// Nodes of all releases lock the same file in this way, so they queue together during a rolling update.
+/// </remarks>
 internal sealed class QueuedFileLock : IDisposable
 {
     // LOCK_EX, LOCK_UN and EINTR, which have the same values on Linux and macOS.
@@ -64,7 +66,7 @@ internal sealed class QueuedFileLock : IDisposable
             };
             if (!File.Exists(path))
                 File.Open(path, create).Dispose();
-// On Apple Silicon, release 0.2.1 and older created the file with arbitrary permissions, so repair them.
+            // On Apple Silicon, release 0.2.1 and older created the file with arbitrary permissions, so repair them.
             else if (!File.GetUnixFileMode(path).HasFlag(OwnerReadWrite))
                 File.SetUnixFileMode(path, DefaultMode);
         }

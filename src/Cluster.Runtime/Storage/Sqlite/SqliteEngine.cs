@@ -43,7 +43,7 @@ internal sealed class SqliteEngine : StoreEngine
         }
     }
 
-public override int ReadersMax(int? connectionsMax) => 2; // The driver blocks a thread for each running query.
+    public override int ReadersMax(int? connectionsMax) => 2; // The driver blocks a thread for each running query.
 
     public override Task<T> ReadAsync<T>(
         StoreAddress store,

@@ -1,7 +1,9 @@
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// Queues a time-critical write fairly among the writers of a SQLite file, by taking the <see cref="WriteTurnstile"/> with a timeout. SQLite itself has no queue: a waiting writer polls, and may never find the lock free while other writers follow each other closely. On PostgreSQL, this class does nothing.
+/// Queues a time-critical write fairly among the writers of a SQLite file, by taking the <see cref="WriteTurnstile"/>
+/// with a timeout. SQLite itself has no queue: a waiting writer polls, and may never find the lock free while other
+/// writers follow each other closely. On PostgreSQL, this class does nothing.
 /// </summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class WriteTurn(StoreAddress store) : IDisposable

@@ -32,7 +32,8 @@ internal sealed class AccountDirectory(
         // A name that starts with '@' belongs to a user of the authenticating proxy, who has no account.
         if (accounts.Contains(name) || (options.Proxy.Header.Length > 0 && name.StartsWith('@')))
             return name;
-        // A user without an account may have connected under exactly this name. Prefer that user to an account whose name only looks similar.
+        // A user without an account may have connected under exactly this name. Prefer that user to an account whose
+        // name only looks similar.
         if (await presence.OfAsync([name], cancel) is [{ IsOnline: true } or { LastSeen: not null }])
             return name;
         return accounts.FirstOrDefault() ?? await FindByDisplayNameAsync(name);

@@ -28,7 +28,8 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
     );
 
     /// <summary>
-    /// A dummy account with a random password. A sign-in to an account that does not exist is verified against this one, so that the response time does not reveal which accounts exist.
+    /// A dummy account with a random password. A sign-in to an account that does not exist is verified against this
+    /// one, so that the response time does not reveal which accounts exist.
     /// </summary>
     private readonly Account _dummyAccount = new("", s_hasher.HashPassword(null!, Guid.NewGuid().ToString()), false);
 

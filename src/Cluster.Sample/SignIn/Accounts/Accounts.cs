@@ -14,7 +14,9 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
 
     private volatile bool _isCodeUsed;
 
-    /// <summary>The result of <see cref="Add"/>. <c>Taken</c> means that an account has this name, or one that looks like it.</summary>
+    /// <summary>
+    /// The result of <see cref="Add"/>. <c>Taken</c> means that an account has this name, or one that looks like it.
+    /// </summary>
     public enum Outcome
     {
         Done,
@@ -63,7 +65,8 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Replaces a password's hash by a stronger one, and returns the account with the new hash. If the stored hash has changed since it was read, nothing is replaced and the account is returned unchanged.
+    /// Replaces a password's hash by a stronger one, and returns the account with the new hash. If the stored hash has
+    /// changed since it was read, nothing is replaced and the account is returned unchanged.
     /// </summary>
     public Account Rehash(Account account, string hash)
     {
@@ -127,7 +130,9 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
             var name = preferredName[..Math.Min(preferredName.Length, AccountName.CharactersMax - suffix.Length)];
             if (char.IsHighSurrogate(name[^1]))
                 name = name[..^1];
-            // The next iteration reads the name back even if the insert failed, because another node may have created the same account. EndAll keeps the sessions of a deleted account with this name and subject from becoming valid again.
+            // The next iteration reads the name back even if the insert failed, because another node may have created
+            // the same account. EndAll keeps the sessions of a deleted account with this name and subject from becoming
+            // valid again.
             if (Insert(db, new Account(name + suffix, null, false), subject))
                 SessionTable.EndAll(db, name + suffix, time.GetUtcNow());
         }

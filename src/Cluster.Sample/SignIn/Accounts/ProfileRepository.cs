@@ -83,7 +83,9 @@ internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Returns the account's name and at most one other account with a similar-looking name. These are the users whose profile may gain or lose the flag <c>IsAmbiguous</c> when this account is renamed or deleted. One other account is enough: if there are several, they look like each other, and stay ambiguous anyway.
+    /// Returns the account's name and at most one other account with a similar-looking name. These are the users whose
+    /// profile may gain or lose the flag <c>IsAmbiguous</c> when this account is renamed or deleted. One other account
+    /// is enough: if there are several, they look like each other, and stay ambiguous anyway.
     /// </summary>
     public List<string> FindWithLookalike(string name)
     {

@@ -6,7 +6,9 @@ namespace ActorCluster.Sample.SignIn;
 /// <summary>Validates and normalizes account names.</summary>
 internal static class AccountName
 {
-    /// <summary>The maximum length in UTF-16 code units. A name of this length never exceeds the cluster's limit for user ids.</summary>
+    /// <summary>
+    /// The maximum length in UTF-16 code units. A name of this length never exceeds the cluster's limit for user ids.
+    /// </summary>
     public const int CharactersMax = 64;
 
     /// <summary>
@@ -44,7 +46,8 @@ internal static class AccountName
     {
         if (string.IsNullOrWhiteSpace(text))
             return ("", "Give a name.");
-        // Reject a very long text before normalizing it. The limit is generous, because composing letters and marks shortens the text.
+        // Reject a very long text before normalizing it. The limit is generous, because composing letters and marks
+        // shortens the text.
         if (text.Length > 4 * CharactersMax)
             return ("", $"The name is too long; {CharactersMax} characters are allowed.");
         var name = UnicodeComposition.Compose(string.Concat(text.Select(Width.Normalize)));

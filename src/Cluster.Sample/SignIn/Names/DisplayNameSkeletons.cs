@@ -39,7 +39,8 @@ internal static class DisplayNameSkeletons
         );
 
     /// <summary>
-    /// Returns a subquery for the other accounts whose name or display name looks like the displayed name of one account. The outer query must select that account from <c>sample_account</c> under the alias <c>a</c>.
+    /// Returns a subquery for the other accounts whose name or display name looks like the displayed name of one
+    /// account. The outer query must select that account from <c>sample_account</c> under the alias <c>a</c>.
     /// </summary>
     public static string LookalikesSql(StoreAddress store)
     {

@@ -7,7 +7,8 @@ namespace ActorCluster.Sample.SignIn;
 
 /// <summary>
 /// Recomputes the derived forms of the stored display names after each start: the folded form for searches and the
-/// <see cref="Skeleton"/>. This is needed because a node of another release may have stored a display name. That release may compute the folded form differently, or may not update the table of skeletons, <c>sample_look</c>.
+/// <see cref="Skeleton"/>. This is needed because a node of another release may have stored a display name. That
+/// release may compute the folded form differently, or may not update the table of skeletons, <c>sample_look</c>.
 /// </summary>
 internal sealed class FoldedNames(NodeState node) : NodeFeature
 {

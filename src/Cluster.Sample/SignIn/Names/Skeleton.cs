@@ -10,7 +10,8 @@ namespace ActorCluster.Sample.SignIn;
 internal static class Skeleton
 {
     /// <summary>
-    /// Pairs of a lowercase letter or digit and the character that it can be mistaken for. It is enough if the uppercase forms look alike: Cyrillic В looks like Latin B, so в maps to b.
+    /// Pairs of a lowercase letter or digit and the character that it can be mistaken for. It is enough if the
+    /// uppercase forms look alike: Cyrillic В looks like Latin B, so в maps to b.
     /// </summary>
     private const string LookAlikes =
         "0o1lil"

@@ -43,7 +43,8 @@ internal static class OidcSignIn
                 options.ClaimActions.MapJsonKey(rule.Name, rule.Name);
             options.Events.OnRedirectToIdentityProvider = async context =>
             {
-                // Some providers send the admin claim only if the scope of the same name is requested. Request that scope only if the provider lists it, because providers may reject an unknown scope.
+                // Some providers send the admin claim only if the scope of the same name is requested. Request that
+                // scope only if the provider lists it, because providers may reject an unknown scope.
                 var provider = await context.Options.ConfigurationManager!.GetConfigurationAsync(
                     context.HttpContext.RequestAborted
                 );

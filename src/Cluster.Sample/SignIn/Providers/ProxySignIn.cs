@@ -100,7 +100,9 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     private IPAddress? GetClientAddress(HttpContext context)
     {
         var address = context.Connection.RemoteIpAddress;
-        // Each proxy appends its client's address to X-Forwarded-For. Walk the list from the right, and stop at the first address that is not a trusted proxy's. That is the client, which could have forged the entries further left.
+        // Each proxy appends its client's address to X-Forwarded-For. Walk the list from the right, and stop at the
+        // first address that is not a trusted proxy's. That is the client, which could have forged the entries further
+        // left.
         var forwardedFor = context
             .Request.Headers["X-Forwarded-For"]
             .ToString()

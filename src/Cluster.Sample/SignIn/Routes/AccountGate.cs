@@ -28,7 +28,9 @@ internal sealed class AccountGate(ILogger<AccountGate> log) : IDisposable
     );
 
     /// <summary>
-    /// Returns the rejection for a request that may be forged or was sent over plain HTTP, or null if the request is safe. The browser may add the cookie to a request from another site's page. But such a page can neither send the JSON content type without this server's consent, nor set this server's origin, so both are checked.
+    /// Returns the rejection for a request that may be forged or was sent over plain HTTP, or null if the request is
+    /// safe. The browser may add the cookie to a request from another site's page. But such a page can neither send the
+    /// JSON content type without this server's consent, nor set this server's origin, so both are checked.
     /// </summary>
     public static Rejection? RejectIfUnsafe(HttpRequest request)
     {

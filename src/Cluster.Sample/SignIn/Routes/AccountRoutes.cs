@@ -88,7 +88,8 @@ internal sealed class AccountRoutes(
                 return;
             }
 
-            // Close the session's connections on all nodes. A node that misses this notification closes them when SessionWatch next polls the database.
+            // Close the session's connections on all nodes. A node that misses this notification closes them when
+            // SessionWatch next polls the database.
             _ = clients.DisconnectSessionAsync(user.Identity!.Name!, session);
         }
 

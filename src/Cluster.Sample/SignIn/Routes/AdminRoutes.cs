@@ -65,7 +65,8 @@ internal sealed class AdminRoutes(
             )
                 return Rejection.NoAccount;
             var admin = context.User.Identity!.Name!;
-            // An admin without a session comes from the proxy or from ?user=, so an account of that name is not their own.
+            // An admin without a session comes from the proxy or from ?user=, so an account of that name is not their
+            // own.
             if (name == admin && SessionCheck.GetSessionId(context.User) is not null)
                 return new(
                     Status409Conflict,

@@ -18,14 +18,16 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     private static readonly object s_uncheckedKey = new();
 
     /// <summary>
-    /// The last known validity of each session. It is used while the database is unavailable, so that signed-in admins can still use the control centre during an outage.
+    /// The last known validity of each session. It is used while the database is unavailable, so that signed-in admins
+    /// can still use the control centre during an outage.
     /// </summary>
     private readonly ConcurrentDictionary<string, bool> _remembered = new(StringComparer.Ordinal);
 
     public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirstValue(Claim);
 
     /// <summary>
-    /// Responds with 503 if the request's cookie could not be validated because the database is unavailable. The pages would treat any other rejection as a sign-out. The health and status routes need no user, and are exempt.
+    /// Responds with 503 if the request's cookie could not be validated because the database is unavailable. The pages
+    /// would treat any other rejection as a sign-out. The health and status routes need no user, and are exempt.
     /// </summary>
     public static Task RejectUnchecked(HttpContext context, RequestDelegate next)
     {
@@ -46,16 +48,16 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         var name = user.Identity!.Name!;
         var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
         // The cookies of release 0.2.0 have no session id, so one is derived from the cookie's time and user.
-        var isOfEarlierRelease = GetSessionId(user) is null;
+        var isLegacyCookie = GetSessionId(user) is null;
         var id = GetSessionId(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
-        if (isOfEarlierRelease)
+        if (isLegacyCookie)
             ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
 
         bool isValid;
         try
         {
             var found = await sessions.ReadAsync([id]);
-            if (isOfEarlierRelease && found.Count == 0)
+            if (isLegacyCookie && found.Count == 0)
             {
                 sessions.AdoptLegacyCookie(id, name, issued);
                 found = await sessions.ReadAsync([id]);
@@ -78,7 +80,8 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     }
 
     /// <summary>
-    /// Ends the session of a cookie that a new sign-in replaces. The browser discards that cookie, so a later sign-out would not end its session.
+    /// Ends the session of a cookie that a new sign-in replaces. The browser discards that cookie, so a later sign-out
+    /// would not end its session.
     /// </summary>
     public async Task EndReplacedAsync(HttpContext context)
     {

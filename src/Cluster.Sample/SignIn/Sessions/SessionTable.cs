@@ -22,7 +22,8 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     [
         "CREATE TABLE IF NOT EXISTS sample_session"
             + "(id TEXT PRIMARY KEY, name TEXT NOT NULL, credential TEXT NOT NULL, expires BIGINT NOT NULL)",
-        // Cookies from release 0.2.0 contain no session id. Such a cookie is valid if it was issued after the account got its current credential, and this table records that time.
+        // Cookies from release 0.2.0 contain no session id. Such a cookie is valid if it was issued after the account
+        // got its current credential, and this table records that time.
         "CREATE TABLE IF NOT EXISTS sample_credential"
             + "(name TEXT PRIMARY KEY, credential TEXT NOT NULL, since BIGINT NOT NULL)",
         $"INSERT INTO sample_credential SELECT name, {Credential}, 0 FROM sample_account "
@@ -79,7 +80,8 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// Creates a session for a cookie from release 0.2.0, whose cookies have no session id. It does nothing if the cookie has had a session before, or if the account was reset after the cookie was issued.
+    /// Creates a session for a cookie from release 0.2.0, whose cookies have no session id. It does nothing if the
+    /// cookie has had a session before, or if the account was reset after the cookie was issued.
     /// </summary>
     /// <exception cref="IOException">The database is unavailable.</exception>
     public void AdoptLegacyCookie(string id, string name, DateTimeOffset issued)

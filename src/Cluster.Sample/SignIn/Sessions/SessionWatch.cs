@@ -16,7 +16,8 @@ internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IC
     private readonly ConcurrentDictionary<CancellationTokenSource, (string User, string Session)> _requests = new();
 
     /// <summary>
-    /// Middleware that tracks a request while it runs, so that a long one, such as a WebSocket or the control centre's event stream, can be closed when its session ends.
+    /// Middleware that tracks a request while it runs, so that a long one, such as a WebSocket or the control centre's
+    /// event stream, can be closed when its session ends.
     /// </summary>
     public async Task WatchAsync(HttpContext context, RequestDelegate next)
     {

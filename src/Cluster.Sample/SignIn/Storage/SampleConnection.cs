@@ -30,7 +30,9 @@ internal sealed class SampleConnection(StoreSession db, Action onClosed) : IDisp
         onClosed();
     }
 
-    /// <summary>Blocks until a database call has ended, and turns a database failure into an <see cref="IOException"/>.</summary>
+    /// <summary>
+    /// Blocks until a database call has ended, and turns a database failure into an <see cref="IOException"/>.
+    /// </summary>
     public static T Wait<T>(Task<T> call)
     {
         try

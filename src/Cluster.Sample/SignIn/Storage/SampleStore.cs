@@ -43,7 +43,8 @@ internal sealed class SampleStore(StoreAddress store)
     public StoreReader Reader { get; } = new(store, connectionsMax: 2);
 
     /// <summary>
-    /// Opens a dedicated connection. Only one can be open at a time, so the call blocks until the previous one is closed, for at most <see cref="OpenTimeout"/>.
+    /// Opens a dedicated connection. Only one can be open at a time, so the call blocks until the previous one is
+    /// closed, for at most <see cref="OpenTimeout"/>.
     /// </summary>
     /// <exception cref="IOException">The database is unavailable or busy.</exception>
     public SampleConnection Open()

@@ -144,7 +144,7 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
             await work(node);
             return true;
         }
-        catch (HostException)
+        catch (CallFailedException)
         {
             return false;
         }

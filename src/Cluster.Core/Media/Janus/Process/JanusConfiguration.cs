@@ -10,7 +10,8 @@ namespace ActorCluster.Media.Janus;
 /// </summary>
 internal static class JanusConfiguration
 {
-// Janus loads every module that it finds unless the module is disabled by name. So these lists have the unwanted modules of all Janus versions.
+    // Janus loads every module that it finds unless the module is disabled by name. So these lists have the unwanted
+    // modules of all Janus versions.
     private const string OtherPlugins =
         "libjanus_audiobridge.so,libjanus_duktape.so,libjanus_echotest.so,libjanus_lua.so,libjanus_nosip.so,"
         + "libjanus_recordplay.so,libjanus_sip.so,libjanus_streaming.so,libjanus_textroom.so,"
@@ -80,7 +81,11 @@ internal static class JanusConfiguration
             ),
         ];
 
-/// <summary>Returns the setting that selects the addresses which Janus offers to browsers. Without a public address, Janus uses all interfaces except virtual ones. If the public address is one of this machine's, Janus uses only that. Any other address is treated as that of a 1:1 NAT.</summary>
+    /// <summary>
+    /// Returns the setting that selects the addresses which Janus offers to browsers. Without a public address, Janus
+    /// uses all interfaces except virtual ones. If the public address is one of this machine's, Janus uses only that.
+    /// Any other address is treated as that of a 1:1 NAT.
+    /// </summary>
     private static string AddressSetting(string address, IReadOnlyCollection<IPAddress> localAddresses)
     {
         if (address.Length == 0)

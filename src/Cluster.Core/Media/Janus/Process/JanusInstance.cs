@@ -122,7 +122,7 @@ internal sealed class JanusInstance : IAsyncDisposable
                 if (_process is null || limit.IsCancellationRequested)
                     throw new MediaException(
                         MediaFailure.Unavailable,
-$"Cannot connect to Janus at {socket}: {cause.Message}",
+                        $"Cannot connect to Janus at {socket}: {cause.Message}",
                         cause
                     );
                 await Task.Delay(s_startPoll, cancel).ConfigureAwait(false);
@@ -136,7 +136,8 @@ $"Cannot connect to Janus at {socket}: {cause.Message}",
         if (_process is null)
             return "Janus closed the connection.";
 
-// Wait briefly for the process to exit, because its exit code and output explain more. If it keeps running, it is still unusable without its sockets.
+        // Wait briefly for the process to exit, because its exit code and output explain more. If it keeps running, it
+        // is still unusable without its sockets.
         var first = await Task.WhenAny(_process.Ended, Task.Delay(TimeSpan.FromMilliseconds(200)))
             .ConfigureAwait(false);
         return first == _process.Ended ? await _process.Ended.ConfigureAwait(false) : "Janus closed the connection.";

@@ -11,7 +11,10 @@ namespace ActorCluster.Media.Janus;
 /// </summary>
 internal sealed class JanusProcess : IAsyncDisposable
 {
-// This script starts a watchdog in the background, and then replaces itself with Janus. The watchdog reads a pipe from the node. When Janus exits, the node writes a line, and the watchdog just ends. If the pipe closes without a line, the node's process has exited, so the watchdog kills Janus. The watchdog's output is discarded. If it shared Janus's output pipes, they would stay open after Janus has exited.
+    // This script starts a watchdog in the background, and then replaces itself with Janus. The watchdog reads a pipe
+    // from the node. When Janus exits, the node writes a line, and the watchdog just ends. If the pipe closes without a
+    // line, the node's process has exited, so the watchdog kills Janus. The watchdog's output is discarded. If it
+    // shared Janus's output pipes, they would stay open after Janus has exited.
     private const string WatchdogScript =
         """exec 3<&0; (read -r _ <&3 || kill -KILL $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-""";
 
@@ -41,7 +44,10 @@ internal sealed class JanusProcess : IAsyncDisposable
     /// <summary>Completes with the reason when Janus has ended.</summary>
     public Task<string> Ended { get; }
 
-/// <summary>Returns the command that runs the script. On Linux, <c>setsid</c> gives Janus its own session, so that it does not receive a Ctrl-C that is meant for the node. Other systems lack that command.</summary>
+    /// <summary>
+    /// Returns the command that runs the script. On Linux, <c>setsid</c> gives Janus its own session, so that it does
+    /// not receive a Ctrl-C that is meant for the node. Other systems lack that command.
+    /// </summary>
     public static string[] Shell(OSPlatform system) => system == OSPlatform.Linux ? ["setsid", "sh"] : ["sh"];
 
     /// <exception cref="MediaException">Janus cannot be started on this machine.</exception>

@@ -8,8 +8,10 @@ internal sealed class JanusSupervisor : IAsyncDisposable
 {
     private static readonly TimeSpan s_healthCheckInterval = TimeSpan.FromMilliseconds(500);
 
-/// <summary>How often the rooms' Janus sessions are kept alive. Janus ends a session after 60 s of silence.</summary>
-private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(25);
+    /// <summary>
+    /// How often the rooms' Janus sessions are kept alive. Janus ends a session after 60 s of silence.
+    /// </summary>
+    private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(25);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Func<CancellationToken, Task<JanusInstance>> _start;
@@ -58,8 +60,9 @@ private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(25);
                 var startedAt = TimeProvider.System.GetTimestamp();
                 if (await RunOnceAsync().ConfigureAwait(false) is not { } reason)
                 {
-// Janus was stopped on purpose while it was idle, but a room may have been opened at the last moment.
-_rooms.MarkAllLost("Janus was restarted.");
+                    // Janus was stopped on purpose while it was idle, but a room may have been opened at the last
+                    // moment.
+                    _rooms.MarkAllLost("Janus was restarted.");
                     continue;
                 }
                 var delay = pause.After(TimeProvider.System.GetElapsedTime(startedAt));
@@ -80,7 +83,10 @@ _rooms.MarkAllLost("Janus was restarted.");
         }
     }
 
-/// <summary>Runs Janus once. Returns the reason why it ended, or null if it was stopped on purpose to free the ports of ended media relays.</summary>
+    /// <summary>
+    /// Runs Janus once. Returns the reason why it ended, or null if it was stopped on purpose to free the ports of
+    /// ended media relays.
+    /// </summary>
     private async Task<string?> RunOnceAsync()
     {
         try
@@ -133,9 +139,9 @@ _rooms.MarkAllLost("Janus was restarted.");
             else if (!janus.Ended.IsCompleted)
             {
                 if (Trouble is null)
-_log.NotResponding(Trouble = $"Janus did not reply within {_times.ReplyTimeout.TotalSeconds} s.");
+                    _log.NotResponding(Trouble = $"Janus did not reply within {_times.ReplyTimeout.TotalSeconds} s.");
                 if (TimeProvider.System.GetElapsedTime(repliedAt) > _times.SilenceMax)
-return $"Janus has not replied for {_times.SilenceMax.TotalSeconds} s.";
+                    return $"Janus has not replied for {_times.SilenceMax.TotalSeconds} s.";
             }
             if (TimeProvider.System.GetElapsedTime(keptAliveAt) > s_keepAliveInterval)
             {

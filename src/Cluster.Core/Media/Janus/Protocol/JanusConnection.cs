@@ -88,7 +88,7 @@ internal sealed class JanusConnection : IAsyncDisposable
         if (_pending.Count >= PendingMax)
             throw new MediaException(
                 MediaFailure.Unavailable,
-$"{PendingMax} requests to Janus are already pending. Ask again later."
+                $"{PendingMax} requests to Janus are already pending. Ask again later."
             );
         var transaction = Interlocked.Increment(ref _lastTransaction).ToString(CultureInfo.InvariantCulture);
         request.Json["transaction"] = transaction;
@@ -135,7 +135,8 @@ $"{PendingMax} requests to Janus are already pending. Ask again later."
         await Task.WhenAny(ReadAsync(), WriteAsync()).ConfigureAwait(false);
         _socket.Abort();
 
-// Close the queue first. Every request that is in it is then also in _pending, and fails below. A later request fails because it cannot be queued.
+        // Close the queue first. Every request that is in it is then also in _pending, and fails below. A later request
+        // fails because it cannot be queued.
         _outgoing.Writer.TryComplete();
         foreach (var pending in _pending.Values)
             pending.Fail("The connection to Janus has ended.");

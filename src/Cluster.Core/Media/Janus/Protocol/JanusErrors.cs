@@ -23,10 +23,10 @@ internal static class JanusErrors
         public JanusMessage OrThrow() =>
             reply.Error == 0
                 ? reply
-: throw new MediaException(
-KindOf(reply.Error),
-$"Janus rejected the request with error {reply.Error}: {reply.Reason}"
-);
+                : throw new MediaException(
+                    KindOf(reply.Error),
+                    $"Janus rejected the request with error {reply.Error}: {reply.Reason}"
+                );
 
         /// <summary>Returns the id of the session or handle that was created.</summary>
         /// <exception cref="MediaException">The reply has no id.</exception>

@@ -4,7 +4,8 @@ namespace ActorCluster.Media.Janus;
 
 /// <summary>Builds the requests to Janus's VideoRoom plugin for one room.</summary>
 /// <remarks>
-/// One secret protects all of Janus, because only the node ever calls it. A <i>feed</i> is Janus's name for a publisher's connection, and a <c>mid</c> is the id of a media section in an SDP offer or answer.
+/// One secret protects all of Janus, because only the node ever calls it. A <i>feed</i> is Janus's name for a
+/// publisher's connection, and a <c>mid</c> is the id of a media section in an SDP offer or answer.
 /// </remarks>
 internal sealed class VideoRoom(string room, string secret)
 {
@@ -23,7 +24,7 @@ internal sealed class VideoRoom(string room, string secret)
                 ["publishers"] = options.SendersMax,
                 ["bitrate"] = options.VideoKbitMax * 1_000,
                 ["audiolevel_event"] = true,
-["audio_active_packets"] = 25, // Speech is detected over 25 packets, which are half a second.
+                ["audio_active_packets"] = 25, // Speech is detected over 25 packets, which are half a second.
                 ["audio_level_average"] = 60,
             }
         );
@@ -107,7 +108,8 @@ internal sealed class VideoRoom(string room, string secret)
     /// <summary>Changes a subscription.</summary>
     /// <param name="added">The streams to add.</param>
     /// <param name="removedMids">
-/// The <c>mid</c>s of the subscriber's own sections to remove. Janus also accepts the publisher's feed here, but Janus 1.1 then removes entries from a list while it iterates over that list.
+    /// The <c>mid</c>s of the subscriber's own sections to remove. Janus also accepts the publisher's feed here, but
+    /// Janus 1.1 then removes entries from a list while it iterates over that list.
     /// </param>
     public static JsonObject Update(IReadOnlyCollection<FeedStream> added, IReadOnlyCollection<string> removedMids)
     {
@@ -119,7 +121,10 @@ internal sealed class VideoRoom(string room, string secret)
         return body;
     }
 
-/// <summary>Selects the simulcast layer of each section. Janus numbers the layers 0 to 2 from the lowest resolution, and forwards the next lower layer while the selected one does not arrive.</summary>
+    /// <summary>
+    /// Selects the simulcast layer of each section. Janus numbers the layers 0 to 2 from the lowest resolution, and
+    /// forwards the next lower layer while the selected one does not arrive.
+    /// </summary>
     public static JsonObject Resize(IEnumerable<(string Mid, bool IsSmall)> sections) =>
         Request(
             "configure",

@@ -15,7 +15,10 @@ internal sealed class IncomingRelays(JanusRoom room, JanusInstance janus, RelayP
     private ImmutableList<RemotePublisher> _publishers = [];
     private ImmutableList<Relay> _relays = [];
 
-/// <summary>The index that the next stream gets in the newest publisher. At <see cref="RemotePublisher.StreamsMax"/>, the next stream needs a new publisher.</summary>
+    /// <summary>
+    /// The index that the next stream gets in the newest publisher. At <see cref="RemotePublisher.StreamsMax"/>, the
+    /// next stream needs a new publisher.
+    /// </summary>
     private int _nextIndex = RemotePublisher.StreamsMax;
 
     public FeedStream? Find(MediaStream stream, long origin) =>
@@ -121,7 +124,10 @@ internal sealed class IncomingRelays(JanusRoom room, JanusInstance janus, RelayP
         _relays = _relays.AddRange(streams.Select(stream => new Relay(origin, stream.Source, publisher, stream.Index)));
     }
 
-/// <summary>Removes the publishers that have no relays and no subscribers, except the newest, which takes further streams. Removing one with a subscriber would make Janus send that subscriber an unrequested offer.</summary>
+    /// <summary>
+    /// Removes the publishers that have no relays and no subscribers, except the newest, which takes further streams.
+    /// Removing one with a subscriber would make Janus send that subscriber an unrequested offer.
+    /// </summary>
     private async Task RemoveUnusedPublishersAsync(RelayEndpoint endpoint, CancellationToken cancel)
     {
         foreach (var publisher in _publishers.SkipLast(1))

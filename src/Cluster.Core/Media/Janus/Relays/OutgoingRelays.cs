@@ -6,12 +6,12 @@ namespace ActorCluster.Media.Janus;
 /// <summary>The media relays that a room sends to other servers. Thread-safe.</summary>
 internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayPorts? ports)
 {
-    private const int SimulcastSizes = 3;
+    private const int SimulcastLayers = 3;
 
     private readonly SemaphoreSlim _gate = new(1, 1);
 
-/// <summary>The relays that each receiving server has requested, by its node incarnation.</summary>
-private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
+    /// <summary>The relays that each receiving server has requested, by its node incarnation.</summary>
+    private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
 
     /// <summary>The relays that Janus was last confirmed to forward; null if unknown.</summary>
     private HashSet<Forwarding>? _confirmed = [];
@@ -19,7 +19,10 @@ private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
     /// <summary>Distinguishes this room's source ids from those of an earlier room with the same name.</summary>
     private readonly long _generation = Random.Shared.NextInt64(1L << 40);
 
-/// <summary>Returns the streams that can be relayed, each with its id in Janus. After a sender reconnects, their streams are left out until the new connection delivers media.</summary>
+    /// <summary>
+    /// Returns the streams that can be relayed, each with its id in Janus. After a sender reconnects, their streams are
+    /// left out until the new connection delivers media.
+    /// </summary>
     public IEnumerable<(RelaySource Source, FeedStream At)> Sources()
     {
         foreach (var (stream, at) in room.Feeds.Streams)
@@ -69,7 +72,11 @@ private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
         }
     }
 
-/// <summary>Makes Janus's RTP forwarders match the wanted relays. It starts the missing forwarders first, and then stops the surplus ones. The order matters because a request for the higher simulcast layers always starts a forwarder of the lowest layer too, which may duplicate an existing one.</summary>
+    /// <summary>
+    /// Makes Janus's RTP forwarders match the wanted relays. It starts the missing forwarders first, and then stops the
+    /// surplus ones. The order matters because a request for the higher simulcast layers always starts a forwarder of
+    /// the lowest layer too, which may duplicate an existing one.
+    /// </summary>
     private async Task ReconcileAsync(CancellationToken cancel)
     {
         var wanted = Sources()
@@ -81,7 +88,7 @@ private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
                     new Forwarding(
                         sent.At,
                         target,
-                        sent.Source.Format.IsSimulcast && !target.IsSmall ? SimulcastSizes : 1
+                        sent.Source.Format.IsSimulcast && !target.IsSmall ? SimulcastLayers : 1
                     )
             )
             .ToHashSet();

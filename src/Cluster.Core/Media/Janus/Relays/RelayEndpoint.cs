@@ -5,13 +5,21 @@ using System.Net.Sockets;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>This node's own UDP socket, bound to the first port of <see cref="MediaOptions.RelayPorts"/>. Thread-safe.</summary>
+/// <summary>
+/// This node's own UDP socket, bound to the first port of <see cref="MediaOptions.RelayPorts"/>. Thread-safe.
+/// </summary>
 /// <remarks>
-/// The socket has two uses. First, Janus does not report whether a relay's packets arrive, so nodes probe the network path between them through it. Second, it receives Janus's requests for key frames. Janus sends those to one address for each <see cref="RemotePublisher"/>, although the publisher's streams may come from several servers, so the node passes each request on to the right server.
+/// The socket has two uses. First, Janus does not report whether a relay's packets arrive, so nodes probe the network
+/// path between them through it. Second, it receives Janus's requests for key frames. Janus sends those to one address
+/// for each <see cref="RemotePublisher"/>, although the publisher's streams may come from several servers, so the node
+/// passes each request on to the right server.
 /// </remarks>
 internal sealed class RelayEndpoint : IDisposable
 {
-/// <summary>A path is down once this many rounds of probes are lost, over at least <see cref="s_silenceMax"/>. Time alone is not enough, because a pause of this process would then look like a loss.</summary>
+    /// <summary>
+    /// A path is down once this many rounds of probes are lost, over at least <see cref="s_silenceMax"/>. Time alone is
+    /// not enough, because a pause of this process would then look like a loss.
+    /// </summary>
     private const int LostRoundsMax = 3;
     private const int ProbesPerRound = 3;
     private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5);
@@ -58,7 +66,10 @@ internal sealed class RelayEndpoint : IDisposable
         }
     }
 
-/// <summary>Probes the path to another node, and returns whether it is up. It does not wait for the echo, so call it repeatedly. It returns false once the probes of earlier calls have had no echo for some seconds.</summary>
+    /// <summary>
+    /// Probes the path to another node, and returns whether it is up. It does not wait for the echo, so call it
+    /// repeatedly. It returns false once the probes of earlier calls have had no echo for some seconds.
+    /// </summary>
     public bool Probe(IPEndPoint other)
     {
         var now = _time.GetElapsedTime(0);
@@ -67,13 +78,13 @@ internal sealed class RelayEndpoint : IDisposable
             foreach (var (old, _) in _paths.Where(path => now - path.Value.ProbedAt > s_forgottenAfter).ToList())
                 _paths.Remove(old);
             var path = _paths.GetValueOrDefault(other);
-            var reaches = path.LostRounds < LostRoundsMax || now - path.SilentSince < s_silenceMax;
+            var isReachable = path.LostRounds < LostRoundsMax || now - path.SilentSince < s_silenceMax;
             if (_paths.ContainsKey(other) && now - path.ProbedAt < s_roundEvery)
-                return reaches;
+                return isReachable;
             _paths[other] = new Path(now, path.LostRounds == 0 ? now : path.SilentSince, path.LostRounds + 1);
             for (var i = 0; i < ProbesPerRound; i++)
                 Send(s_probe, other);
-            return reaches;
+            return isReachable;
         }
     }
 

@@ -5,7 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>
-/// Allocates the UDP ports of <see cref="MediaOptions.RelayPorts"/>. The first port is for the node's <see cref="RelayEndpoint"/>, and each <see cref="RemotePublisher"/> gets a pair of the others. Thread-safe.
+/// Allocates the UDP ports of <see cref="MediaOptions.RelayPorts"/>. The first port is for the node's
+/// <see cref="RelayEndpoint"/>, and each <see cref="RemotePublisher"/> gets a pair of the others. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Janus before 1.3.2 keeps a remote publisher's ports open until it exits, so a port counts as free only if it can be
@@ -84,7 +85,10 @@ internal sealed class RelayPorts : IDisposable
         throw new MediaException(MediaFailure.Full, "No port of Cluster:Media:RelayPorts is free; widen the range.");
     }
 
-/// <summary>Forgets all allocations. Call it after Janus has exited, when any port that is still open must belong to another program.</summary>
+    /// <summary>
+    /// Forgets all allocations. Call it after Janus has exited, when any port that is still open must belong to another
+    /// program.
+    /// </summary>
     public void Forget()
     {
         lock (_lock)

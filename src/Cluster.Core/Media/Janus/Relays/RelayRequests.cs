@@ -4,7 +4,8 @@ namespace ActorCluster.Media.Janus;
 
 /// <summary>Builds the requests to Janus's VideoRoom plugin that set up media relays.</summary>
 /// <remarks>
-/// The sending server uses RTP forwarders instead of Janus's <c>publish_remotely</c>, which would send all streams and simulcast layers of a sender even if only their audio is wanted.
+/// The sending server uses RTP forwarders instead of Janus's <c>publish_remotely</c>, which would send all streams and
+/// simulcast layers of a sender even if only their audio is wanted.
 /// </remarks>
 internal static class RelayRequests
 {

@@ -14,10 +14,16 @@ namespace ActorCluster.Media.Janus;
 /// <param name="Port">The RTP port. The next port is for RTCP.</param>
 internal sealed record RemotePublisher(int Port)
 {
-/// <summary>The maximum number of streams of one publisher. A limit is needed because Janus cannot remove a stream, and sends the whole list to every sender in the room when one is added.</summary>
+    /// <summary>
+    /// The maximum number of streams of one publisher. A limit is needed because Janus cannot remove a stream, and
+    /// sends the whole list to every sender in the room when one is added.
+    /// </summary>
     public const int StreamsMax = 200;
 
-/// <summary>The start of a remote publisher's feed name. A participant's <see cref="FeedName"/> can begin with it too, but then has a second <c>#</c>.</summary>
+    /// <summary>
+    /// The start of a remote publisher's feed name. A participant's <see cref="FeedName"/> can begin with it too, but
+    /// then has a second <c>#</c>.
+    /// </summary>
     private const string Prefix = "#relay";
     private const uint FirstSsrc = 1_000;
     private const uint SsrcStep = 10;

@@ -27,7 +27,7 @@ internal abstract class JanusPeer(JanusRoom room, string user, MediaWay way, Can
                 if (Handle is not { } handle)
                     throw new MediaException(
                         MediaFailure.NotThere,
-$"{User} has no connection for {Way}. Publish or subscribe first."
+                        $"{User} has no connection for {Way}. Publish or subscribe first."
                     );
                 var accepted = found.Take(CandidateFilter.Max).Select(Candidates.Accept).OfType<string>().ToList();
                 if (accepted.Count > 0)

@@ -5,21 +5,31 @@ using System.Text.Json;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>The peer connection over which a participant receives.</summary>
-/// <remarks>Each stream has a <i>section</i>: an SDP media section, identified by its <c>mid</c>. A camera with simulcast is sent in several resolutions, called layers. <i>Small</i> means the lowest layer, and to <i>resize</i> is to switch layers.</remarks>
+/// <remarks>
+/// Each stream has a <i>section</i>: an SDP media section, identified by its <c>mid</c>. A camera with simulcast is
+/// sent in several resolutions, called layers. <i>Small</i> means the lowest layer, and to <i>resize</i> is to switch
+/// layers.
+/// </remarks>
 internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter candidates)
     : JanusPeer(room, user, MediaWay.Receiving, candidates)
 {
-/// <summary>The delays, in milliseconds, before a layer switch is repeated. A switch needs a key frame from the sender. Janus asks for one only once, and Chromium ignores a request within 300 ms of the previous one.</summary>
+    /// <summary>
+    /// The delays, in milliseconds, before a layer switch is repeated. A switch needs a key frame from the sender.
+    /// Janus asks for one only once, and Chromium ignores a request within 300 ms of the previous one.
+    /// </summary>
     private static readonly int[] s_resizeRetryDelaysMs = [500, 1_000, 2_000];
 
-/// <summary>For each <c>mid</c>, whether Janus has reported that it forwards the lowest layer.</summary>
+    /// <summary>For each <c>mid</c>, whether Janus has reported that it forwards the lowest layer.</summary>
     private readonly ConcurrentDictionary<string, bool> _forwardsSmall = new(StringComparer.Ordinal);
 
     private bool _awaitsAnswer;
     private long _resizeVersion;
 
-/// <summary>For each simulcast section, whether the lowest layer was requested. Janus reuses sections that have ended, and a reused section keeps its old layer. So a layer is always requested for a section that is not listed here.</summary>
-    private ImmutableDictionary<ReceivedSection, bool> _isSmall = [];
+    /// <summary>
+    /// For each simulcast section, whether the lowest layer was requested. Janus reuses sections that have ended, and a
+    /// reused section keeps its old layer. So a layer is always requested for a section that is not listed here.
+    /// </summary>
+    private ImmutableDictionary<ReceivedSection, bool> _isSmallRequested = [];
 
     /// <summary>The sections that the participant receives while the connection exists.</summary>
     public ImmutableArray<ReceivedSection> Sections { get; private set; } = [];
@@ -43,8 +53,8 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
         return offer;
     }
 
-/// <summary>Requests the lowest layer for these senders' cameras, and the highest for all others.</summary>
-/// <returns>The number of sections for which the lowest layer is now requested.</returns>
+    /// <summary>Requests the lowest layer for these senders' cameras, and the highest for all others.</summary>
+    /// <returns>The number of sections for which the lowest layer is now requested.</returns>
     public async Task<int> ChooseSmallAsync(IReadOnlyCollection<string> senders, CancellationToken cancel)
     {
         await RunExclusiveAsync(
@@ -53,18 +63,21 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
                     var wanted = Sections
                         .Where(IsSimulcast)
                         .ToImmutableDictionary(section => section, section => senders.Contains(section.Stream.Person));
-                    var changed = wanted.Except(_isSmall).Select(section => (section.Key.Mid, section.Value)).ToList();
+                    var changed = wanted
+                        .Except(_isSmallRequested)
+                        .Select(section => (section.Key.Mid, section.Value))
+                        .ToList();
                     if (Handle is { } handle && changed.Count > 0)
                     {
                         await handle.AskAsync(VideoRoom.Resize(changed), cancel).ConfigureAwait(false);
                         _ = RetryResizeAsync(handle, ++_resizeVersion);
                     }
-                    _isSmall = wanted;
+                    _isSmallRequested = wanted;
                 },
                 cancel
             )
             .ConfigureAwait(false);
-        return _isSmall.Count(section => section.Value);
+        return _isSmallRequested.Count(section => section.Value);
     }
 
     /// <summary>Handles a plugin event about this connection.</summary>
@@ -83,7 +96,7 @@ internal sealed class JanusReceiver(JanusRoom room, string user, CandidateFilter
                 if (Handle is not { } handle || !_awaitsAnswer)
                     throw new MediaException(
                         MediaFailure.NotThere,
-$"{User} has no pending offer to answer. Subscribe again to get a new offer."
+                        $"{User} has no pending offer to answer. Subscribe again to get a new offer."
                     );
                 await handle.AskAsync(VideoRoom.Start(), "answer", sdp.Text, cancel).ConfigureAwait(false);
                 _awaitsAnswer = false;
@@ -130,14 +143,17 @@ $"{User} has no pending offer to answer. Subscribe again to get a new offer."
             Sections = ReceivedSection.ReadAll(reply.Data);
         if (isNew)
         {
-            _isSmall = [];
+            _isSmallRequested = [];
             _forwardsSmall.Clear();
         }
         _awaitsAnswer = sdp is not null;
         return CreateOffer(sdp, isNew);
     }
 
-/// <summary>Repeats a layer switch that Janus has not carried out. A few retries are enough. If the sender is not sending that layer yet, no retry is needed, because a new layer starts with a key frame.</summary>
+    /// <summary>
+    /// Repeats a layer switch that Janus has not carried out. A few retries are enough. If the sender is not sending
+    /// that layer yet, no retry is needed, because a new layer starts with a key frame.
+    /// </summary>
     private async Task RetryResizeAsync(JanusHandle handle, long version)
     {
         try
@@ -149,7 +165,7 @@ $"{User} has no pending offer to answer. Subscribe again to get a new offer."
                 await RunExclusiveAsync(
                         () =>
                         {
-                            var wrong = _isSmall
+                            var wrong = _isSmallRequested
                                 .Select(section => (section.Key.Mid, IsSmall: section.Value))
                                 .Where(section =>
                                     _forwardsSmall.TryGetValue(section.Mid, out var isSmall)
@@ -172,7 +188,10 @@ $"{User} has no pending offer to answer. Subscribe again to get a new offer."
         }
     }
 
-/// <summary>Finds a stream in Janus; null if it is not available. After a sender reconnects, their streams are unavailable until the new connection delivers media, because the old connection is dead.</summary>
+    /// <summary>
+    /// Finds a stream in Janus; null if it is not available. After a sender reconnects, their streams are unavailable
+    /// until the new connection delivers media, because the old connection is dead.
+    /// </summary>
     private FeedStream? SourceOf(MediaStream stream, long origin)
     {
         if (origin != 0)

@@ -7,7 +7,8 @@ namespace ActorCluster.Media.Janus;
 /// </summary>
 internal sealed class JanusRoom
 {
-// The node joins the room under this feed name, without sending, to observe who sends. It cannot clash with a participant's feed name, which has a user name before the "#".
+    // The node joins the room under this feed name, without sending, to observe who sends. It cannot clash with a
+    // participant's feed name, which has a user name before the "#".
     private const string ObserverFeed = "#0";
 
     private readonly string _name;
@@ -93,8 +94,8 @@ internal sealed class JanusRoom
         }
         catch when (_state == State.New)
         {
-// Anything that was already created in Janus is removed when the room is next opened.
-_state = State.Over;
+            // Anything that was already created in Janus is removed when the room is next opened.
+            _state = State.Over;
             _janus.Forget(_session);
             throw;
         }
@@ -164,11 +165,13 @@ _state = State.Over;
 
     public async Task MuteAsync(MediaStream stream, bool isMuted, CancellationToken cancel)
     {
-// A relayed stream is muted by the server that sends it. Mute it in this Janus too, so that Janus closes the gap in the RTP sequence numbers when the stream resumes.
+        // A relayed stream is muted by the server that sends it. Mute it in this Janus too, so that Janus closes the
+        // gap in the RTP sequence numbers when the stream resumes.
         foreach (var (feed, relayed) in Incoming.AllOf(stream))
             await _janus.AdministerAsync(Plugin.Mute(feed, relayed, isMuted), cancel).ConfigureAwait(false);
 
-// Look the stream up at its sender, not in Feeds. Janus reports a stream only once media flow, so a muted user would be audible until that report has arrived.
+        // Look the stream up at its sender, not in Feeds. Janus reports a stream only once media flow, so a muted user
+        // would be audible until that report has arrived.
         if (Participants.Find(stream.Person)?.Sender is not { } sender || sender.MidOf(stream.Kind) is not { } mid)
             throw new MediaException(
                 MediaFailure.NotThere,

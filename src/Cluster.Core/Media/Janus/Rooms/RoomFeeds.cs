@@ -4,14 +4,20 @@ using System.Text.Json;
 namespace ActorCluster.Media.Janus;
 
 /// <summary>An immutable view of the streams that are sent in a room, built from Janus's events.</summary>
-/// <param name="Feeds">For each sending connection (feed), the id (<c>mid</c>) of the SDP media section for each kind of media that it sends.</param>
+/// <param name="Feeds">
+/// For each sending connection (feed), the id (<c>mid</c>) of the SDP media section for each kind of media that it
+/// sends.
+/// </param>
 internal sealed record RoomFeeds(ImmutableDictionary<string, ImmutableDictionary<MediaKind, string>> Feeds)
 {
     public static readonly RoomFeeds Empty = new(
         ImmutableDictionary.Create<string, ImmutableDictionary<MediaKind, string>>(StringComparer.Ordinal)
     );
 
-/// <summary>Each participant's streams, with their ids in Janus. A user who has reconnected may briefly have two feeds, of which only the newer counts.</summary>
+    /// <summary>
+    /// Each participant's streams, with their ids in Janus. A user who has reconnected may briefly have two feeds, of
+    /// which only the newer counts.
+    /// </summary>
     public ImmutableSortedDictionary<MediaStream, FeedStream> Streams { get; } = NewestStreams(Feeds);
 
     /// <summary>

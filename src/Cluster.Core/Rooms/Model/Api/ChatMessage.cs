@@ -12,7 +12,9 @@ public sealed record ChatMessage(string Text)
     /// <summary>The sequence number of the message that it replies to; 0 for none.</summary>
     public long ReplyTo { get; init; }
 
-    /// <summary>The application's name for the meaning of <see cref="Data"/>, at most 64 UTF-16 code units; empty for none.</summary>
+    /// <summary>
+    /// The application's name for the meaning of <see cref="Data"/>, at most 64 UTF-16 code units; empty for none.
+    /// </summary>
     public string Type { get; init; } = "";
 
     /// <summary>Your JSON value: at most 8,192 bytes without white space, nested at most 16 levels deep.</summary>

@@ -18,7 +18,10 @@ public sealed record OwnRoom(string Room, long Since, RoomRole Role)
     /// <summary>The sequence number up to which the user has read.</summary>
     public long Read { get; init; }
 
-    /// <summary>The number of messages after the user's read position. Their own and deleted messages are left out, except in the older part of a very long backlog.</summary>
+    /// <summary>
+    /// The number of messages after the user's read position. Their own and deleted messages are left out, except in
+    /// the older part of a very long backlog.
+    /// </summary>
     public long Unread { get; init; }
 
     /// <summary>How many of the unread messages mention the user by <c>@id</c> or <c>@display name</c>.</summary>

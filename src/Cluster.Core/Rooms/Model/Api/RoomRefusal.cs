@@ -14,10 +14,16 @@ public enum RoomRefusal
     /// <summary>The room already exists.</summary>
     RoomExists,
 
-    /// <summary>The text is longer than <see cref="ChatRoom.TextCharactersMax"/> UTF-16 code units, or a title, a topic or a streamed message exceeds its own limit.</summary>
+    /// <summary>
+    /// The text is longer than <see cref="ChatRoom.TextCharactersMax"/> UTF-16 code units, or a title, a topic or a
+    /// streamed message exceeds its own limit.
+    /// </summary>
     TextTooLong,
 
-    /// <summary>The room has <see cref="ChatRoom.MembersMax"/> members or as many invitations or bans as it can hold, or the conference has as many participants as its plan allows.</summary>
+    /// <summary>
+    /// The room has <see cref="ChatRoom.MembersMax"/> members or as many invitations or bans as it can hold, or the
+    /// conference has as many participants as its plan allows.
+    /// </summary>
     RoomFull,
 
     /// <summary>The user is waiting until a host admits them or the conference opens; join again to check.</summary>
@@ -35,7 +41,10 @@ public enum RoomRefusal
     /// <summary>Only a host of the conference, or only the affected user, may do this.</summary>
     NotHost,
 
-    /// <summary>The user whom the command names is not in the room, and is not waiting to be admitted. When a ban is lifted, it means that the user is not banned.</summary>
+    /// <summary>
+    /// The user whom the command names is not in the room, and is not waiting to be admitted. When a ban is lifted, it
+    /// means that the user is not banned.
+    /// </summary>
     NobodyThere,
 
     /// <summary>A conference must keep at least one host.</summary>
@@ -88,7 +97,10 @@ public enum RoomRefusal
     /// <summary>A streamed message cannot be edited before it has ended.</summary>
     StillOpen,
 
-    /// <summary>The room lacks an earlier piece of the streamed message, or the command that ends the message does not name the last piece that the room has.</summary>
+    /// <summary>
+    /// The room lacks an earlier piece of the streamed message, or the command that ends the message does not name the
+    /// last piece that the room has.
+    /// </summary>
     WrongPiece,
 
     /// <summary>The room has 256 messages that are still being streamed, or 200 such messages of this user.</summary>

@@ -16,7 +16,10 @@ internal static class ChatNames
     /// </summary>
     public const int EmojiMax = 16;
 
-    /// <summary>The maximum length of a name in UTF-8 bytes. The size of a database index entry is limited, and one entry may hold two names.</summary>
+    /// <summary>
+    /// The maximum length of a name in UTF-8 bytes. The size of a database index entry is limited, and one entry may
+    /// hold two names.
+    /// </summary>
     private const int BytesMax = 256;
 
     /// <summary>
@@ -57,7 +60,10 @@ internal static class ChatNames
     public static string? TryNormalize(string name) =>
         FindError(name, "") is null && NameForm.Normalize(name) is { Length: > 0 } form ? form : null;
 
-    /// <summary>Converts a room name of the classic engine (the implementation before Akka.NET), which accepted any name. If several names have the same normal form, all but the first get their <paramref name="number"/> as a suffix.</summary>
+    /// <summary>
+    /// Converts a room name of the classic engine (the implementation before Akka.NET), which accepted any name. If
+    /// several names have the same normal form, all but the first get their <paramref name="number"/> as a suffix.
+    /// </summary>
     public static string FromClassicName(string room, int number)
     {
         if (NameForm.Normalize(room) is not { Length: > 0 } form)

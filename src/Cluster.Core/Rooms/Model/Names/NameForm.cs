@@ -9,7 +9,8 @@ namespace ActorCluster.Rooms;
 /// and no invisible characters.
 /// </summary>
 /// <remarks>
-/// It uses the NFC implementation of ENSNormalize. .NET's own normalization changes nothing in a program with invariant globalization, so the same name could otherwise get different forms on different nodes.
+/// It uses the NFC implementation of ENSNormalize. .NET's own normalization changes nothing in a program with invariant
+/// globalization, so the same name could otherwise get different forms on different nodes.
 /// </remarks>
 internal static class NameForm
 {

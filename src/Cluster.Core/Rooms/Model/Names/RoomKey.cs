@@ -41,12 +41,12 @@ internal static class RoomKey
 
     /// <summary>
     /// Returns a room's name for error messages, such as "room lobby" or "conference standup". With
-    /// <paramref name="asBeginning"/> it is capitalized.
+    /// <paramref name="capitalize"/> it is capitalized.
     /// </summary>
-    public static string Describe(string key, bool asBeginning = false)
+    public static string Describe(string key, bool capitalize = false)
     {
         var traits = RoomTraits.Of(key);
         var words = traits.HasPublicName ? $"{traits.Noun} {NameOf(key)}" : $"this {traits.Noun}";
-        return asBeginning ? char.ToUpperInvariant(words[0]) + words[1..] : words;
+        return capitalize ? char.ToUpperInvariant(words[0]) + words[1..] : words;
     }
 }

@@ -9,7 +9,10 @@ namespace ActorCluster.ChatRooms;
 public static class RoomName
 {
     /// <summary>Returns the name of a room for invited users.</summary>
-    /// <param name="id">The room's id, of 1 to 64 user-perceived characters. Use a random id, because anyone who guesses it could try to join.</param>
+    /// <param name="id">
+    /// The room's id, of 1 to 64 user-perceived characters. Use a random id, because anyone who guesses it could try to
+    /// join.
+    /// </param>
     /// <exception cref="ArgumentException">The value is invalid.</exception>
     public static string Private(string id) =>
         RoomKey.Private(
@@ -33,7 +36,10 @@ public static class RoomName
         return RoomKey.KindOf(room);
     }
 
-    /// <summary>Returns the ids of both users of a direct conversation, or one id for a conversation with oneself. For other rooms the list is empty.</summary>
+    /// <summary>
+    /// Returns the ids of both users of a direct conversation, or one id for a conversation with oneself. For other
+    /// rooms the list is empty.
+    /// </summary>
     public static IReadOnlyList<string> UsersOf(string room) =>
         KindOf(room) == RoomKind.Direct ? RoomKey.UsersOf(room) : [];
 

@@ -33,7 +33,10 @@ internal sealed record RoomTraits(RoomKind Kind, string KeyPrefix, string IdPref
     /// </summary>
     public bool HasAttendance { get; private init; }
 
-    /// <summary>Whether the kind lacks the richer chat features: the room itself has no custom data, and its messages have no files or mentions, cannot be streamed, and can be deleted but not otherwise changed.</summary>
+    /// <summary>
+    /// Whether the kind lacks the richer chat features: the room itself has no custom data, and its messages have no
+    /// files or mentions, cannot be streamed, and can be deleted but not otherwise changed.
+    /// </summary>
     public bool HasPlainMessages { get; private init; }
 
     public static RoomTraits Of(RoomKind kind) => s_all[(int)kind];

@@ -3,7 +3,8 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Wraps the application's own split-brain resolver. If that resolver throws or returns an invalid wait, this class falls back to <see cref="KeepMajority"/> with an additional delay.
+/// Wraps the application's own split-brain resolver. If that resolver throws or returns an invalid wait, this class
+/// falls back to <see cref="KeepMajority"/> with an additional delay.
 /// </summary>
 internal sealed class ApplicationResolver(ISplitBrainResolver inner) : ISplitBrainResolver
 {

@@ -1,7 +1,8 @@
 namespace ActorCluster.Downing;
 
 /// <summary>
-/// Selects which side of a network partition should survive. A side <i>acts</i> by downing the members that it cannot reach. The database lets only the first side act, so a wrong choice costs time but never data.
+/// Selects which side of a network partition should survive. A side <i>acts</i> by downing the members that it cannot
+/// reach. The database lets only the first side act, so a wrong choice costs time but never data.
 /// </summary>
 /// <remarks>
 /// It must be a pure function that returns at once. It is consulted only about competing sides: a node that has
@@ -19,7 +20,8 @@ public interface ISplitBrainResolver
     /// <c>Cluster:Downing:StableAfter</c>.
     /// </summary>
     /// <returns>
-/// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null means that this side never acts, and that its nodes stop.
+    /// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null
+    /// means that this side never acts, and that its nodes stop.
     /// </returns>
     TimeSpan? Wait(Side side);
 }

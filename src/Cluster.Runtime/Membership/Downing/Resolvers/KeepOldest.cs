@@ -9,7 +9,10 @@ namespace ActorCluster.Membership;
 /// <param name="downIfAlone">
 /// Whether the oldest member loses if it alone is partitioned from two or more others.
 /// </param>
-/// <param name="isStrict">Whether the losing sides always stop. Otherwise they wait longer, and one of them survives if no other side has downed it by then.</param>
+/// <param name="isStrict">
+/// Whether the losing sides always stop. Otherwise they wait longer, and one of them survives if no other side has
+/// downed it by then.
+/// </param>
 internal sealed class KeepOldest(bool downIfAlone, bool isStrict) : ISplitBrainResolver
 {
     public string Name => "keep-oldest";

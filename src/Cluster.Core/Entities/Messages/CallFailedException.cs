@@ -7,7 +7,7 @@ namespace ActorCluster.Entities;
 /// <summary>
 /// The reason why a call has no result. The numbers are sent between nodes, and the names appear in traces and metrics.
 /// </summary>
-internal enum HostFailure
+internal enum CallFailure
 {
     /// <summary>Too many calls are pending. The call had no effect; retry it later.</summary>
     Busy,
@@ -38,17 +38,20 @@ internal enum HostFailure
     /// <summary>A different command had the same id. The call had no effect.</summary>
     IdUsed,
 
-    /// <summary>The .NET host has not started the node yet. The call had no effect. Only the application's own code can make a call that early.</summary>
+    /// <summary>
+    /// The .NET host has not started the node yet. The call had no effect. Only the application's own code can make a
+    /// call that early.
+    /// </summary>
     NotStarted,
 }
 
 /// <summary>
 /// A call to an entity, the database or a file store ended without a result. <see cref="Kind"/> gives the reason.
 /// </summary>
-internal sealed class HostException(HostFailure kind, string message, Exception? cause = null)
+internal sealed class CallFailedException(CallFailure kind, string message, Exception? cause = null)
     : Exception(message, cause)
 {
-    public HostFailure Kind { get; } = kind;
+    public CallFailure Kind { get; } = kind;
 
     /// <summary>
     /// The name of the file store that has failed; null for any other failure, including one of the database.
@@ -56,22 +59,29 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
     public string? FileStore { get; private init; }
 
     /// <summary>Whether a file store has failed for one object only, and works otherwise.</summary>
-    public bool IsOfOneObject { get; private init; }
+    public bool AffectsOneObjectOnly { get; private init; }
 
-    /// <summary>The message for clients. For a failed file store, it omits the paths, object keys and CLI commands that are meant for the operator.</summary>
+    /// <summary>
+    /// The message for clients. For a failed file store, it omits the paths, object keys and CLI commands that are
+    /// meant for the operator.
+    /// </summary>
     public string ForClients =>
         FileStore is null
             ? Message
             : $"The file store '{FileStore}' is unavailable. The server's diagnostics have the cause.";
 
-    public static HostException OfFileStore(string store, string message, bool isOfOneObject = false) =>
-        new(HostFailure.StoreUnavailable, message) { FileStore = store, IsOfOneObject = isOfOneObject };
+    public static CallFailedException OfFileStore(string store, string message, bool affectsOneObjectOnly = false) =>
+        new(CallFailure.StoreUnavailable, message) { FileStore = store, AffectsOneObjectOnly = affectsOneObjectOnly };
 
     /// <summary>Wraps an error of the database. The result is not retryable if the error is permanent.</summary>
-    public static HostException OfStore(Exception cause) =>
+    public static CallFailedException OfStore(Exception cause) =>
         StoreErrors.DescribePermanent(cause) is { } reason
-            ? new HostException(HostFailure.Faulted, reason, cause)
-            : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}", cause);
+            ? new CallFailedException(CallFailure.Faulted, reason, cause)
+            : new CallFailedException(
+                CallFailure.StoreUnavailable,
+                $"The database is unavailable: {cause.Message}",
+                cause
+            );
 
     /// <summary>Runs work on the database, and throws its failures as this exception.</summary>
     public static async Task<T> OfStoreAsync<T>(Func<Task<T>> work)
@@ -101,26 +111,26 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
             await call.ConfigureAwait(false);
             return null;
         }
-        catch (HostException failure)
+        catch (CallFailedException failure)
         {
             return new ProbeFailure(
                 $"its rooms do not answer yet: {failure.Message}",
-                failure.Kind == HostFailure.StoreUnavailable
+                failure.Kind == CallFailure.StoreUnavailable
             );
         }
     }
 
     /// <summary>Whether the call may have taken effect, provided that it was a command.</summary>
     public bool MayHaveTakenEffect =>
-        Kind is not (HostFailure.Busy or HostFailure.OutOfOrder or HostFailure.NotHosted or HostFailure.NotStarted);
+        Kind is not (CallFailure.Busy or CallFailure.OutOfOrder or CallFailure.NotHosted or CallFailure.NotStarted);
 
     /// <summary>Whether the failure is transient, so that the same command may be sent again.</summary>
     public bool IsRetryable =>
         Kind
-            is HostFailure.Busy
-                or HostFailure.Unavailable
-                or HostFailure.StoreUnavailable
-                or HostFailure.Timeout
-                or HostFailure.OutOfOrder
-                or HostFailure.NotStarted;
+            is CallFailure.Busy
+                or CallFailure.Unavailable
+                or CallFailure.StoreUnavailable
+                or CallFailure.Timeout
+                or CallFailure.OutOfOrder
+                or CallFailure.NotStarted;
 }

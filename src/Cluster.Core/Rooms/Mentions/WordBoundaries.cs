@@ -7,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// The word boundaries at which a mention may begin and end, in a text that <see cref="MentionNames"/> has folded.
 /// Pure.
 /// </summary>
-internal static class WordLimits
+internal static class WordBoundaries
 {
     /// <summary>
     /// Before a letter or digit, these characters continue a name, an email address or a package name.

@@ -13,7 +13,7 @@ namespace ActorCluster.Gateway;
 /// <param name="Room">The room's key.</param>
 /// <param name="File">The file's name for an upload, or its id for a download.</param>
 /// <param name="Bytes">The file's length for an upload; 0 for a download.</param>
-internal sealed record FilePass(string User, string Room, string File, long Bytes = 0)
+internal sealed record FileUrlGrant(string User, string Room, string File, long Bytes = 0)
 {
     /// <summary>
     /// The time within which the request must reach the node. It includes the upload time, because some proxies buffer
@@ -25,7 +25,9 @@ internal sealed record FilePass(string User, string Room, string File, long Byte
     public static TokenSeal CreateSeal(Func<ImmutableArray<string>> secrets) =>
         new(secrets, "actorcluster file pass v1");
 
-    /// <summary>Returns the token. Its fields are separated by line breaks, which user, room and file names cannot contain.</summary>
+    /// <summary>
+    /// Returns the token. Its fields are separated by line breaks, which user, room and file names cannot contain.
+    /// </summary>
     public string Issue(TokenSeal seal, DateTimeOffset now) =>
         seal.Seal(
             Encoding.UTF8.GetBytes(
@@ -39,7 +41,7 @@ internal sealed record FilePass(string User, string Room, string File, long Byte
     /// <summary>
     /// Validates a token and returns its content. Returns null and the reason if the token is invalid or has expired.
     /// </summary>
-    public static FilePass? Check(string token, TokenSeal seal, DateTimeOffset now, out string reason)
+    public static FileUrlGrant? Check(string token, TokenSeal seal, DateTimeOffset now, out string reason)
     {
         reason = "This address was not issued by this cluster; ask for the file again.";
         if (
@@ -50,6 +52,6 @@ internal sealed record FilePass(string User, string Room, string File, long Byte
         reason = "This address is too old; ask for the file again.";
         return long.Parse(until, CultureInfo.InvariantCulture) < now.ToUnixTimeMilliseconds()
             ? null
-            : new FilePass(user, room, file, long.Parse(bytes, CultureInfo.InvariantCulture));
+            : new FileUrlGrant(user, room, file, long.Parse(bytes, CultureInfo.InvariantCulture));
     }
 }
