@@ -1,5 +1,6 @@
 @echo off
-rem Makes the sample server a service of Windows; as an administrator: install-service.cmd PROGRAM-FOLDER NODE-FOLDER. See docs/deploy.md.
+rem Installs the sample server as a Windows service. See docs/deploy.md. Run it as an administrator:
+rem   install-service.cmd PROGRAM-FOLDER NODE-FOLDER
 if "%~2"=="" goto usage
 if not exist "%~f1\Cluster.Sample.exe" goto usage
 if not exist "%~f2" mkdir "%~f2"
@@ -8,7 +9,7 @@ sc create ActorCluster start= auto obj= "NT SERVICE\ActorCluster" binPath= "\"%~
 if errorlevel 1 exit /b 1
 sc failure ActorCluster reset= 120 actions= restart/1000/restart/1000/restart/30000
 
-rem The folder has the secret and the messages: for the service and administrators alone.
+rem The folder holds the secret and the messages, so only the service and administrators may access it.
 icacls "%~f2\." /inheritance:r /grant "NT SERVICE\ActorCluster:(OI)(CI)M" "*S-1-5-32-544:(OI)(CI)F"
 if errorlevel 1 exit /b 1
 sc start ActorCluster

@@ -80,7 +80,7 @@ groups:
           summary: "The disk of {{ $labels.instance }} has less than 1 GB free, or is full within six hours."
 
       - alert: ActorClusterOneCopy
-        # With one host name in front of the servers, only the past shows that there should be a standby.
+        # If one host name stands for both database servers, only earlier samples show that there should be a standby.
         expr: max by (job) (actorcluster_database_copies) < 2 and (max by (job) (actorcluster_database_hosts) > 1 or max by (job) (max_over_time(actorcluster_database_copies[7d])) > 1)
         for: 2m
         labels: { severity: critical }

@@ -1,4 +1,4 @@
-// What nodes do and use: how each figure is called and written, and its chart of the last hour.
+// The nodes' load and resource usage: each figure's label and format, and its chart of the last hour.
 
 import { locale, t } from './language.js';
 
@@ -11,10 +11,10 @@ const CHARTED = ['connections', 'messagesPerSecond', 'p99Ms', 'cpu', 'memoryMb',
 const WIDTH = 360;
 const HEIGHT = 100;
 
-/** As many as centre.css has. */
+/** The number of line styles that centre.css defines. */
 const LINE_STYLES = 12;
 
-/** A line is broken where so many samples are missing. */
+/** A chart's line has a gap where this many samples are missing. */
 const GAP_STEPS = 3;
 
 /** @type {[string, number][]} */

@@ -44,7 +44,7 @@ export async function translatePage(urlOf, sharedOf = () => []) {
 export const t = (text, values = {}) => tNodes(text, values).join('');
 
 /**
- * The same with values that are nodes, as children for `append`.
+ * Translates a text whose values may be DOM nodes, and returns children for `append`.
  * @template {Node | string | number} Value
  * @param {string} text
  * @param {Record<string, Value>} values
@@ -60,7 +60,7 @@ export function tNodes(text, values) {
 }
 
 /**
- * What to tell the user of an error. The server's messages are English, so other languages go by the error's code.
+ * Returns the text to show for an error. The server's messages are English, so other languages translate the error's code.
  * @param {{code?: unknown, message?: string}} error
  */
 export function explain({ code, message = '' }) {

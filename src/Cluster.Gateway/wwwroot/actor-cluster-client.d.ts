@@ -57,7 +57,7 @@ export interface ClusterClientOptions extends SessionOptions {
   WebSocket?: new (url: string, protocols?: string[]) => object;
 }
 
-/** The application's part of a message or room. */
+/** The application's own type and data of a message or room. */
 export interface MessageContent {
   /** At most 64 characters. */
   type?: string;
@@ -94,7 +94,7 @@ export interface Item {
   reply?: number;
   edited?: boolean;
   deleted?: boolean;
-  /** Of a streamed message, and of the `edited` item that ends it with its whole text. */
+  /** Set on a streamed message, and on the `edited` item that ends it with its whole text. */
   stream?: 'open' | 'complete' | 'stopped' | 'interrupted';
   reactions?: Record<string, string[]>;
   files?: RoomFile[];
@@ -112,7 +112,7 @@ export interface Item {
 export interface Message extends Item {
   kind: 'message';
   text: string;
-  /** The message that this one answers, or 0. */
+  /** The sequence number of the message that this one replies to, or 0. */
   reply: number;
   edited: boolean;
   deleted: boolean;
@@ -126,7 +126,7 @@ export interface Joined extends Sequenced { members: number; head: number; after
 export interface HistoryPage { items: Item[]; head: number; begins: number; stale: boolean }
 export interface SearchPage {
   found: { room: Room; item: Message }[];
-  /** Continues with the next page; 0 on the last. A page may be short and not the last. */
+  /** Pass it to get the next page; 0 on the last page. A short page need not be the last. */
   before: number;
   /** The server's index is off, so only the newest messages were searched. */
   partial?: true;
@@ -157,11 +157,11 @@ export interface OwnRoom {
 
 /** A committed event of one of the application's entities. */
 export interface EntityEvent {
-  /** Without gaps from 1. */
+  /** The sequence number, which counts from 1 without gaps. */
   seq: number;
   /** Unix time in milliseconds. */
   at: number;
-  /** Whose command caused it; null for the application itself, and for a timer. */
+  /** The user whose command caused the event; null for the application itself, and for a timer. */
   user: string | null;
   /** The name in its `JsonDerivedType`. */
   name: string;
@@ -175,7 +175,7 @@ export interface Entity<State = Json> {
    * the error's code is `Rejected`, and its message is their reason. Await it before sending a command that must come after it.
    */
   send(name: string, data?: {}): Promise<Sequenced>;
-  /** The state, with every command that was acknowledged before, and the `seq` of its newest event. */
+  /** Returns the state, which reflects every command acknowledged so far, and the `seq` of its newest event. */
   get(): Promise<{ state: State; seq: number }>;
   /**
    * Delivers the events after the `seq` `after`, in order and each once, through any reconnect. A handler that throws ends the client.
@@ -213,14 +213,14 @@ export class ClusterClient {
   onSkipped: (room: Room, after: number) => void;
   /** The database was rolled back: drop the items after `after`. */
   onRewound: (room: Room, after: number) => void;
-  /** An open message has this text so far. It is also told after a join or a reconnect. */
+  /** Reports the text so far of a message that is being streamed. It is also called after a join or a reconnect. */
   onGrowth: (room: Room, seq: number, text: string) => void;
   onTyping: (room: Room, user: string) => void;
   /** The result of `rooms()` has changed. */
   onRooms: () => void;
   /** With the option `reads`: the user has read elsewhere. The counts are as of the item `head`. Ignore a `read` that is not above yours. */
   onRead: (position: { room: Room; head: number; read: number; unread: number; mentions: number }) => void;
-  /** These profiles have changed since `users()` was asked about them. Ask again, also after a reconnect. */
+  /** These profiles have changed since `users()` returned them. Call `users()` again, and also after a reconnect. */
   onProfiles: (users: string[]) => void;
   onPeople: (people: PersonStatus[]) => void;
   onRoomEnded: (room: Room, code: ErrorCode, message: string) => void;
@@ -243,15 +243,15 @@ export class ClusterClient {
   join(room: Room, options?: { newest?: number }): Promise<Joined>;
   leave(room: Room): Promise<Sequenced>;
   do(room: Room, act: RoomAction, options?: { whom?: string; text?: string }): Promise<Sequenced>;
-  /** Replaces the room's type and data. What is absent is cleared. */
+  /** Replaces the room's type and data. An omitted field is cleared. */
   setData(room: Room, content?: MessageContent): Promise<Sequenced>;
   info(room: Room): Promise<RoomInfo>;
   members(room: Room, options?: { behind?: string; invited?: boolean; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
-  /** Up to 1,000. If there are more, the result's `after` continues. */
+  /** Returns up to 1,000 entries. If there are more, pass the result's `after` to get the next page. */
   rooms(options?: { after?: number }): Promise<{ rooms: OwnRoom[]; after?: number }>;
-  /** The public rooms, if the server lists them. `behind` continues, and is empty on the last page. */
+  /** Lists the public rooms, if the server allows that. The result's `behind` leads to the next page; it is empty on the last. */
   directory(text?: string, options?: { behind?: string; limit?: number }): Promise<{ rooms: ListedRoom[]; behind: string }>;
-  /** That user can neither write to this one directly nor invite them. */
+  /** A blocked user can neither write to the current user directly nor invite them. */
   block(user: string, options?: { off?: boolean }): Promise<Sequenced>;
   blocked(): Promise<{ users: string[] }>;
 
@@ -261,9 +261,9 @@ export class ClusterClient {
   edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'>): Promise<Sequenced>;
   delete(room: Room, seq: number): Promise<Sequenced>;
   react(room: Room, seq: number, emoji: string, options?: { off?: boolean }): Promise<Sequenced>;
-  /** Ends an open message with its text so far: the user's own, a reply to theirs, or as a moderator any. */
+  /** Ends a streamed message with its text so far. Users may end their own messages and replies to them; moderators may end any. */
   stopMessage(room: Room, seq: number): Promise<Sequenced>;
-  /** What `onGrowth` has told last of an open message. */
+  /** Returns the text that `onGrowth` last reported for a message that is being streamed. */
   textSoFar(room: Room, seq: number): string | undefined;
   pinMessage(room: Room, seq: number): Promise<Sequenced>;
   unpinMessage(room: Room, seq: number): Promise<Sequenced>;
@@ -317,7 +317,7 @@ type ConferenceCommand =
   | 'schedule' | 'reschedule' | 'join' | 'leave' | 'say' | 'delete' | 'history' | 'do' | 'state' | 'guestLink'
   | 'publish' | 'subscribe' | 'answer' | 'candidates' | 'stop';
 
-/** The protocol without sockets and timers, for other transports. Each input appends what is to be done to `effects`. */
+/** The protocol without sockets and timers, for other transports. Each input appends the actions to perform to `effects`. */
 export class ClientSession {
   constructor(options: SessionOptions);
   readonly isUp: boolean;

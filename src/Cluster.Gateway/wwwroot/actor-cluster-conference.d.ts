@@ -28,7 +28,7 @@ export interface Participant {
 
 /** The audio and video of a conference. Broken connections are restored automatically. */
 export interface ConferenceMedia {
-  /** A playing element that replaces the former one of that user and kind; null when the stream has ended. */
+  /** Delivers a playing element that replaces the previous one of that user and kind; null when the stream has ended. */
   onStream: (user: string, kind: MediaKind, element: HTMLMediaElement | null) => void;
   onSpeaking: (users: Set<string>) => void;
   /** Why sending or receiving has failed for some seconds; null when it works again. */
@@ -39,7 +39,7 @@ export interface ConferenceMedia {
   simulcast: boolean;
   /** Plays what the browser has blocked. Call it from a click or a key press. */
   resume(): Promise<void>;
-  /** Sets the tracks that the user sends. Null stops one; kinds that are absent stay as they are. In an audience they wait. */
+  /** Sets the tracks that the user sends. Null stops a track; omitted kinds are unchanged. An audience member's tracks are held back. */
   send(tracks: Partial<Record<MediaKind, MediaStreamTrack | null>>): Promise<void>;
 }
 
@@ -50,7 +50,7 @@ export class Conference {
   readonly name: string;
   /** The sequence number of the user's join. */
   readonly since: number;
-  /** Of a webinar's audience, only the user and those with a raised hand. */
+  /** The participants. Of a webinar's audience, it has only the current user and those with a raised hand. */
   readonly people: ReadonlyMap<string, Participant>;
   /** The number of all participants. In a large webinar it may be 30 s old. */
   readonly count: number;
@@ -77,7 +77,7 @@ export class Conference {
   /** The conference has ended, a host has removed the user, the user has joined on another device, or the client has ended. */
   onEnded: (code: ErrorCode, message: string) => void;
 
-  /** False for the audience of a webinar. Without an argument, of the user. */
+  /** False for the audience of a webinar. Without an argument, it applies to the current user. */
   maySend(user?: string): boolean;
   schedule(plan?: ConferencePlan): Promise<Sequenced>;
   /** Begins the next meeting of a conference that has ended, with the settings of the last. For hosts. */
@@ -98,12 +98,12 @@ export class Conference {
   history(after: number, limit: number): Promise<HistoryPage>;
 }
 
-/** What a guest link says, without checking its signature. Null if the text is none. */
+/** Returns the content of a guest link, without checking its signature. Null if the text is not a guest link. */
 export function readGuestLink(token: string): { conference: string; until: number } | null;
 
 /**
- * The access token of a guest, for a client whose `path` ends in `/guest`. The name has 1 to 40 characters. The same name and
- * secret (16 or more letters, digits or dashes) make the same guest, who is not admitted again after a reload.
+ * Returns the access token of a guest, for a client whose `path` ends in `/guest`. The name has 1 to 40 characters. The same name and
+ * secret (16 or more letters, digits or dashes) identify the same guest, who then needs no new admission after a reload.
  */
 export function guestPass(token: string, name: string, secret?: string): string;
 

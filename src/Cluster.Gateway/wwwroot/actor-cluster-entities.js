@@ -1,5 +1,5 @@
-// The entities that a client follows (docs/client-protocol.md, "Entities"). Like the rest of `actor-cluster-session.js`, to which it
-// belongs, it knows no clock, no socket and no page.
+// A client's subscriptions to entities (docs/client-protocol.md, "Entities"). This module is part of `actor-cluster-session.js`, and
+// like that module it uses no clock, socket or DOM.
 
 /**
  * @typedef {{ id: number }} Command
@@ -33,14 +33,14 @@ export class EntityStreams {
     this.#commands.advance(effects);
   }
 
-  /** A stream that is still opening is ended when its answer comes. @param {Stream} stream @param {object[]} effects */
+  /** A stream that is still opening is ended when its reply arrives. @param {Stream} stream @param {object[]} effects */
   unfollow(stream, effects) {
     if (!this.#streams.delete(stream) || !stream.isOpen || !this.#commands.isOpen) return;
     this.#commands.first('unfollow', '', { stream: stream.command?.id });
     this.#commands.advance(effects);
   }
 
-  /** A new connection follows each entity from its cursor. */
+  /** Subscribes to each entity again on a new connection, from its cursor. */
   resume() { for (const stream of this.#streams) this.#ask(stream); }
 
   /** Forgets all streams, and returns them. */

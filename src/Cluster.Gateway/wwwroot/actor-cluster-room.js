@@ -21,7 +21,7 @@ export class ActorClusterRoom extends Base {
 
   #root = this.attachShadow({ mode: 'open' });
   #drafts = new Drafts();
-  /** The language and the formatting for which the view was made. */
+  /** The language and the formatting for which the view was created. */
   #look = '';
   /** Null until the element has been in a document. @type {View | null} */
   #view = null;
@@ -102,11 +102,11 @@ export class ActorClusterRoom extends Base {
     return this.#connection.conversation;
   }
 
-  /** Frameworks move elements and set attributes one by one; only the result counts. */
+  /** Frameworks move elements and set attributes one by one, so only the final state is applied. */
   #applySoon() { queueMicrotask(() => this.#apply()); }
 
   #apply() {
-    // Another callback does not reconnect, because React passes a new function on each render.
+    // A new callback causes no reconnect, because React passes a new function on each render.
     const values = [...ATTRIBUTES.map(name => this.getAttribute(name)), this.#accessToken !== null];
     const settings = this.isConnected ? JSON.stringify(values) : null;
     if (settings === this.#settings) return;

@@ -1,6 +1,6 @@
-// Notices a WebRTC connection that counts as connected while the media server's packets do not arrive. A firewall that closes in
-// mid-call can cause that: the browser finds another path, and the server keeps the blocked one. A sender then misses the requests
-// for key frames, so nobody gets its picture. Only a new connection helps.
+// Detects a WebRTC connection that reports itself as connected although the media server's packets do not arrive. A firewall that
+// closes in mid-call can cause that: the browser finds another path, and the server keeps the blocked one. A sender then misses the
+// requests for key frames, so no participant gets its video. Only a new connection helps.
 
 /** The media server reports to a sender every second. */
 const FIRST_PATIENCE_MS = 5000;
@@ -14,10 +14,10 @@ export class Silence {
   #patienceMs = FIRST_PATIENCE_MS;
 
   /**
-   * Whether the connection should be replaced. While new connections are silent too, each gets twice the time.
+   * Whether the connection should be replaced. The timeout doubles for each new connection that is silent too.
    * @param {object} connection
    * @param {number} heard A number that changes whenever something arrives; 0 for nothing so far.
-   * @param {boolean} isExpected Something should arrive.
+   * @param {boolean} isExpected Whether packets should be arriving.
    * @param {number} now
    */
   isTooLong(connection, heard, isExpected, now) {

@@ -3,9 +3,9 @@
 const SMALL_SCALE = 3;
 const SMALL_BITS_PER_SECOND = 60_000;
 const SMALL_FRAMES_PER_SECOND = 12;
-/** An element that is no wider, in CSS pixels, gets the small picture. */
+/** An element up to this width, in CSS pixels, gets the small picture. */
 const SMALL_UP_TO = 360;
-/** With more cameras than this, one that is not on the page yet begins small. */
+/** With more cameras than this, a camera that is not on the page yet starts with the small picture. */
 const LARGE_AT_FIRST_MAX = 4;
 const LOSS_MAX = 0.05;
 const PACKETS_MIN = 100;
@@ -15,7 +15,7 @@ const LAST_PAUSE_MS = 240_000;
 /**
  * The encodings of a camera, the large one first, as the media server expects them.
  * @param {boolean} isSimulcast
- * @param {number} scale By which the large picture is reduced.
+ * @param {number} scale The factor by which the large picture is reduced.
  * @returns {RTCRtpEncodingParameters[]}
  */
 export const cameraEncodings = (isSimulcast, scale) => (isSimulcast
@@ -31,21 +31,21 @@ export class PictureSizes {
   #pauseMs = FIRST_PAUSE_MS;
 
   /**
-   * @param {{isConnected: boolean, clientWidth: number} | undefined} element What shows the camera.
-   * @param {number} cameras How many are received.
+   * @param {{isConnected: boolean, clientWidth: number} | undefined} element The element that shows the camera.
+   * @param {number} cameras The number of cameras that are received.
    * @param {number} now
    * @param {number} [pageWidth] On a phone, a narrow element may be the main picture.
    */
   isSmall(element, cameras, now, pageWidth = Infinity) {
     if (now < this.#weakUntil) return true;
     if (!element) return cameras > LARGE_AT_FIRST_MAX;
-    // One that is not on the page may be drawn elsewhere, in any size.
+    // An element that is not on the page may be drawn elsewhere, in any size.
     return element.isConnected && element.clientWidth <= Math.min(SMALL_UP_TO, pageWidth / 2);
   }
 
   /**
-   * Notes the totals of the receiving connection. After a loss of packets all pictures are small for a time, which doubles
-   * if the loss returns soon after it.
+   * Records the packet totals of the receiving connection. After packet loss, all pictures are small for a period. The period doubles if
+   * the loss recurs soon after it ends.
    * @param {{received: number, lost: number}} totals
    * @param {number} now
    */
@@ -61,7 +61,7 @@ export class PictureSizes {
 }
 
 /**
- * A packet that had to be sent again was lost too, although the browser does not count it so.
+ * Counts a retransmitted packet as lost too, although the browser's statistics do not.
  * @param {RTCPeerConnection} connection
  */
 export async function packetsOf(connection) {

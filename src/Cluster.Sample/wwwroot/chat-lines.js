@@ -1,4 +1,4 @@
-// What the chat page shows in place of a message's text: the way into a call.
+// Renders a call's message on the chat page with a link to the call, in place of its text.
 
 import { t } from './language.js';
 import { element } from './room/dom.js';

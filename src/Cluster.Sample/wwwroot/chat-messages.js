@@ -18,7 +18,7 @@ import { roomViewIn } from './shell/room-view.js';
  * @property {(room: Room, seq: number) => unknown} link
  */
 
-/** The user comes back to so many rooms without a query. Rooms with unsent messages are kept as well. */
+/** This many rooms are cached, so that returning to them needs no query. Rooms with unsent messages are kept as well. */
 const KEPT_MAX = 10;
 
 export class Messages {

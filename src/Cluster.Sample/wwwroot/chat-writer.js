@@ -1,7 +1,7 @@
 // Keeps what the user is writing in the browser's storage, for a reload and for other tabs, until they sign out.
 
 const PREFIX = 'draft ';
-/** Further and longer drafts last only as long as their page, so that they leave room for the page's settings. */
+/** Drafts beyond these limits last only as long as their page, so that the storage has room for the page's settings. */
 const DRAFTS_MAX = 100;
 const CHARACTERS_MAX = 20_000;
 

@@ -1,4 +1,4 @@
-// The conference page: the list of one's conferences, or the way into the one that the address names.
+// The conference page: lists the user's conferences, or joins the conference that the URL names.
 
 import { Conference, guestPass, readGuestLink } from './actor-cluster-conference.js';
 import { Call } from './call/call.js';
@@ -86,7 +86,7 @@ function prepareForGuest(token) {
   /** @type {ClusterClient | null} */
   let client = null;
   prepare(said.conference, async () => {
-    client?.close(); // The name may be another one now.
+    client?.close(); // The guest may have changed their name.
     return client = await connectAsGuest(token);
   });
 }

@@ -11,7 +11,8 @@ done
 # The mirror's wal_sender_timeout is meant for commits. It would end a copy whenever the disk stalls for a few seconds.
 export PGOPTIONS="-c wal_sender_timeout=10min"
 
-# Patroni never repeats a copy of which it finds a part, as after a power cut. So the folder gets its name at the end.
+# Patroni does not retry if it finds a partial copy, as after a power failure. So copy into a temporary folder, and
+# rename it at the end.
 rm -rf "$data.copy"
 "$(dirname "$0")/bin/pg_basebackup" --pgdata="$data.copy" --wal-method=stream --checkpoint=fast --no-password --dbname="$primary"
 mv -T "$data.copy" "$data"

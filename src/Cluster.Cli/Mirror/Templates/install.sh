@@ -10,7 +10,7 @@ fail() { echo "install.sh: $1" >&2; exit 1; }
 need() { command -v "$1" >/dev/null || fail "$1 is missing. Run: apt-get install $2"; }
 warn() { echo "install.sh: $1" >&2; }
 ask() { ETCDCTL_API=3 etcdctl --endpoints @peers@ --cacert ca.crt --cert host.crt --key host.key "$@"; }
-private() { # a user, a folder, and the files that only this user reads
+private() { # Arguments: a user, a folder, and the files to install there for only that user to read.
   owner=$1 folder=$to/$2
   shift 2
   install -d -m 700 -o "$owner" "$folder"
@@ -44,7 +44,7 @@ if [ "${1:-}" = --certificate ]; then
   exit
 fi
 
-# etcd makes member/ also when the others turn it away, so only its log shows that it has been a member.
+# etcd creates member/ even if the other members reject it, so only its write-ahead log shows that it has been a member.
 if [ -e /var/lib/actorcluster-etcd/member/wal ]; then
   [ "${1:-}" != --replace ] || fail "this host still has its data, so it needs no --replace."
 elif [ "${1:-}" != --replace ] && ask member list 2>/dev/null | grep -qF ", https://@host@:2379"; then

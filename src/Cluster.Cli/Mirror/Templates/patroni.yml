@@ -14,7 +14,7 @@ ctl:
   keyfile: /etc/actorcluster/patroni/host.key
 # Not "etcd3": with that API, a former primary of Patroni 3.0.2 can take the lock back after a partition, and commits are lost.
 etcd:
-  # Never the other server's member, which may die together with the primary.
+  # The other server's etcd member is left out, because it may fail together with the primary.
   hosts: @host@:2379,@witness@:2379
   use_proxies: true
   protocol: https
@@ -29,11 +29,12 @@ bootstrap:
     ttl: 5
     loop_wait: 1
     retry_timeout: 2
-    # Only a standby that has confirmed every commit is promoted. Without one, the primary goes on alone.
+    # Only a standby that has confirmed every commit is promoted. Without a standby, the primary continues alone.
     synchronous_mode: true
-    # That standby may still lack any amount of log that no commit has waited for, as after a vacuum. The default allows 1 MB.
+    # That standby may still lack any amount of write-ahead log that no commit has waited for, as after a vacuum. The
+    # default limit of 1 MB would then prevent the failover.
     maximum_lag_on_failover: 1000000000000
-    # The primary stays while it reaches the standby, even if etcd does not answer.
+    # The primary keeps its role while it reaches the standby, even if etcd does not respond.
     failsafe_mode: true
     # A crashed PostgreSQL is replaced by the standby, which is faster than its recovery.
     primary_start_timeout: 0
@@ -42,10 +43,10 @@ bootstrap:
     postgresql:
       use_pg_rewind: true
       parameters:
-        # The standby can be away for so much write-ahead log, and no more is kept for it.
+        # How much write-ahead log is kept for an unavailable standby. No more than this is kept.
         wal_keep_size: 4GB
         max_slot_wal_keep_size: 4GB
-        # Commits wait so long for a standby that has fallen silent.
+        # How long commits wait for a standby that has stopped responding.
         wal_sender_timeout: 4s
         wal_receiver_timeout: 4s
         wal_retrieve_retry_interval: 1s
@@ -71,7 +72,8 @@ postgresql:
     - copy
   copy:
     command: /bin/sh /etc/actorcluster/patroni/copy.sh
-  # The primary has all that was acknowledged, so a former primary that cannot be rewound is copied again.
+  # The primary has every acknowledged commit, so it is safe to delete and recopy a former primary that cannot be
+  # rewound.
   remove_data_directory_on_rewind_failure: true
   authentication:
     superuser:

@@ -1,4 +1,4 @@
-// Draws what the user can do with a message. The server decides; buttons are only left out where it would reject.
+// Draws the action buttons of a message. The server enforces permissions; buttons are only left out where it would reject the action.
 
 import { button, element } from './dom.js';
 
@@ -22,8 +22,8 @@ export function reactionsOf(item, context) {
 }
 
 /**
- * The line is drawn again with each piece, so a click, which needs the same button twice, could get lost.
- * @param {Item} item An open message.
+ * The line is redrawn for each streamed piece. A click needs the same button at press and release, so it could get lost.
+ * @param {Item} item A message that is being streamed.
  * @param {LineContext} context
  */
 export function stopOf({ seq, user, reply }, { conversation, words: { t } }) {
@@ -93,7 +93,7 @@ function moreButton(label, actions) {
 }
 
 /**
- * A button for what cannot be undone. It acts on the second press.
+ * A button for an action that cannot be undone. It acts on the second press.
  * @param {string} label
  * @param {string} question
  * @param {() => unknown} action

@@ -6,7 +6,7 @@ import { button, element, isolated } from './dom.js';
 /** @import { Conversation } from './conversation.js' */
 
 const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
-/** A node rejects some of many downloads at once. */
+/** Downloads are retried, because a node rejects some when many arrive at once. */
 const RETRIES_MAX = 4;
 const RETRY_MS = 1000;
 
@@ -37,7 +37,7 @@ function attachmentOf(file, conversation, { t }) {
 
 /**
  * @param {() => Promise<string>} requestUrl
- * @param {string} ifMissing Stands in the picture's place while that fails.
+ * @param {string} ifMissing The text that is shown in place of the picture while it cannot be loaded.
  */
 function previewOf(requestUrl, ifMissing) {
   const image = element('img', { alt: '' });

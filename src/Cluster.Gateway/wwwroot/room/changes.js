@@ -4,7 +4,7 @@
 
 const KEPT_MAX = 200;
 
-/** The newest changes of a room's stream. A page of messages may have been read before they were made. */
+/** The newest changes of a room's stream. They are kept because a page of messages may have been read before they were made. */
 export class Changes {
   /** @type {Item[]} */
   #kept = [];

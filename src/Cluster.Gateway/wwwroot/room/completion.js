@@ -1,4 +1,4 @@
-// Completes the names of people in a text field, as a list that the arrow keys go through.
+// Autocompletes user names in a text field, with a list of suggestions that the arrow keys navigate.
 
 import { element, isComposing, isolated } from './dom.js';
 
@@ -18,11 +18,11 @@ export class Completion {
   #timer = 0;
 
   /**
-   * Make it before other listeners of the field's keys. In a text area it completes a mention, and in an input all of it.
+   * Create it before adding other key listeners to the field. In a text area it completes a mention, and in an input the whole value.
    * The field needs an id and a parent.
    * @param {HTMLInputElement | HTMLTextAreaElement} input
    * @param {(text: string) => Promise<UserProfile[]>} find
-   * @param {string} label Of the list.
+   * @param {string} label The label of the list.
    */
   constructor(input, find, label) {
     this.#input = input;
@@ -38,7 +38,7 @@ export class Completion {
     this.#list.addEventListener('mousedown', event => event.preventDefault()); // The field keeps the focus.
   }
 
-  /** What is to be completed; null for nothing. */
+  /** The text to complete; null for none. */
   get #typed() {
     const { value, selectionStart } = this.#input;
     return this.#input instanceof HTMLInputElement ? value.trim() || null : MENTION.exec(value.slice(0, selectionStart ?? 0))?.[0] ?? null;
@@ -49,7 +49,7 @@ export class Completion {
     this.#show([]);
     if (typed === null) return;
     this.#timer = setTimeout(async () => {
-      const found = await this.#find(typed).catch(() => []); // A name can be typed in full.
+      const found = await this.#find(typed).catch(() => []); // If the search fails, the user can still type the name in full.
       if (typed === this.#typed && this.#input.matches(':focus')) this.#show(found.slice(0, SHOWN_MAX));
     }, PAUSE_MS);
   }

@@ -10,14 +10,14 @@ import { NOTHING, isEmpty } from './drafts.js';
 /** @import { Draft } from './outbox.js' */
 /**
  * @typedef {object} ComposerOptions
- * @property {string} id Of the text box.
+ * @property {string} id The id of the text box.
  * @property {string} label
  * @property {string} placeholder
  * @property {import('./words.js').Words} words
  * @property {Drafts} drafts
  * @property {(message: string) => void} notify
  * @property {() => void} sending Called when the user sends a new message.
- * @property {() => Item[]} items Those of the list above it.
+ * @property {() => Item[]} items Returns the items of the list above the composer.
  */
 
 const FILES_MAX = 10;
@@ -31,7 +31,7 @@ export class Composer {
   #send = button('', () => this.#submit(), { part: 'send', class: 'send' });
   #context = element('div', { class: 'context' });
   #excess = element('div', { part: 'limit', class: 'limit', role: 'alert' });
-  /** What the chips were drawn from. @type {unknown[]} */
+  /** The inputs from which the chips were last drawn. @type {unknown[]} */
   #drawn = [];
   /** @type {Conversation | null} */
   #conversation = null;
@@ -150,7 +150,7 @@ export class Composer {
     if (text !== '' && !edit) this.#conversation?.reportTyping();
   }
 
-  /** @param {ClipboardEvent} event A picture beside formatted text, as from a spreadsheet, stands for that text. */
+  /** @param {ClipboardEvent} event A picture pasted with formatted text, as from a spreadsheet, is only a rendering of that text. */
   #paste(event) {
     const { files, types = [] } = event.clipboardData ?? {};
     if (!files?.length || (types.includes('text/plain') && types.includes('text/html'))) return;
@@ -208,7 +208,7 @@ export class Composer {
     try {
       await conversation?.send(draft);
     } catch {
-      // The conversation has reported it. The text box cannot hold a message's type and data.
+      // The conversation has already reported the rejection. The text box cannot hold a message's type and data.
       if (draft.type !== undefined || draft.data !== undefined || (author !== '' && author !== drafts.user)) return;
       const begun = drafts.get(key);
       if (isEmpty(begun)) drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rejected: draft });
@@ -235,7 +235,7 @@ export class Composer {
     this.#reload(key);
   }
 
-  /** @param {string} key Of a draft that has changed. The box may show another one by now. */
+  /** @param {string} key The key of a draft that has changed. The box may show another draft by now. */
   #reload(key) {
     if (key === this.#key) this.#unsent = this.#options.drafts.get(key);
     this.draw();
@@ -261,7 +261,7 @@ export class Composer {
 
   /**
    * @param {(Node | string)[]} content
-   * @param {string} label Of its button.
+   * @param {string} label The label of the chip's button.
    * @param {() => void} remove
    */
   #chip(content, label, remove) {

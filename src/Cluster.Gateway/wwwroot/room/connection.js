@@ -50,7 +50,7 @@ export class Connection {
     this.#join().catch(error => this.#end(failureOf(error)));
   }
 
-  /** Messages that are on their way get some more time. */
+  /** Messages that are still being sent get some time to finish. */
   async close() {
     const { conversation } = this;
     conversation.position.flush();
@@ -66,7 +66,7 @@ export class Connection {
     const { client, conversation } = this;
     client.connect();
     const { after } = await client.join(conversation.room, { newest: 0 });
-    // Without the entry there are no moderator's buttons, and the room opens at its end.
+    // Without the room's entry in the user's room list, there are no moderator buttons, and the room opens at its end.
     const entry = await this.#ownEntry().catch(() => undefined);
     conversation.role = entry?.role ?? '';
     conversation.start(after, entry);

@@ -1,4 +1,4 @@
-// All that the view shows of one room, and what the user does there. It does not touch the DOM.
+// The state that the view shows of one room, and the user's actions in that room. It does not touch the DOM.
 // Its owner joins the room and passes the stream in, so that many conversations can share a client.
 
 import { addressOf } from '../actor-cluster-client.js';
@@ -22,28 +22,28 @@ import { Typing } from './typing.js';
  * @typedef {object} Watcher The view that shows the conversation.
  * @property {() => void} changed
  * @property {(items: Item[]) => void} items
- * @property {(failure: Failure) => void} failed Only for those that the conversation's own state does not show.
+ * @property {(failure: Failure) => void} failed Called only for failures that the conversation's own state does not show.
  */
 
 const ROOM_PAGES = { kinds: ['message', 'created', 'joined', 'left', 'digest', 'did', 'pinned', 'blocked', 'erased'], pageSize: 50 };
-/** Most items of a conference are about its participants. */
+/** Most items of a conference are about its participants, so its pages are larger and keep only messages. */
 const CONFERENCE_PAGES = { kinds: ['message'], pageSize: 200 };
 
 export class Conversation {
   /** @type {'connecting' | 'connected' | 'reconnecting' | 'ended'} */
   state = 'connecting';
-  /** Why it has ended. @type {Failure | null} */
+  /** Why the conversation has ended. @type {Failure | null} */
   ending = null;
-  /** How token-url has answered, if the last connection attempt failed for that reason. */
+  /** The error from token-url, if that is why the last connection attempt failed. */
   tokenUrlFault = '';
   role = '';
   /** An admin has an owner's permissions, whatever their role is. */
   isAdmin = false;
   isReadOnly = false;
   isStarted = false;
-  /** It will not be shown again, so only the owner learns of a message that is still rejected. */
+  /** A closed conversation is not shown again, so a later rejection of a message is reported only to its owner. */
   isClosed = false;
-  /** The line "New" stands before the first message of others after this sequence number. */
+  /** The divider "New" is shown before the first message of another user after this sequence number. */
   newAfter = Infinity;
   /** The thread or the pinned messages, if they are open. @type {Excerpt | null} */
   panel = null;
@@ -90,7 +90,7 @@ export class Conversation {
 
   /**
    * @param {number} after Where the stream begins.
-   * @param {{read?: number, since?: number, unread?: number}} entry Of the user's list of rooms.
+   * @param {{read?: number, since?: number, unread?: number}} entry The room's entry in the user's room list.
    */
   start(after, { read = 0, since = 0, unread = 0 } = {}) {
     this.pager.head = Math.max(this.pager.head, after);
@@ -110,7 +110,7 @@ export class Conversation {
     this.changed();
   }
 
-  /** @param {Item[]} items Of the stream. */
+  /** @param {Item[]} items The next items of the stream. */
   take(items) {
     for (const item of items) {
       for (const part of new Set([this.pager, this.outbox, this.pins, this.panel])) part?.take(item);
@@ -193,7 +193,7 @@ export class Conversation {
     }
   }
 
-  /** Asks for what the timeline's window may lack. The stream keeps it up to date. */
+  /** Queries the state that the timeline's window may lack. The stream then keeps that state up to date. */
   async #describe() {
     this.#isDescribed = true;
     this.#loadPins();

@@ -51,5 +51,5 @@ const IME_KEY_CODE = 229;
  */
 export const isComposing = event => event.isComposing || event.keyCode === IME_KEY_CODE;
 
-/** There the keyboard is on the screen: it comes up with the focus, and has no Shift+Enter. */
+/** On a touch screen the keyboard appears when a field gets the focus, and has no Shift+Enter. */
 export const isTouchScreen = () => matchMedia('(pointer: coarse)').matches;

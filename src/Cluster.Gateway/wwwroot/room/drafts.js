@@ -3,16 +3,16 @@
 /**
  * @typedef {object} Unsent
  * @property {string} text
- * @property {{seq: number, user: string} | null} reply The first message of the thread, and whom the user answers.
+ * @property {{seq: number, user: string} | null} reply The first message of the thread, and the user who is replied to.
  * @property {{seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
  * @property {File[]} files
  * @property {import('./outbox.js').Draft | null} rejected The rejected message that the user is revising.
  */
 /**
- * @typedef {object} DraftStore Keeps texts beyond the page's life. Files cannot be kept.
+ * @typedef {object} DraftStore Keeps texts after the page is closed. Files cannot be kept.
  * @property {(key: string) => string | null} read
  * @property {(key: string, value: string | null) => boolean} write Null removes it. Returns whether that succeeded.
- * @property {(changed: () => void) => void} watch Tells of what other tabs write.
+ * @property {(changed: () => void) => void} watch Registers a callback for changes that other tabs write.
  */
 
 const KEPT_MAX = 100;
@@ -37,7 +37,7 @@ export class Drafts {
     store?.watch(() => this.changed());
   }
 
-  /** Whose they are; empty while that is not known. Another user does not get them. */
+  /** The user who owns the drafts; empty while that is not known. Another user does not get them. */
   get user() { return this.#user; }
 
   set user(user) {
@@ -48,11 +48,11 @@ export class Drafts {
     this.changed();
   }
 
-  /** A text would be lost with the page. */
+  /** Whether a draft is not in the store, and would be lost if the page closed. */
   get hasUnstored() { return [...this.#kept.values()].some(({ isStored }) => !isStored); }
 
   /**
-   * The store comes first, because another tab may have changed it.
+   * The store takes precedence, because another tab may have changed the draft.
    * @param {string} key
    * @returns {Unsent}
    */

@@ -11,7 +11,7 @@ const EMPTY_PAGES_MAX = 20;
 export class Excerpt {
   /** In order. @type {Item[]} */
   items = [];
-  /** Whether the query has more. They are left out while the excerpt is full. */
+  /** Whether the query has more results. They are left out while the excerpt is full. */
   hasEarlier = false;
   #query;
   /** @type {number | undefined} */

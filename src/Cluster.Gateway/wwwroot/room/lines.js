@@ -123,7 +123,7 @@ function endOf({ stream }, { words: { t } }) {
 }
 
 /**
- * A renderer that fails costs its own message the custom look, and nothing else.
+ * If the application's renderer throws, only that message falls back to the default rendering.
  * @param {Item} item
  * @param {LineContext} context
  */

@@ -4,27 +4,27 @@ import { element, isTouchScreen } from './dom.js';
 
 /** @import { Row } from './rows.js' */
 
-/** Within so many pixels of the end, the list follows new messages. */
+/** Within this many pixels of the end, the list follows new messages. */
 const END_PX = 40;
-/** Within so many pixels of the start or the end, more messages are wanted. */
+/** Within this many pixels of the start or the end, more messages are loaded. */
 const NEAR_PX = 200;
-/** A message of which less is on the screen does not count as shown. */
+/** A message with less than this on the screen does not count as shown. */
 const SHOWN_PX = 16;
-/** A line that is scrolled to the top has so much of the earlier ones above it. */
+/** When a line is scrolled to the top, this much of the earlier lines stays visible above it. */
 const CONTEXT_PX = 48;
 
 export class LineList {
   node = element('ol', { part: 'messages', class: 'lines', tabindex: '-1' });
   /** Whether the list stays at its end when lines are added. */
   follows = true;
-  /** False while its last line is not the room's last. */
+  /** False while the list's last line is not the room's last. */
   #mayFollow = true;
   /** @type {Map<unknown, {inputs: unknown[], node: HTMLElement}>} */
   #lines = new Map();
   /** The one message that the Tab key stops at; the arrow keys reach the others. @type {HTMLElement | undefined} */
   #tabStop;
   #scrollTop = 0;
-  /** The key of the line that the user has been led to. @type {unknown} */
+  /** The key of the line that the list last jumped to. @type {unknown} */
   #found;
 
   /**
@@ -111,7 +111,7 @@ export class LineList {
   }
 
   /**
-   * Leads the user to a message.
+   * Jumps to a message.
    * @param {number} seq
    * @returns {boolean} Whether there is such a line.
    */
@@ -156,7 +156,7 @@ export class LineList {
     }
   }
 
-  /** Only scrolling ends the following; content that grows does not. */
+  /** The list stops following new messages only when the user scrolls, not when its content grows. */
   #readPosition() {
     const { scrollTop } = this.node;
     if (scrollTop === this.#scrollTop || !this.isVisible) return;
@@ -173,7 +173,7 @@ export class LineList {
 
   /**
    * @param {HTMLElement | undefined} line
-   * @param {string | null} key Of the button that had the focus.
+   * @param {string | null} key The key of the button that had the focus.
    */
   #refocus(line, key) {
     this.#activate(line ?? null);
@@ -194,7 +194,7 @@ export class LineList {
       this.#tabStop.classList.remove('active');
     }
     this.#tabStop = tabStop;
-    this.node.tabIndex = !tabStop && this.#lines.size > 0 ? 0 : -1; // Events alone can be scrolled by keyboard too.
+    this.node.tabIndex = !tabStop && this.#lines.size > 0 ? 0 : -1; // A list without messages must be scrollable by keyboard too.
     tabStop?.setAttribute('tabindex', '0');
     tabStop?.classList.toggle('active', tabStop === active);
   }

@@ -135,7 +135,7 @@ export function* codeIn(text) {
 }
 
 /**
- * The runs of backticks and tildes. The twin of backticks is the index of the next equal run in their paragraph, or 0.
+ * The runs of backticks and tildes. For backticks, `twin` is the index of the next equal run in their paragraph, or 0.
  * @param {string} text
  */
 function runsIn(text) {
@@ -230,7 +230,7 @@ function linesOf(nodes) {
 }
 
 /**
- * The line without its quotation sign, or null if it is no quotation.
+ * The line without its quotation sign, or null if it is not a quotation.
  * @param {MessageNode[]} line
  * @param {boolean} followsQuote
  * @returns {MessageNode[] | null}
@@ -332,7 +332,7 @@ function pairsIn(line, atoms) {
       } else if (matchesAt(style.opens, line, index)) {
         open = [...open.filter(opener => opener.marks !== marks), { marks, at }];
       } else if (depth >= 0) {
-        open.splice(depth, 1); // As in _a_b_: if one of them is no marker, the others are in doubt.
+        open.splice(depth, 1); // As in _a_b_: if one underscore is not a marker, the others are ambiguous.
       }
       at += marks.length;
     }

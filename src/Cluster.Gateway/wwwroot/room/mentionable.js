@@ -1,4 +1,4 @@
-// Whom a message can mention: the members of its room, and in a large room anybody.
+// Finds the users whom a message can mention: the members of its room, and in a large room any user.
 
 import { folded } from './mentions.js';
 

@@ -1,4 +1,4 @@
-// Whom a text mentions, by the server's rules (docs/mentions.md).
+// Finds the users whom a text mentions, by the server's rules (docs/mentions.md).
 
 import { codeIn } from './markdown.js';
 
@@ -46,18 +46,18 @@ export function mentionsIn(text, people) {
  */
 export function mentionsUser(text, user, profiles) {
   if (!hasAtSign(text)) return false;
-  profiles.nameOf(user); // Has the user's display name fetched.
+  profiles.nameOf(user); // Triggers the fetch of the user's display name.
   return mentionsIn(text, () => [profiles.cached(user), ...profiles.all]).some(({ users }) => users.includes(user));
 }
 
 /**
- * As searches compare texts: without case, width and accents.
+ * Normalizes a text for searching, which ignores case, character width and accents.
  * @param {string} text
  */
 export const folded = text => text.normalize('NFKD').replace(/[\u0300-\u036f]/g, '').toLowerCase().replaceAll('ß', 'ss').trim();
 
 /**
- * As mentions compare names: without case and width.
+ * Normalizes a name for matching mentions, which ignores case and character width.
  * @param {string} text
  */
 const comparable = text => text.normalize('NFKC').toLowerCase().replaceAll('’', "'");
@@ -92,7 +92,7 @@ const lastOf = text => [...text.slice(-2)].at(-1) ?? '';
 const isOfSpacedWord = character => /[\p{L}\p{Nd}]/u.test(character) && !UNSPACED.test(character);
 
 /**
- * False in a mail address.
+ * Whether the at sign at this index can start a mention. It cannot in a mail address.
  * @param {string} text
  * @param {number} sign
  */

@@ -35,7 +35,7 @@ export class Outbox {
 
   get isSending() { return this.entries.some(entry => entry.rejection === null); }
 
-  /** The server has not answered for a message yet. */
+  /** Whether a message still awaits the server's reply. */
   get isWaiting() { return this.entries.some(entry => entry.rejection === null && entry.seq === 0); }
 
   /** @param {Draft} draft Sending a rejected draft again replaces its entry. */

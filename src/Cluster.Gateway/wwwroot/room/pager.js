@@ -6,7 +6,7 @@ import { Timeline } from './timeline.js';
 /** @typedef {{kind: 'unread' | 'message' | 'newest', seq: number}} Target */
 /**
  * @typedef {object} PagerOptions
- * @property {string[]} kinds Of the items that are shown.
+ * @property {string[]} kinds The kinds of items that are shown.
  * @property {number} pageSize
  * @property {(query: Promise<unknown>) => Promise<boolean>} attempt Reports a failure, and resolves to whether there was none.
  * @property {() => void} changed
@@ -17,11 +17,11 @@ export class Pager {
   timeline = null;
   /** The newest sequence number of the stream. */
   head = 0;
-  /** Where the view is to go once the pages are there. The view removes it. @type {Target | null} */
+  /** Where the view scrolls to once the pages are loaded. The view then resets it. @type {Target | null} */
   target = null;
   /** Whether the view follows new messages. Otherwise they must not push out what the user is reading. */
   follows = true;
-  /** After a page has failed to load, only the user asks for it again. */
+  /** After a page has failed to load, it is requested again only on the user's action. */
   hasFailed = false;
   #client;
   #room;

@@ -10,7 +10,7 @@ import { rowsOf } from './rows.js';
  * @property {import('./words.js').Words} words
  * @property {import('./drafts.js').Drafts} drafts
  * @property {(message: string) => void} notify
- * @property {() => void} update Has the whole view drawn again.
+ * @property {() => void} update Redraws the whole view.
  */
 /** @typedef {Pick<import('./composer.js').ComposerOptions, 'id' | 'label' | 'placeholder' | 'sending'>} ComposerParts */
 

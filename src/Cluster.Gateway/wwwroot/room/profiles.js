@@ -10,14 +10,14 @@ const CACHED_MAX = 2000;
 const BATCH = 100;
 
 export class Profiles {
-  /** Grows whenever a profile has changed. */
+  /** Increases whenever a profile changes. */
   version = 0;
   #client;
   #changed;
   #words;
   /** @type {Map<string, UserProfile>} */
   #cache = new Map();
-  /** The users who need not be asked for. @type {Set<string>} */
+  /** The users whose profiles need not be requested. @type {Set<string>} */
   #fresh = new Set();
   /** The users whose display name another user has too. @type {Set<string>} */
   #ambiguous = new Set();
@@ -26,7 +26,7 @@ export class Profiles {
   #isAsking = false;
 
   /**
-   * @param {ClusterClient} client Its `onProfiles` is taken.
+   * @param {ClusterClient} client The cache sets its `onProfiles` handler.
    * @param {() => void} changed
    * @param {import('./words.js').Words} words
    */
@@ -56,7 +56,7 @@ export class Profiles {
   }
 
   /**
-   * Has those that are shown asked for again. Call it for all after a reconnect.
+   * Marks profiles as stale, so that those on display are requested again. Call it without an argument after a reconnect.
    * @param {string[]} users
    */
   expire(users = [...this.#fresh]) {

@@ -48,7 +48,7 @@ export class ReadPosition {
   /** @param {(seq: number) => Promise<unknown>} send */
   constructor(send) { this.#send = send; }
 
-  /** @param {number} seq A position that the server need not be told, such as that of another device. */
+  /** @param {number} seq A position that need not be sent to the server, such as that of another device. */
   learn(seq) {
     if (seq > this.seq) this.seq = this.#sent = seq;
   }
@@ -61,14 +61,14 @@ export class ReadPosition {
     else this.#timer ||= setTimeout(() => this.flush(), wait);
   }
 
-  /** Tells the server at once. */
+  /** Sends the position to the server at once. */
   flush() {
     clearTimeout(this.#timer);
     this.#timer = 0;
     if (this.seq <= this.#sent) return;
     this.#sent = this.seq;
     this.#sentAt = performance.now();
-    this.#send(this.seq).catch(() => {}); // The next one makes up for it.
+    this.#send(this.seq).catch(() => {}); // If this fails, the next position replaces it.
   }
 
   /** @param {number} after The room's history ends here now. */

@@ -12,7 +12,7 @@ export const ROLES = ['guest', 'member', 'moderator', 'owner'];
 export const roleAfter = ({ act = '', whom }, user, role) => (whom === user && ROLES.includes(act) ? act : role);
 
 /**
- * @param {string} kind Of the room.
+ * @param {string} kind The kind of room.
  * @param {string} role
  */
 export const mayModerate = (kind, role) => kind !== 'direct' && ROLES.indexOf(role) >= ROLES.indexOf('moderator');

@@ -1,4 +1,4 @@
-// The room's timeline: goes where the conversation is opened, loads what the user scrolls to, and marks what they see.
+// The room's timeline: scrolls to where the conversation is opened, loads what the user scrolls to, and marks what they see as read.
 
 import { button, element, isTouchScreen, isolated, setText } from './dom.js';
 import { Pane } from './pane.js';
@@ -8,7 +8,7 @@ import { UNREAD } from './rows.js';
 /** @import { Conversation } from './conversation.js' */
 /** @import { ViewContext } from './lines.js' */
 
-/** A list that does not scroll, such as one of unlimited height, loads no more than about so many items by itself. */
+/** A list that does not scroll, such as one of unlimited height, loads only about this many items automatically. */
 const UNSCROLLED_ITEMS_MAX = 100;
 
 export class RoomPane {
@@ -75,7 +75,7 @@ export class RoomPane {
     this.#load(conversation);
   }
 
-  /** @param {(conversation: Conversation) => void} action Of a button that is hidden afterwards. */
+  /** @param {(conversation: Conversation) => void} action The action of a button that is hidden afterwards. */
   #go(action) {
     if (this.#conversation) action(this.#conversation);
     if (!isTouchScreen()) this.composer.focus();

@@ -14,7 +14,7 @@ import { unreadIn } from './read-position.js';
  * @property {() => HTMLElement} draw
  */
 
-/** The key of the line "New". */
+/** The key of the divider "New". */
 export const UNREAD = 'unread';
 
 const CONTINUES_WITHIN_MS = 5 * 60 * 1000;
@@ -50,7 +50,7 @@ export function rowsOf(items, outgoing, context) {
 }
 
 /**
- * A window that begins later does not have the first new message.
+ * Returns the first new message; undefined if there is none, or if the timeline's window begins too late to contain it.
  * @param {import('./conversation.js').Conversation} conversation
  */
 function firstNewOf({ pager: { timeline }, newAfter, client }) {

@@ -15,7 +15,7 @@ export class Timeline {
   /**
    * @param {number} after The window starts empty after this sequence number.
    * @param {number} head The newest sequence number of the stream.
-   * @param {string[]} kinds Of the items that it keeps.
+   * @param {string[]} kinds The kinds of items that the window keeps.
    */
   constructor(after, head, kinds) {
     /** The first and the last sequence number that the window covers. */
@@ -29,12 +29,12 @@ export class Timeline {
 
   get hasLater() { return this.to < this.head; }
 
-  /** @param {number} seq One beyond the head stands for the room's end. */
+  /** @param {number} seq A number beyond the head stands for the room's end. */
   covers(seq) { return seq >= this.from && (seq <= this.to || !this.hasLater); }
 
   /**
    * @param {Item} item The next item of the stream.
-   * @param {boolean} mayDrop Whether the oldest item may make room for it. Otherwise a full window stays behind.
+   * @param {boolean} mayDrop Whether the oldest item may be dropped for it. Otherwise a full window stops following the stream.
    */
   take(item, mayDrop) {
     const isAtHead = !this.hasLater;
@@ -52,7 +52,7 @@ export class Timeline {
 
   /** @param {HistoryPage} page The items after `to`. */
   addLater({ items }) {
-    if (items.length === 0) this.to = this.head; // They have expired.
+    if (items.length === 0) this.to = this.head; // The items have expired.
     this.#append(this.#changes.applyTo([...items]));
   }
 

@@ -1,4 +1,4 @@
-// Who is typing in a room, and the user's own typing signs.
+// Tracks who is typing in a room, and sends the user's own typing notifications.
 
 const SEND_EVERY_MS = 5000;
 const SHOWN_MS = 7000;

@@ -36,7 +36,7 @@ export class View {
   #banner = element('div', { part: 'status', class: 'status' }, this.#status);
   #reconnect;
   #notice = element('div', { part: 'error', class: 'error', role: 'alert' });
-  /** Screen readers hear new messages from here. The list is no live region, or they would also hear each page of history. */
+  /** The live region for new messages. The list itself is not one, or screen readers would also announce each page of history. */
   #announcements = element('div', { class: 'unseen', role: 'log', 'aria-live': 'polite' });
   #onVisibilityChange = () => {
     if (document.hidden) this.#conversation?.position.flush();
@@ -105,7 +105,7 @@ export class View {
 
   /**
    * @param {FileList} files
-   * @param {boolean} isOnPanel They go to an open thread then, and also if it covers the room.
+   * @param {boolean} isOnPanel If true, the files go to the open thread. They also do if the thread covers the room.
    */
   addFiles(files, isOnPanel = false) {
     const isForThread = this.#conversation?.panel?.root && (isOnPanel || this.#isCovered);

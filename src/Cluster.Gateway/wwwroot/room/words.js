@@ -63,7 +63,7 @@ export function wordsFor(tag) {
   const t = (text, values = {}) => tNodes(text, values).join('');
 
   /**
-   * The server's messages are English, so other languages go by the error's code.
+   * The server's messages are English, so other languages translate the error's code.
    * @param {{code: string, message: string}} failure
    */
   const explain = ({ code, message }) => catalog.get(`error ${code}`) ?? message;

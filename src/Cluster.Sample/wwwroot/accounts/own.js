@@ -11,7 +11,7 @@ import { ask } from '../shell/server.js';
 /** @typedef {{id: string, began: number, agent: string, address: string, current: boolean}} Session */
 /** @typedef {{account: {name: string, displayName: string, hasPassword: boolean}, sessions: Session[]}} Own */
 
-/** In the order in which to test them: each browser also names those that it descends from. */
+/** The order matters, because each browser's user agent also names the browsers that it descends from. */
 const BROWSERS = Object.entries({ Edg: 'Edge', OPR: 'Opera', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' });
 const SYSTEMS = Object.entries({ iPhone: 'iPhone', iPad: 'iPad', Android: 'Android', Windows: 'Windows', Mac: 'macOS', Linux: 'Linux' });
 

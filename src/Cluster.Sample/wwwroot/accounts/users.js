@@ -9,7 +9,7 @@ import { addressOf, ask, send } from '../shell/server.js';
 
 /** @typedef {{name: string, displayName: string, admin: boolean, locked: boolean, hasPassword: boolean}} Account */
 
-/** 32 of them, none of which looks like another. */
+/** 32 characters, none of which looks like another. */
 const LETTERS = 'abcdefghijkmnpqrstuvwxyz23456789';
 const PAUSE_MS = 200;
 const LOOK_EVERY_MS = 500;
@@ -60,7 +60,7 @@ async function download(name) {
 }
 
 /**
- * Waits for the end: the name must not be freed before.
+ * Erases a user's data and waits until that has finished, because the name must not be freed earlier.
  * @param {string} name
  */
 async function erase(name) {

@@ -1,4 +1,4 @@
-// A running conference on the page: its controls, and how its parts hear of each other.
+// A running conference on the page: its controls, and the wiring between its parts.
 
 import { explain, t } from '../language.js';
 import { $, attempt, notice, sure } from '../page.js';
@@ -28,7 +28,7 @@ export class Call {
   #ended = new Promise(resolve => { this.#end = resolve; });
 
   /**
-   * Make it before the user joins. It changes the page only from `run` on.
+   * Create it before the user joins. It does not change the page until `run` is called.
    * @param {import('../actor-cluster-client.js').ClusterClient} client
    * @param {import('../actor-cluster-conference.js').Conference} conference
    * @param {import('./devices.js').Devices} devices
@@ -54,7 +54,7 @@ export class Call {
     };
   }
 
-  /** Resolves when the user is no longer in it. */
+  /** Resolves when the user is no longer in the conference. */
   async run() {
     this.#maySend = this.#conference.maySend();
     this.#conference.onChange = () => {
@@ -149,7 +149,7 @@ export class Call {
   /** @param {HTMLMediaElement} voice */
   #route(voice) {
     const speaker = this.#devices.chosen('audiooutput');
-    if (speaker && voice.sinkId !== speaker) voice.setSinkId?.(speaker).catch(() => {}); // It is gone, and the default plays.
+    if (speaker && voice.sinkId !== speaker) voice.setSinkId?.(speaker).catch(() => {}); // If the device is gone, the default one plays.
   }
 
   #draw() {

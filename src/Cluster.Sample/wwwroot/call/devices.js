@@ -1,4 +1,4 @@
-// The user's camera, microphone and speaker. Each is opened by itself, and the choices outlast the page.
+// The user's camera, microphone and speaker. Each is opened separately, and the choices are kept across page loads.
 
 import { t } from '../language.js';
 
@@ -17,7 +17,7 @@ export class Devices extends EventTarget {
   /** @type {Choices} */
   choices = { audio: true, camera: true, ids: {}, ...stored() };
   #turns = { audio: 0, camera: 0 };
-  /** The browser has not given it yet, and it will be on then. The page shows it as on, so that nothing starts unnoticed. */
+  /** The devices that are being opened and will then be on. The page already shows them as on, so that nothing starts unnoticed. */
   #coming = { audio: false, camera: false };
 
   constructor() {
@@ -25,7 +25,7 @@ export class Devices extends EventTarget {
     navigator.mediaDevices?.addEventListener('devicechange', () => this.#changed());
   }
 
-  /** Opens what the user had on last time. One that fails does not keep the other closed. */
+  /** Opens the devices that the user had on last time. If one fails, the other is still opened. */
   start() {
     for (const source of SOURCES) if (this.choices[source]) this.#open(source);
   }
@@ -47,7 +47,7 @@ export class Devices extends EventTarget {
     this.#changed();
   }
 
-  /** A host has muted the user, which is not a choice to keep. */
+  /** A host has muted the user. That is not saved as the user's choice. */
   silence() {
     if (this.tracks.audio) this.tracks.audio.enabled = false;
     else this.#stop('audio');
@@ -146,7 +146,7 @@ function stored() {
 
 /**
  * @param {Source} source
- * @param {string} [id] Where that device is gone, the browser's default is taken.
+ * @param {string} [id] If that device is gone, the browser's default is used.
  * @returns {Promise<MediaStreamTrack>}
  */
 async function trackOf(source, id) {

@@ -4,7 +4,7 @@
 
 const GAP = 8;
 const ASPECT = 16 / 9;
-/** The part of the room that the tiles beside a stage take. */
+/** The fraction of the available area that the tiles beside a stage take. */
 const STRIP = 0.19;
 
 /**
@@ -27,7 +27,7 @@ export function layoutOf(count, hasStage, width, height) {
 }
 
 /**
- * Tiles of one size, as large as they can be, in the middle of the room.
+ * Tiles of one size, as large as possible, centred in the available area (`room`).
  * @param {number} count
  * @param {Box} room
  */

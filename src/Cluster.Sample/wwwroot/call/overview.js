@@ -21,7 +21,7 @@ export async function showOverview(client) {
     if (plan.lobby || plan.webinar || plan.starts) await new Conference(client, name).schedule(plan);
     location.assign(addressOfPage('conference.html', { name }));
   });
-  // A call is found in its room.
+  // A call that was started from a chat room is not listed here; users find it in that room.
   const own = (await client.rooms()).rooms
     .filter(({ room, invited }) => addressOf(room).kind === 'conference' && (invited || titleOf(room) === room)).slice(0, LISTED_MAX);
   $('own-part').hidden = own.length === 0;
@@ -35,7 +35,7 @@ export async function showOverview(client) {
 }
 
 /**
- * Only hosts and participants may ask for it.
+ * Only hosts and participants may query a conference's start.
  * @param {import('../actor-cluster-client.js').ClusterClient} client
  * @param {string} name
  */

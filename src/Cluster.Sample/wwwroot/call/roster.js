@@ -1,4 +1,4 @@
-// Who is in a conference and who waits, with what a host can do about them.
+// Lists a conference's participants and waiting users, with a host's actions for each.
 
 import { guestNameOf } from '../actor-cluster-conference.js';
 import { t, tNodes } from '../language.js';
@@ -9,7 +9,7 @@ import { signsOf } from './stage.js';
 
 /** @import { Conference, Participant } from '../actor-cluster-conference.js' */
 
-/** The list of people has the other raised hands of an audience. */
+/** The most raised hands of an audience that are shown separately. The others appear only in the participant list. */
 const HANDS_MAX = 3;
 
 /**
@@ -30,9 +30,9 @@ export function drawRoster(conference, me) {
 }
 
 /**
- * Entries that are the same stay, so that no button is replaced while the user presses it.
+ * Unchanged entries are kept, so that no button is replaced while the user presses it.
  * @param {HTMLElement} list
- * @param {[string, () => HTMLElement][]} entries Each with a text that changes whenever it does.
+ * @param {[string, () => HTMLElement][]} entries Each entry has a key that changes whenever the entry does.
  */
 function update(list, entries) {
   const former = new Map([...list.children].map(entry => [entry.getAttribute('data-state'), entry]));

@@ -1,4 +1,4 @@
-// Sends what the user's devices and screen give, and tells the conference whether the microphone is on.
+// Sends the tracks of the user's devices and screen, and reports to the conference whether the microphone is on.
 
 /** @import { MediaKind } from '../actor-cluster-client.js' */
 

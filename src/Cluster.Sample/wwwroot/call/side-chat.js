@@ -14,7 +14,7 @@ export class SideChat {
   #view = roomViewIn($('messages'), { drafts: new Drafts() });
 
   /**
-   * Make it before the user joins, so that it misses no message.
+   * Create it before the user joins, so that it misses no message.
    * @param {import('../actor-cluster-client.js').ClusterClient} client
    * @param {import('../actor-cluster-conference.js').Conference} conference
    */
@@ -39,7 +39,7 @@ export class SideChat {
 
   focus() { this.#view.focus(); }
 
-  /** Hosts may delete any message. A user who was away for long has joined again, and the stream has a gap. */
+  /** Hosts may delete any message. After a long disconnection the user has joined again, and the stream has a gap. */
   draw() {
     const conversation = this.#conversation;
     const { since } = this.#conference;

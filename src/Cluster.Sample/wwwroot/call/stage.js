@@ -9,9 +9,9 @@ import { layoutOf } from './layout.js';
 /** @import { Conference, Participant } from '../actor-cluster-conference.js' */
 /** @typedef {{key: string, user: string, kind: 'camera' | 'screen'}} Tile */
 
-/** The list of people has the others. */
+/** The most tiles in each layout. Further users appear only in the participant list. */
 const TILES_MAX = { grid: 25, stage: 10 };
-/** The stage stays with a speaker who makes a shorter pause. */
+/** The stage keeps showing a speaker who pauses for less than this time. */
 const SPEAKER_KEPT_MS = 1500;
 
 export class Stage {

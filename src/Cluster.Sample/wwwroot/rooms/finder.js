@@ -1,4 +1,4 @@
-// The field that finds a room or a person by a part of the name, and offers to make a room only after those that exist.
+// The field that finds a room or a user by a part of the name. It lists existing rooms before it offers to create one.
 
 import { directRoom, privateRoom } from '../actor-cluster-client.js';
 import { t, tNodes } from '../language.js';
@@ -116,7 +116,7 @@ export class Finder {
   }
 
   /**
-   * Enter makes a room only if nothing else has such a name.
+   * The Enter key creates a room only if nothing else has such a name.
    * @param {string} text
    */
   async #enter(text) {

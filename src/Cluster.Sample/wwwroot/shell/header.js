@@ -13,7 +13,7 @@ await translatePage(language => `languages/${language}.json`, errorsIn);
 let visitor;
 
 /**
- * The address of another page. `?user=`, which names the user on the server's own machine, goes along.
+ * The URL of another page. It keeps `?user=`, which names the user when the browser runs on the server's own machine.
  * @param {string} page
  * @param {Record<string, string>} [query]
  */
@@ -26,7 +26,7 @@ export function addressOfPage(page, query = {}) {
 
 export const signInAddress = () => `sign-in.html?return=${encodeURIComponent(location.pathname + location.search + location.hash)}`;
 
-/** Who uses the page. Null while the browser goes to the sign-in. */
+/** The user of the page. Null while the browser is being redirected to the sign-in. */
 export async function whoIsHere() {
   const here = await (visitor ??= ask('me'));
   if (here.user === null) {

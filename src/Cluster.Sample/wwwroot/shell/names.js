@@ -1,4 +1,4 @@
-// How users are called on a page: by their display names, as soon as the server has described them.
+// Shows users on a page by their display names, as soon as the server has sent their profiles.
 
 import { locale } from '../language.js';
 import { element } from '../room/dom.js';

@@ -33,7 +33,7 @@ export async function send(address, order) {
   }).catch(() => { throw new Error(t('The server does not answer. Check the connection, then try again.')); });
   if (response.ok) return response.json();
 
-  // What a proxy sends may be a page.
+  // A proxy may respond with an HTML page instead of JSON.
   const type = response.headers.get('Content-Type') ?? '';
   const { code, reason } = type.startsWith('application/json') ? await response.json()
     : { code: undefined, reason: type.startsWith('text/plain') ? (await response.text()).trim() : '' };
