@@ -48,7 +48,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     /// <summary>The erased users of a conversation; null for other rooms, and if no user was erased.</summary>
     private ErasedPartners? _erased;
 
-    /// <summary>The sequence number of the newest message since the last snapshot; 0 for none.</summary>
+    /// <summary>
+    /// The sequence number of the newest message that was applied to this instance; 0 for none. Snapshots do not store it.
+    /// </summary>
     private long _lastMessage;
 
     /// <summary>The user who created the room; null while the room does not exist.</summary>
@@ -401,8 +403,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     }
 
     /// <summary>
-    /// Returns the events that erase a user. The usual events of a leave come first, because released clients know
-    /// those and ignore <see cref="ErasedEvent"/>.
+    /// Returns the events that erase a user. The usual events of a leave come first, because clients of earlier releases ignore an <see cref="ErasedEvent"/>, and would otherwise not learn that the user has left.
     /// </summary>
     private IEnumerable<RoomEvent> EraseMember(EraseCommand erase)
     {

@@ -63,14 +63,14 @@ internal sealed class PinCodec : IRoomCodec
         codecs.Command<PinCommand>(
             10,
             "Pin",
-            pin => new() { Of = pin.MessageSeq, Off = pin.IsOff },
-            wire => new(wire.User, wire.Of, wire.Off),
+            pin => new() { TargetSeq = pin.MessageSeq, Off = pin.IsOff },
+            wire => new(wire.User, wire.TargetSeq, wire.Off),
             Capability
         );
         codecs.Event<PinnedEvent>(
             "room.pinned.v1",
-            pinned => new() { Of = pinned.MessageSeq, Off = pinned.IsOff },
-            wire => new(wire.User, wire.Of, wire.Off)
+            pinned => new() { TargetSeq = pinned.MessageSeq, Off = pinned.IsOff },
+            wire => new(wire.User, wire.TargetSeq, wire.Off)
         );
         codecs.State("room.pins.v1", Write, Read);
     }

@@ -96,12 +96,14 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
 
     private sealed class Entry(long now)
     {
+        /// <summary>When this actor first saw the message as open, as a timestamp of the node's clock.</summary>
         public long KnownSince { get; } = now;
 
         public long LastPieceAt { get; set; } = now;
 
         public Draft? Draft { get; set; }
 
+        /// <summary>The newest version of the draft that is known to be in the database.</summary>
         public long StoredVersion { get; set; }
     }
 }

@@ -35,7 +35,7 @@ internal sealed class EntityInbox(
         var sender = context.Sender;
         switch (message)
         {
-            case EntityBatch { Number: 0 } requests:
+            case EntityBatch { Number: 0 } requests: // Only batches of replies and events are numbered.
                 ForwardToRegions(requests, PeerOf(sender, context));
                 break;
             case EntityBatch batch:
@@ -104,7 +104,7 @@ internal sealed class EntityInbox(
             catch (Exception cause)
             {
                 // The remaining items of the batch must still be handled.
-                _log?.Error(cause, "An entity's message could not be delivered.");
+                _log?.Error(cause, "This node failed to handle a reply, event or signal from a room or entity.");
             }
         }
     }

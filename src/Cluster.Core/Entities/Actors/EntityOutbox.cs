@@ -21,7 +21,7 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
     private static readonly TimeSpan s_batchedSubscriptionTimeout = 4 * EntitySubscriptions.RenewAfterMax;
 
     // Lists are sufficient, because there is at most one entry for each node.
-    private readonly List<(IActorRef Caller, List<CallReply> Answers)> _replies = [];
+    private readonly List<(IActorRef Caller, List<CallReply> Replies)> _replies = [];
     private readonly List<Subscriber> _subscribers = [];
     private List<EntityItem>? _items;
     private CallSpans? _spans;

@@ -79,6 +79,7 @@ internal sealed class BatchSender : Batcher
         {
             foreach (var peer in _peersWithItems)
             {
+                // The items for this node go last, so that the other nodes' batches are sent before they are handled.
                 _outgoing.Insert(peer.IsSelf ? _outgoing.Count : 0, (peer, peer.Waiting!));
                 peer.Waiting = null;
             }

@@ -6,6 +6,7 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal abstract class Batcher : IThreadPoolWorkItem
 {
+    // The values of _state. Due means that items were added since the last run of SendQueued began.
     private const int Idle = 0;
     private const int Due = 1;
     private const int Sending = 2;

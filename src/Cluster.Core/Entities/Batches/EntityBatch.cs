@@ -14,7 +14,9 @@ namespace ActorCluster.Entities;
 /// <param name="Items">The messages, in order.</param>
 internal sealed record EntityBatch(long Number, IReadOnlyList<IWire> Items) : IWire, IDeadLetterSuppression
 {
-    /// <summary>Nodes send batches only while all members announce this capability. Its value never changes.</summary>
+    /// <summary>
+    /// The capability, a string by which a node announces that it understands batches. Nodes send batches only while all members announce it. Its value never changes.
+    /// </summary>
     public const string Capability = "actorcluster:mail";
 }
 

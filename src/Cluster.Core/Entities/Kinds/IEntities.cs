@@ -47,7 +47,7 @@ public interface IEntities<TState, TCommand, TEvent>
     /// Returns the state. It includes every command that was acknowledged on any node before this call.
     /// </summary>
     /// <exception cref="ArgumentException">The id is invalid.</exception>
-    /// <exception cref="EntityException">There was no reply.</exception>
+    /// <exception cref="EntityException">There was no reply, or the entity or its state cannot be read.</exception>
     Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default);
 
     /// <summary>
@@ -58,7 +58,7 @@ public interface IEntities<TState, TCommand, TEvent>
     /// <param name="after">The sequence number of the last event that the caller has; 0 for all events.</param>
     /// <param name="cancel">Ends the stream.</param>
     /// <exception cref="ArgumentException">The id is invalid, or <paramref name="after"/> is negative.</exception>
-    /// <exception cref="EntityException">An event cannot be read.</exception>
+    /// <exception cref="EntityException">The entity cannot be loaded, or an event cannot be read.</exception>
     IAsyncEnumerable<EntityEntry<TEvent>> ListenAsync(string id, long after = 0, CancellationToken cancel = default);
 
     /// <summary>
@@ -97,7 +97,7 @@ public sealed class EntityException(string message, bool mayHaveTakenEffect, boo
     : Exception(message, inner)
 {
     /// <summary>
-    /// Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.
+    /// Whether the call may have taken effect, or still may. If you retry such a call, pass the same idempotency key, so that it does not take effect twice.
     /// </summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;
 

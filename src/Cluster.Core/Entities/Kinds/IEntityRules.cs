@@ -21,8 +21,7 @@ public interface IEntityRules<TState, TCommand, TEvent>
     TState Initial { get; }
 
     /// <summary>
-    /// Raise it when <see cref="Apply"/> gives stored events another meaning. Snapshots of other versions are then
-    /// ignored.
+    /// The version of the state. Raise it when you change <see cref="Apply"/> so that stored events lead to a different state. Snapshots of other versions are ignored, and the state is then rebuilt from all events.
     /// </summary>
     int StateVersion => 1;
 

@@ -128,7 +128,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         if (stored is not JsonEvent row)
             throw JournalEvent.UnknownRowError(stored);
         if (seq != Head + 1)
-            throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
+            throw new InvalidDataException($"Event {Head + 1} is missing from the journal; the next event is {seq}.");
         var domainEvent = kind.ReadEvent(row.Content);
         try
         {

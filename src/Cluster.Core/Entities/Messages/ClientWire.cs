@@ -1,8 +1,7 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Converts client ids and their executed commands to and from the messages of <c>entities.proto</c>. In that format,
-/// <c>Marks</c> holds the commands' fingerprints.
+/// Converts client ids and their executed commands to and from the messages of <c>entities.proto</c>.
 /// </summary>
 internal static class ClientWire
 {
@@ -28,7 +27,7 @@ internal static class ClientWire
             client.Seqs.Add(seq);
             client.Counts.Add(count);
             if (hasFingerprints)
-                client.Marks.Add(fingerprint);
+                client.Fingerprints.Add(fingerprint);
         }
 
         return client;
@@ -46,7 +45,7 @@ internal static class ClientWire
                             number,
                             wire.Seqs[i],
                             wire.Counts[i],
-                            wire.Marks.Count > i ? wire.Marks[i] : 0
+                            wire.Fingerprints.Count > i ? wire.Fingerprints[i] : 0
                         )
                 ),
             ]

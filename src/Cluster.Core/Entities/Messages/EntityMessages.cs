@@ -29,7 +29,7 @@ internal abstract record EntityRequest(string Key, long Number) : IEntityMessage
         };
 }
 
-/// <summary>A command, which takes effect once however often it is sent.</summary>
+/// <summary>A command, which takes effect at most once however often it is sent.</summary>
 /// <param name="Key">The entity's key.</param>
 /// <param name="Number">Identifies the request on the caller's node.</param>
 /// <param name="Id">The idempotency key.</param>
@@ -47,7 +47,7 @@ internal abstract record EntityCall(string Key, long Number, CommandId Id, long 
     /// <summary>The id of the caller's span; empty if the call is not traced.</summary>
     public string Trace { get; init; } = "";
 
-    /// <summary>The call's name in traces and metrics, such as <c>room/say</c>.</summary>
+    /// <summary>The call's name in traces and metrics, such as <c>room/Say</c>.</summary>
     public abstract string Method { get; }
 
     public abstract int Size { get; }

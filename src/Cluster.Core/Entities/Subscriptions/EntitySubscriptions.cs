@@ -16,6 +16,7 @@ namespace ActorCluster.Entities;
 /// <param name="passivateAfter">The idle time after which an entity stops.</param>
 internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivateAfter)
 {
+    /// <summary>The longest interval between two renewals of a subscription.</summary>
     public static readonly TimeSpan RenewAfterMax = TimeSpan.FromSeconds(20);
 
     /// <summary>
@@ -44,6 +45,9 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         }
     }
 
+    /// <summary>
+    /// The time after which a renewal is due. It stays below half of the passivation time, so that renewals keep an entity with subscribers from being stopped as idle.
+    /// </summary>
     private double RenewAfterMs =>
         Math.Min(
             _entities.Count * RenewMsPerEntity,

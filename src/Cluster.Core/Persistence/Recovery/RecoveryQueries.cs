@@ -24,6 +24,7 @@ internal sealed class RecoveryQueries
         _reader = new StoreReader(journal.Address);
         _snapshots = new(Query(SnapshotsSql(journal.Address), RowsAsync));
         _highest = new(Query(HighestSql(journal.Address), NumbersAsync));
+        // In a key of the events query, Number1 is the first sequence number, and Number2 the size of the page.
         _events = new(Query(EventsSql(journal.Address), RowsAsync), rowsOf: key => key.Number2);
     }
 
@@ -89,7 +90,7 @@ internal sealed class RecoveryQueries
     private static string EventsSql(StoreAddress store)
     {
         var table = store.Table(JournalSchema.Journal);
-        // SQLite has no lateral join, and so no LIMIT for each key.
+        // SQLite has no lateral join, and so no LIMIT for each key. A page is therefore a range of sequence numbers: it begins at the first event from number1 on, and spans number2 numbers.
         var page = $"""
             j.persistence_id = k.id AND j.sequence_number >= k.number1 AND j.sequence_number < k.number2 + (
                 SELECT sequence_number FROM {table}

@@ -12,7 +12,7 @@ internal static class StoredBytes
     public static (int Serializer, string Manifest, byte[] Bytes) Of(object value, ExtendedActorSystem system)
     {
         var serializer = system.Serialization.FindSerializerForType(value.GetType());
-        // Other values may hold actor references, which are written with their full address.
+        // A value of the application may hold actor references. WithTransport makes Akka write their full addresses.
         var bytes =
             value is IWire
                 ? serializer.ToBinary(value)

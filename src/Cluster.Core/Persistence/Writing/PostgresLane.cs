@@ -10,6 +10,7 @@ namespace ActorCluster.Persistence;
 /// </summary>
 internal sealed class PostgresLane : IAsyncDisposable
 {
+    /// <summary>How often an insert is tried if it fails because the journal's sequence lags behind its rows.</summary>
     private const int AttemptsMax = 3;
 
     /// <summary>
@@ -18,6 +19,7 @@ internal sealed class PostgresLane : IAsyncDisposable
     /// </summary>
     private static readonly TimeSpan s_testAfterIdle = TimeSpan.FromSeconds(5);
 
+    /// <summary>The types of the insert's parameters <c>$1</c> to <c>$8</c>, whose values <see cref="Fill"/> sets.</summary>
     private static readonly NpgsqlDbType[] s_parameterTypes =
     [
         NpgsqlDbType.Array | NpgsqlDbType.Text,

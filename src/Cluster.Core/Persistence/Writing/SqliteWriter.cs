@@ -70,7 +70,7 @@ internal sealed class SqliteWriter : IStoreWriter
                 ((EventsWork)conflict).FailWithConflict();
                 remaining = [.. remaining.Where(w => w != conflict)]; // Retry the others without it.
             }
-            catch (Exception cause) // The disk is full or unavailable. The next commit reopens the file.
+            catch (Exception cause) // For example, the disk is full. The next commit reopens the file.
             {
                 Close();
                 foreach (var write in remaining)

@@ -27,6 +27,7 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
         {
             if (health.TakeRaisedSequence() is > 0 and var position)
                 log.SequenceRaised(position);
+            // Probe only if a write may have failed since the last round, or if the last probe has failed.
             if (!health.TakeSuspicion())
                 continue;
             var previousFailure = health.ProbeFailure;

@@ -98,6 +98,8 @@ internal interface IRoomHost : IEntitySubscriptions
     /// </summary>
     event Action<string>? UserErased;
 
-    /// <summary>Returns the name of a cluster member that does not announce a capability; null if all do.</summary>
+    /// <summary>
+    /// Returns the name of a cluster member that does not announce a capability; null if all do. A capability is a string by which a node announces that its release supports a feature.
+    /// </summary>
     string? MemberWithout(string capability) => null;
 }

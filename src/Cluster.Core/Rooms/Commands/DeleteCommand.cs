@@ -43,13 +43,13 @@ internal sealed class DeleteCodec : IRoomCodec
         codecs.Command<DeleteCommand>(
             8,
             "Delete",
-            delete => new() { Of = delete.MessageSeq },
-            wire => new(wire.User, wire.Of)
+            delete => new() { TargetSeq = delete.MessageSeq },
+            wire => new(wire.User, wire.TargetSeq)
         );
         codecs.Event<DeletedEvent>(
             RoomWire.Deleted,
-            deleted => new() { Of = deleted.MessageSeq },
-            wire => new(wire.User, wire.Of)
+            deleted => new() { TargetSeq = deleted.MessageSeq },
+            wire => new(wire.User, wire.TargetSeq)
         );
     }
 }

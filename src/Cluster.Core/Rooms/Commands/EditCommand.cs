@@ -95,26 +95,26 @@ internal sealed class EditCodec : IRoomCodec
             edit =>
                 new()
                 {
-                    Of = edit.MessageSeq,
+                    TargetSeq = edit.MessageSeq,
                     Text = edit.Text,
                     Data = edit.Data,
                 },
-            wire => new(wire.User, wire.Of, wire.Text) { Data = wire.Data }
+            wire => new(wire.User, wire.TargetSeq, wire.Text) { Data = wire.Data }
         );
         codecs.Event<EditedEvent>(
             RoomWire.Edited,
             edited =>
                 edited.Text is null
-                    ? new() { Of = edited.MessageSeq, Stream = (int)edited.Stream }
+                    ? new() { TargetSeq = edited.MessageSeq, Stream = (int)edited.Stream }
                     : new()
                     {
-                        Of = edited.MessageSeq,
+                        TargetSeq = edited.MessageSeq,
                         Stream = (int)edited.Stream,
                         Text = edited.Text,
                         Data = edited.Data,
                     },
             wire =>
-                new(wire.User, wire.Of, wire.HasText ? wire.Text : null)
+                new(wire.User, wire.TargetSeq, wire.HasText ? wire.Text : null)
                 {
                     Data = wire.Data,
                     Stream = (StreamState)wire.Stream,

@@ -56,7 +56,9 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
     public bool KeepsMembership(long since) => Keeps(GainedRights.Membership) || (UpTo > 0 && since > UpTo);
 }
 
-/// <summary>The user was erased, and the room has dropped the rights that would outlive a leave.</summary>
+/// <summary>
+/// The user was erased. The room forgets what it would otherwise keep for the id after a leave: the right to rejoin as the owner, the guest role or, in a direct conversation, the right to read the earlier messages.
+/// </summary>
 /// <param name="User">The erased user's id.</param>
 /// <param name="UpTo">
 /// If a later user of the id is already in the room: the last event that they may not read. Otherwise 0.
@@ -79,14 +81,14 @@ internal sealed class EraseCodec : IRoomCodec
         codecs.Command<EraseCommand>(
             30,
             "Erase",
-            erase => new() { Of = erase.UpTo, Act = (int)erase.Kept },
-            wire => new(wire.User) { UpTo = wire.Of, Kept = (GainedRights)wire.Act },
+            erase => new() { TargetSeq = erase.UpTo, Act = (int)erase.Kept },
+            wire => new(wire.User) { UpTo = wire.TargetSeq, Kept = (GainedRights)wire.Act },
             Capability
         );
         codecs.Event<ErasedEvent>(
             "room.erased.v1",
-            erased => new() { Of = erased.UpTo },
-            wire => new(wire.User, wire.Of)
+            erased => new() { TargetSeq = erased.UpTo },
+            wire => new(wire.User, wire.TargetSeq)
         );
     }
 }

@@ -62,14 +62,15 @@ internal sealed class JoinCodec : IRoomCodec
                 {
                     Attended = join.IsAttended,
                     Device = join.Device,
-                    Of = join.GuestLinkGeneration + 1 ?? 0,
+                    // A join has no target, so this field carries the link's generation plus 1, or 0 without a link.
+                    TargetSeq = join.GuestLinkGeneration + 1 ?? 0,
                 },
             wire =>
                 new(wire.User)
                 {
                     IsAttended = wire.Attended,
                     Device = wire.Device,
-                    GuestLinkGeneration = wire.Of > 0 ? wire.Of - 1 : null,
+                    GuestLinkGeneration = wire.TargetSeq > 0 ? wire.TargetSeq - 1 : null,
                 }
         );
         codecs.Event<JoinedEvent>(

@@ -69,22 +69,22 @@ internal sealed class ReactCodec : IRoomCodec
             react =>
                 new()
                 {
-                    Of = react.MessageSeq,
+                    TargetSeq = react.MessageSeq,
                     Text = react.Emoji,
                     Off = react.IsOff,
                 },
-            wire => new(wire.User, wire.Of, wire.Text, wire.Off)
+            wire => new(wire.User, wire.TargetSeq, wire.Text, wire.Off)
         );
         codecs.Event<ReactedEvent>(
             "room.reacted.v1",
             reacted =>
                 new()
                 {
-                    Of = reacted.MessageSeq,
+                    TargetSeq = reacted.MessageSeq,
                     Text = reacted.Emoji,
                     Off = reacted.IsOff,
                 },
-            wire => new(wire.User, wire.Of, wire.Text, wire.Off)
+            wire => new(wire.User, wire.TargetSeq, wire.Text, wire.Off)
         );
     }
 }

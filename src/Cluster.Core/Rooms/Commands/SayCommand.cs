@@ -159,7 +159,7 @@ internal sealed class SayCodec : IRoomCodec
                 new()
                 {
                     Text = say.Text,
-                    Of = say.Reply,
+                    TargetSeq = say.Reply,
                     Files = { say.Files },
                     Type = say.Type,
                     Data = say.Data,
@@ -168,7 +168,7 @@ internal sealed class SayCodec : IRoomCodec
             wire =>
                 new(wire.User, wire.Text)
                 {
-                    Reply = wire.Of,
+                    Reply = wire.TargetSeq,
                     IsStreamed = wire.Stream != 0,
                     Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
                     Type = wire.Type,
@@ -182,7 +182,7 @@ internal sealed class SayCodec : IRoomCodec
     {
         var wire = new Wire.RoomEvent
         {
-            Of = message.Reply,
+            TargetSeq = message.Reply,
             EditedBy = message.EditedBy,
             Deleted = message.IsDeleted,
             Type = message.Type,
@@ -210,7 +210,7 @@ internal sealed class SayCodec : IRoomCodec
     private static SaidEvent Read(Wire.RoomEvent wire) =>
         new(wire.User, wire.Text)
         {
-            Reply = wire.Of,
+            Reply = wire.TargetSeq,
             EditedBy = wire.EditedBy,
             IsDeleted = wire.Deleted,
             Stream = (StreamState)wire.Stream,

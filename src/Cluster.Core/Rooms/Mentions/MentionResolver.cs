@@ -19,7 +19,10 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
 
     public static readonly TimeSpan NamesKeptFor = TimeSpan.FromSeconds(10);
 
+    /// <summary>No further room is added to the cache once its rooms have this many members in total.</summary>
     private const int CachedMembersMax = 200_000;
+
+    /// <summary>The maximum number of rooms whose members one query reads.</summary>
     private const int RoomsPerRead = 50;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
@@ -165,7 +168,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
 
     private bool IsFresh(LargeRoom room) => time.GetElapsedTime(room.ReadAt) < NamesKeptFor;
 
-    /// <summary>A member as of the room's event <paramref name="Head"/>.</summary>
+    /// <summary>
+    /// A member as of the room's event <paramref name="Head"/>. <paramref name="Room"/> is the room's persistence id, <paramref name="Name"/> the display name or the empty text, and <paramref name="Since"/> the sequence number of the user's join.
+    /// </summary>
     private sealed record Member(string Room, string User, string Name, long Since, long Head);
 
     /// <summary>

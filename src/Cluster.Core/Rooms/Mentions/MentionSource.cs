@@ -100,7 +100,9 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         return [.. spans.Where(span => ends.ContainsKey(span.Id)).Select(span => span with { Last = ends[span.Id] })];
     }
 
-    /// <summary>The SQL table <c>w(id, after_seq)</c>. It needs the parameter from <see cref="WantedOf"/>.</summary>
+    /// <summary>
+    /// The SQL table <c>w(id, after_seq)</c>, whose rows are pairs of a room's persistence id and a sequence number. It needs the parameter from <see cref="WantedOf"/>.
+    /// </summary>
     public string Wanted =>
         $"(SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq FROM {store.Sql.JsonElements("wanted")}) w";
 

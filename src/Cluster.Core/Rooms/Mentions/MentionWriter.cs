@@ -25,6 +25,7 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// </summary>
     private const int MentionsPerCommit = 2_000;
 
+    /// <summary>The maximum number of stored mentions that one call of <see cref="CleanUpAsync"/> examines.</summary>
     private const int RowsPerCleanUp = 2_000;
 
     private readonly StoreAddress _store = journal.Store;
@@ -78,7 +79,7 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
         var isFull = range.Newest >= range.First + _positionsInNextStep;
 
-        // Adapt the size of the next step to the density of mentions. A step with too many is redone in a smaller size.
+        // Size the next step so that, at this density of mentions, it finds half of MentionsPerCommit. If this step has found more than MentionsPerCommit, it stores nothing, and is repeated in the smaller size.
         var covered = range.Last.Position - range.First + 1;
         _positionsInNextStep = (int)
             Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);

@@ -29,10 +29,7 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A long backlog, as after an upgrade, is read in slices, the newest events first. The first slice covers the same
-/// events as <see cref="UnreadCounts"/>. Release 0.2.1 counted mentions only there, so those mentions are always found.
-/// Of the further slices, only one runs at a time across all queries, so that many users at once do not overload the
-/// database.
+/// A long backlog of unprocessed events, as after an upgrade, is read in slices, the newest events first, until <see cref="TimeLimit"/> has passed. The first slice is always read. It covers as many of the newest events as <see cref="UnreadCounts"/> searches, which is the range in which release 0.2.1 counted mentions. So an upgrade from that release hides no mention that was counted before. Of the further slices, only one runs at a time across all queries, so that many users at once do not overload the database.
 /// </remarks>
 internal sealed class UnresolvedMentions(
     StoreAddress store,
@@ -45,6 +42,8 @@ internal sealed class UnresolvedMentions(
 {
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _state = new MentionTables(store).State;
+
+    /// <summary>Held while a query reads a slice other than its first.</summary>
     private readonly SemaphoreSlim _turn = new(1);
 
     /// <summary>The maximum number of events in one slice.</summary>
@@ -130,6 +129,7 @@ internal sealed class UnresolvedMentions(
         }
     }
 
+    /// <summary>Divides the <see cref="EventsMax"/> events of one slice equally among the spans.</summary>
     private List<long> SharesOf(List<EventSpan> spans) =>
         spans.ConvertAll(span => Math.Min(span.Length, Math.Max(1, EventsMax / spans.Count)));
 

@@ -10,8 +10,7 @@ namespace ActorCluster.Rooms;
 internal static class CustomData
 {
     /// <summary>
-    /// The capability that all cluster members must announce before a type or data is accepted. An older node would
-    /// drop these fields when it forwards or rewrites a message.
+    /// The capability, a string by which a node announces that it supports these fields. A type or data is accepted only once all cluster members announce it, because an older node would drop the fields when it forwards or rewrites a message.
     /// </summary>
     public const string Capability = "actorcluster:data";
 

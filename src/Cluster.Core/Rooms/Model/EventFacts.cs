@@ -25,8 +25,10 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
     /// <summary>The text; null if the event has none, which differs from the empty text.</summary>
     public string? Text { get; init; }
 
+    /// <summary>Whether the event is a message that the server posted, and not a user.</summary>
     public bool IsSystem { get; init; }
 
+    /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
     public string Type { get; init; } = "";
 
     /// <summary>The application's data as compact JSON (see <see cref="CustomData"/>); empty for none.</summary>

@@ -6,8 +6,7 @@ namespace ActorCluster.Rooms;
 internal sealed record EventRetention(TimeSpan Age, long Rows)
 {
     /// <summary>
-    /// Younger events are never deleted. A room's actor that was replaced without knowing it is stopped only by the
-    /// conflict between its next write and the rows that its successor wrote, so those rows must stay.
+    /// Younger events are never deleted. After a room has moved to another node, its previous actor may still be running. That actor stops when its next write collides with a row that the new actor has written under the same sequence number, so recent rows must stay.
     /// </summary>
     public static readonly TimeSpan AgeMin = TimeSpan.FromDays(1);
 

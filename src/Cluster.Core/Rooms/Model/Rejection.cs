@@ -40,7 +40,7 @@ internal sealed record Rejection(string Code, string Message)
             return invalid;
         return ChatNames.IsLine(text)
             ? null
-            : Invalid(parameter, $"The {parameter} has a control character; give one without.");
+            : Invalid(parameter, $"The {parameter} has a control character; remove it.");
     }
 
     /// <summary>

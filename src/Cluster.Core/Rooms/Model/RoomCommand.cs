@@ -33,12 +33,12 @@ internal abstract record RoomCommand(string User)
     public uint Fingerprint => FingerprintAsSent == 0 ? ContentFingerprint : FingerprintAsSent;
 
     /// <summary>
-    /// The capability that all members must announce because of the fields that the command uses; null for none.
+    /// The capability that the command needs because of the fields that it uses; null for none. A capability is a string by which a node announces that its release supports a feature. All cluster members must announce it before the command is accepted.
     /// </summary>
     public virtual string? Capability => null;
 
     /// <summary>
-    /// The total length of the command's texts except the user's name, which bounds its size on the wire.
+    /// The total length of the command's texts except the user's id, in UTF-16 code units. It bounds the command's size on the wire.
     /// </summary>
     public virtual int TextLength => 0;
 

@@ -9,7 +9,7 @@ namespace ActorCluster.Rooms;
 /// <param name="Reply">The reply; null if there is a failure.</param>
 /// <param name="Failure">The reason why there is no reply; otherwise null.</param>
 /// <param name="NeedsNoConfirmation">
-/// Whether the reply is valid even if another node has taken the room over, so that the journal need not confirm it.
+/// Whether the reply is valid even if another node has taken the room over. Any other reply without an event waits for a <see cref="Confirmation"/>, a read of the journal which shows that this memory is current.
 /// </param>
 internal readonly record struct RoomTurn(
     StoredEvent? Stored,
@@ -217,7 +217,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public void Replay(StoredEvent stored, long seq)
     {
         if (seq != Head + 1)
-            throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
+            throw new InvalidDataException($"Event {Head + 1} is missing from the journal; the next event is {seq}.");
         Apply(stored.Event, seq, stored.Command, stored.Fingerprint, stored.AtUnixMs);
         _messageCount = stored.Messages ?? _messageCount;
     }

@@ -8,10 +8,7 @@ namespace ActorCluster.Rooms;
 /// Converts the messages between nodes and entities to and from those of <c>rooms.proto</c>. They are never stored.
 /// </summary>
 /// <remarks>
-/// This class serves all entities, but it cannot move to their layer, because the released format has fields for rooms
-/// in its envelopes. The format also has its own names: <c>RoomMail</c> is a batch, <c>RoomNews</c> holds events,
-/// <c>RoomQuestion</c> is a query, <c>RoomAnswers</c> holds replies, <c>RoomListen</c> is a subscription,
-/// <c>RoomListening</c> its acknowledgement, and a "standing" a membership status.
+/// This class serves all entities, not only rooms. It is in the layer of rooms because the format, which released nodes use, has fields for rooms in the messages that all entities share.
 /// </remarks>
 internal static class LinkWire
 {
@@ -19,57 +16,57 @@ internal static class LinkWire
     [
         WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
         WireType.Of<EntityCallBundle, Wire.RoomCallBundle>("room.calls.v1", Wire.RoomCallBundle.Parser, ToWire, From),
-        WireType.Of<RoomQuery, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
-        WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
+        WireType.Of<RoomQuery, Wire.RoomQuery>("room.question.v1", Wire.RoomQuery.Parser, ToWire, From),
+        WireType.Of<EntitySubscribe, Wire.EntitySubscribe>("room.listen.v1", Wire.EntitySubscribe.Parser, ToWire, From),
         WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
         WireType.Of<DraftChanged, Wire.RoomDraft>("room.draft.v1", Wire.RoomDraft.Parser, ToWire, From),
         WireType.Of<DraftWanted, Wire.RoomDraft>(
             "room.draft-wanted.v1",
             Wire.RoomDraft.Parser,
-            wanted => new() { Room = wanted.Key, Of = wanted.MessageSeq },
-            wire => new(wire.Room, wire.Of)
+            wanted => new() { Room = wanted.Key, MessageSeq = wanted.MessageSeq },
+            wire => new(wire.Room, wire.MessageSeq)
         ),
-        WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
-        WireType.Of<CallReplies, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
-        WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
-        WireType.Of<EntityBatch, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
-        WireType.Of<LocateEntity, Wire.RoomNamed>(
+        WireType.Of<EntitySubscribed, Wire.EntitySubscribed>("room.listening.v1", Wire.EntitySubscribed.Parser, ToWire, From),
+        WireType.Of<CallReplies, Wire.CallReplies>("room.answers.v1", Wire.CallReplies.Parser, ToWire, From),
+        WireType.Of<EntityEvents, Wire.EntityEvents>("room.news.v1", Wire.EntityEvents.Parser, ToWire, From),
+        WireType.Of<EntityBatch, Wire.EntityBatch>("room.mail.v1", Wire.EntityBatch.Parser, ToWire, From),
+        WireType.Of<LocateEntity, Wire.EntityKey>(
             "room.locate.v1",
-            Wire.RoomNamed.Parser,
+            Wire.EntityKey.Parser,
             locate => new() { Room = locate.Key },
             wire => new(wire.Room)
         ),
-        WireType.Of<EntityLocated, Wire.RoomNamed>(
+        WireType.Of<EntityLocated, Wire.EntityKey>(
             "room.here.v1",
-            Wire.RoomNamed.Parser,
+            Wire.EntityKey.Parser,
             located => new() { Room = located.Key },
             wire => new(wire.Room)
         ),
     ];
 
-    private static Wire.RoomMail ToWire(EntityBatch batch)
+    private static Wire.EntityBatch ToWire(EntityBatch batch)
     {
-        var wire = new Wire.RoomMail { Number = batch.Number, Items = { Capacity = batch.Items.Count } };
+        var wire = new Wire.EntityBatch { Number = batch.Number, Items = { Capacity = batch.Items.Count } };
         foreach (var item in batch.Items)
         {
             wire.Items.Add(
                 item switch
                 {
-                    EntityEvents events => new Wire.RoomMail.Types.Item
+                    EntityEvents events => new Wire.EntityBatch.Types.Item
                     {
-                        News = (Wire.RoomNews)(events.Encoded ??= ToWire(events)),
+                        Events = (Wire.EntityEvents)(events.Encoded ??= ToWire(events)),
                     },
-                    CallReplies replies => new() { Answers = ToWire(replies) },
+                    CallReplies replies => new() { Replies = ToWire(replies) },
                     EntityCall call => new() { Call = CallToWire(call) },
-                    JsonQuery query => new() { Query = JsonWire.ToWire(query) },
+                    JsonQuery query => new() { EntityQuery = JsonWire.ToWire(query) },
                     EntityCallBundle calls => new() { Calls = ToWire(calls) },
-                    RoomQuery roomQuery => new() { Question = ToWire(roomQuery) },
-                    EntitySubscribe subscribe => new() { Listen = ToWire(subscribe) },
-                    EntitySubscribed subscribed => new() { Listening = ToWire(subscribed) },
+                    RoomQuery roomQuery => new() { RoomQuery = ToWire(roomQuery) },
+                    EntitySubscribe subscribe => new() { Subscribe = ToWire(subscribe) },
+                    EntitySubscribed subscribed => new() { Subscribed = ToWire(subscribed) },
                     RoomTyping typing => new() { Typing = ToWire(typing) },
                     DraftChanged draft => new() { Draft = ToWire(draft) },
                     LocateEntity locate => new() { Locate = locate.Key },
-                    _ => new() { Gone = ((SubscriptionEnded)item).Key },
+                    _ => new() { SubscriptionEnded = ((SubscriptionEnded)item).Key },
                 }
             );
         }
@@ -77,7 +74,7 @@ internal static class LinkWire
     }
 
     /// <summary>Skips items of a newer release, which would also be dropped if they arrived alone.</summary>
-    private static EntityBatch From(Wire.RoomMail wire)
+    private static EntityBatch From(Wire.EntityBatch wire)
     {
         var items = new List<IWire>(wire.Items.Count);
         foreach (var item in wire.Items)
@@ -96,20 +93,20 @@ internal static class LinkWire
         return new EntityBatch(wire.Number, items);
     }
 
-    private static IWire? From(Wire.RoomMail.Types.Item item) =>
+    private static IWire? From(Wire.EntityBatch.Types.Item item) =>
         item switch
         {
-            { News: { } events } => From(events),
-            { Answers: { } replies } => From(replies),
+            { Events: { } events } => From(events),
+            { Replies: { } replies } => From(replies),
             { Call: { } call } => CallFrom(call),
-            { Query: { } query } => JsonWire.From(query),
+            { EntityQuery: { } query } => JsonWire.From(query),
             { Calls: { } calls } => From(calls),
-            { Question: { } roomQuery } => From(roomQuery),
-            { Listen: { } subscribe } => From(subscribe),
-            { Listening: { } subscribed } => From(subscribed),
+            { RoomQuery: { } roomQuery } => From(roomQuery),
+            { Subscribe: { } subscribe } => From(subscribe),
+            { Subscribed: { } subscribed } => From(subscribed),
             { Typing: { } typing } => From(typing),
             { Draft: { } draft } => From(draft),
-            { HasGone: true } => new SubscriptionEnded(item.Gone),
+            { HasSubscriptionEnded: true } => new SubscriptionEnded(item.SubscriptionEnded),
             { HasLocate: true } => new LocateEntity(item.Locate),
             _ => null,
         };
@@ -125,38 +122,38 @@ internal static class LinkWire
     private static EntityCall CallFrom(Wire.RoomCall wire) =>
         wire.Entity is { } json ? JsonWire.From(json) : From(wire);
 
-    private static Wire.RoomQuestion ToWire(RoomQuery roomQuery)
+    private static Wire.RoomQuery ToWire(RoomQuery roomQuery)
     {
-        var wire = new Wire.RoomQuestion
+        var wire = new Wire.RoomQuery
         {
             Room = roomQuery.Key,
             Number = roomQuery.Number,
             User = roomQuery.User,
             WithState = roomQuery.WithState,
         };
-        wire.Own = roomQuery.Part.IsOwn;
+        wire.OmitsOtherUsers = roomQuery.Part.IsOwn;
         if (roomQuery.Part.After is { } after)
             wire.After = after;
         return wire;
     }
 
-    private static RoomQuery From(Wire.RoomQuestion wire) =>
+    private static RoomQuery From(Wire.RoomQuery wire) =>
         new(wire.Room, wire.Number, wire.User, wire.WithState)
         {
-            Part = new StatePart(wire.Own, wire.HasAfter ? wire.After : null),
+            Part = new StatePart(wire.OmitsOtherUsers, wire.HasAfter ? wire.After : null),
         };
 
-    private static Wire.RoomListen ToWire(EntitySubscribe subscribe) =>
+    private static Wire.EntitySubscribe ToWire(EntitySubscribe subscribe) =>
         new()
         {
             Room = subscribe.Key,
             Stop = subscribe.Stop,
-            Attending = { subscribe.UsersRemovedOnDisconnect },
-            Watching = { subscribe.UsersKeptPresent },
+            UsersRemovedOnDisconnect = { subscribe.UsersRemovedOnDisconnect },
+            UsersKeptPresent = { subscribe.UsersKeptPresent },
         };
 
-    private static EntitySubscribe From(Wire.RoomListen wire) =>
-        new(wire.Room, wire.Stop) { UsersRemovedOnDisconnect = wire.Attending, UsersKeptPresent = wire.Watching };
+    private static EntitySubscribe From(Wire.EntitySubscribe wire) =>
+        new(wire.Room, wire.Stop) { UsersRemovedOnDisconnect = wire.UsersRemovedOnDisconnect, UsersKeptPresent = wire.UsersKeptPresent };
 
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 
@@ -166,7 +163,7 @@ internal static class LinkWire
         new()
         {
             Room = draft.Key,
-            Of = draft.MessageSeq,
+            MessageSeq = draft.MessageSeq,
             Head = draft.Head,
             Version = draft.Piece.Version,
             Keep = draft.Piece.Keep,
@@ -175,12 +172,12 @@ internal static class LinkWire
         };
 
     private static DraftChanged From(Wire.RoomDraft wire) =>
-        new(wire.Room, wire.Of, wire.Head, new Piece(wire.Version, wire.Keep, wire.Text))
+        new(wire.Room, wire.MessageSeq, wire.Head, new Piece(wire.Version, wire.Keep, wire.Text))
         {
             IsReminder = wire.Reminder,
         };
 
-    private static Wire.RoomListening ToWire(EntitySubscribed subscribed) =>
+    private static Wire.EntitySubscribed ToWire(EntitySubscribed subscribed) =>
         new()
         {
             Room = subscribed.Key,
@@ -188,17 +185,17 @@ internal static class LinkWire
             Members = subscribed.Count,
         };
 
-    private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
+    private static EntitySubscribed From(Wire.EntitySubscribed wire) => new(wire.Room, wire.Head, wire.Members);
 
-    private static Wire.RoomAnswers ToWire(CallReplies replies)
+    private static Wire.CallReplies ToWire(CallReplies replies)
     {
-        var wire = new Wire.RoomAnswers { Items = { Capacity = replies.Items.Count } };
+        var wire = new Wire.CallReplies { Items = { Capacity = replies.Items.Count } };
         for (var i = 0; i < replies.Items.Count; i++)
             wire.Items.Add(ToWire(replies.Items[i]));
         return wire;
     }
 
-    private static CallReplies From(Wire.RoomAnswers wire)
+    private static CallReplies From(Wire.CallReplies wire)
     {
         var items = new CallReply[wire.Items.Count];
         for (var i = 0; i < items.Length; i++)
@@ -239,7 +236,7 @@ internal static class LinkWire
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 
-    private static Wire.RoomAnswers.Types.Item ToWire(CallReply callReply) =>
+    private static Wire.CallReplies.Types.Item ToWire(CallReply callReply) =>
         callReply switch
         {
             { Result: RoomReply reply } => ToWire(callReply.Number, reply),
@@ -253,12 +250,12 @@ internal static class LinkWire
             },
         };
 
-    private static Wire.RoomAnswers.Types.Item ToWire(long number, MembershipStatus status)
+    private static Wire.CallReplies.Types.Item ToWire(long number, MembershipStatus status)
     {
-        var wire = new Wire.RoomAnswers.Types.Item
+        var wire = new Wire.CallReplies.Types.Item
         {
             Number = number,
-            IsStanding = true,
+            IsQueryReply = true,
             Seq = status.JoinedSeq,
             Head = status.Head,
             Members = status.Members,
@@ -275,12 +272,12 @@ internal static class LinkWire
         return wire;
     }
 
-    private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomReply reply)
+    private static Wire.CallReplies.Types.Item ToWire(long number, RoomReply reply)
     {
-        var wire = new Wire.RoomAnswers.Types.Item
+        var wire = new Wire.CallReplies.Types.Item
         {
             Number = number,
-            Refusal = (int)reply.Refusal,
+            Rejection = (int)reply.Refusal,
             Seq = reply.Seq,
             Members = reply.Members,
         };
@@ -294,18 +291,18 @@ internal static class LinkWire
         return wire;
     }
 
-    private static CallReply From(Wire.RoomAnswers.Types.Item wire)
+    private static CallReply From(Wire.CallReplies.Types.Item wire)
     {
         if (wire.Failure > 0)
             return CallReply.Failed(wire.Number, new EntityFailure((CallFailure)(wire.Failure - 1), wire.Text));
         if (wire.Entity is { } json)
             return new CallReply(wire.Number, JsonWire.From(json));
-        return wire.IsStanding
+        return wire.IsQueryReply
             ? new CallReply(wire.Number, StatusFrom(wire))
             : new CallReply(wire.Number, ReplyFrom(wire));
     }
 
-    private static MembershipStatus StatusFrom(Wire.RoomAnswers.Types.Item wire) =>
+    private static MembershipStatus StatusFrom(Wire.CallReplies.Types.Item wire) =>
         new(
             wire.Seq,
             wire.Head,
@@ -319,8 +316,8 @@ internal static class LinkWire
             ReadsAfterEnd = wire.ReadsAfterEnd,
         };
 
-    private static RoomReply ReplyFrom(Wire.RoomAnswers.Types.Item wire) =>
-        new((RoomRefusal)wire.Refusal, wire.Seq, wire.Members)
+    private static RoomReply ReplyFrom(Wire.CallReplies.Types.Item wire) =>
+        new((RoomRefusal)wire.Rejection, wire.Seq, wire.Members)
         {
             Head = wire.Head == 0 ? wire.Seq : wire.Head,
             Since = wire.HasSince ? wire.Since : wire.Seq,
@@ -329,9 +326,9 @@ internal static class LinkWire
             Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
         };
 
-    private static Wire.RoomNews ToWire(EntityEvents events)
+    private static Wire.EntityEvents ToWire(EntityEvents events)
     {
-        var wire = new Wire.RoomNews
+        var wire = new Wire.EntityEvents
         {
             Room = events.Key,
             First = events.Items[0].Seq,
@@ -342,7 +339,7 @@ internal static class LinkWire
         return wire;
     }
 
-    private static Wire.RoomNews.Types.Item ToWire(EntityItem item) =>
+    private static Wire.EntityEvents.Types.Item ToWire(EntityItem item) =>
         item is RoomItem { Event: var roomEvent, MembersAfter: var members }
             ? new()
             {
@@ -351,7 +348,7 @@ internal static class LinkWire
             }
             : new() { Entity = JsonWire.ToWire((JsonItem)item) };
 
-    private static EntityEvents From(Wire.RoomNews wire)
+    private static EntityEvents From(Wire.EntityEvents wire)
     {
         var items = new EntityItem[wire.Items.Count];
         for (var i = 0; i < items.Length; i++)
@@ -359,6 +356,6 @@ internal static class LinkWire
         return new EntityEvents(wire.Room, items);
     }
 
-    private static EntityItem From(Wire.RoomNews.Types.Item wire, long seq) =>
+    private static EntityItem From(Wire.EntityEvents.Types.Item wire, long seq) =>
         wire.Entity is { } json ? JsonWire.From(json, seq) : RoomWire.From(wire.Manifest, wire.Event).ToItem(seq);
 }

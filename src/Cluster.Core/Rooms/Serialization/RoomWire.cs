@@ -7,10 +7,6 @@ using Google.Protobuf;
 namespace ActorCluster.Rooms;
 
 /// <summary>Converts the stored events and snapshots of rooms to and from the messages of <c>rooms.proto</c>.</summary>
-/// <remarks>
-/// The format has its own names: <c>Mark</c> is a command's fingerprint, and <c>Charter</c> a
-/// <see cref="ChatRoomMetadata"/>.
-/// </remarks>
 internal static class RoomWire
 {
     // The manifests under which events and snapshots are stored. They are named here because SQL queries use them.
@@ -47,7 +43,9 @@ internal static class RoomWire
     public static RoomSnapshot ReadSnapshot(string manifest, byte[] bytes) =>
         manifest == Snapshot
             ? From(Wire.RoomSnapshot.Parser.ParseFrom(bytes))
-            : throw new InvalidDataException($"A room knows no snapshot '{manifest}'; update this node.");
+            : throw new InvalidDataException(
+                $"This release does not know the room snapshot format '{manifest}'; update this node."
+            );
 
     /// <summary>Serializes an event or a snapshot into the columns of its row.</summary>
     public static (int Serializer, string Manifest, byte[] Bytes) Serialize(IWire value)
@@ -67,7 +65,7 @@ internal static class RoomWire
         )
         {
             Messages = wire.HasMessages ? wire.Messages : null,
-            Fingerprint = wire.Mark,
+            Fingerprint = wire.Fingerprint,
         };
 
     private static Wire.RoomEvent ToWire(StoredEvent stored)
@@ -76,7 +74,7 @@ internal static class RoomWire
         wire.ClientHigh = ClientWire.High(stored.Command.Client);
         wire.ClientLow = ClientWire.Low(stored.Command.Client);
         wire.ClientSeq = stored.Command.Sequence;
-        wire.Mark = stored.Fingerprint;
+        wire.Fingerprint = stored.Fingerprint;
         if (stored.Messages is { } messages)
             wire.Messages = messages;
         if (stored.Event is not EditedEvent)
@@ -118,7 +116,7 @@ internal static class RoomWire
         wire.Messages = snapshot.Messages;
         if (snapshot.Metadata is var metadata && metadata != ChatRoomMetadata.None)
         {
-            wire.Charter = new()
+            wire.Metadata = new()
             {
                 Owned = metadata.IsOwned,
                 Closed = metadata.IsClosed,
@@ -130,9 +128,9 @@ internal static class RoomWire
                 Blockers = { metadata.Blockers },
             };
             foreach (var (user, first) in metadata.FirstReadable)
-                wire.Charter.FirstReadable.Add(user, first);
+                wire.Metadata.FirstReadable.Add(user, first);
             foreach (var (seq, user) in metadata.OpenMessages)
-                wire.Charter.OpenMessages.Add(seq, user);
+                wire.Metadata.OpenMessages.Add(seq, user);
         }
         foreach (var (user, seq, role) in snapshot.Members)
             wire.Members.Add(
@@ -156,10 +154,10 @@ internal static class RoomWire
         )
         {
             Messages = wire.Messages,
-            Metadata = wire.Charter is { } metadata ? From(metadata) : ChatRoomMetadata.None,
+            Metadata = wire.Metadata is { } metadata ? From(metadata) : ChatRoomMetadata.None,
         };
 
-    private static ChatRoomMetadata From(Wire.RoomSnapshot.Types.Charter wire) =>
+    private static ChatRoomMetadata From(Wire.RoomSnapshot.Types.ChatRoomMetadata wire) =>
         new(wire.Owned, wire.Closed, [.. wire.Banned], [.. wire.Invited])
         {
             InvitedBy = [.. wire.InvitedBy],

@@ -7,6 +7,7 @@ namespace ActorCluster.Rooms;
 /// <summary>Reads and writes the tables of blocked users and hidden conversations. Thread-safe.</summary>
 internal sealed class Conversations(StoreAddress store, StoreReader reader)
 {
+    /// <summary>The maximum number of users in a page of <see cref="BlockedByAsync"/>.</summary>
     private const int ListedMax = 1_000;
 
     private readonly string _blocks = store.Table(RoomSchema.Blocks);

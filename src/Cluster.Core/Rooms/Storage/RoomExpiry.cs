@@ -36,12 +36,13 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
         var oldest = Math.Min(time.GetUtcNow().UtcTicks, await _rows.NowAsync().ConfigureAwait(false)) - age.Ticks;
         var pass = new ExpiryPass();
         var limits = new ParallelOptions { MaxDegreeOfParallelism = RoomsAtOnce, CancellationToken = stop };
-        for (
-            var after = "";
-            await _rows.FirstOfEachAsync(after).ConfigureAwait(false) is { Count: > 0 } rooms;
-            after = rooms[^1].Id
-        )
+        var after = "";
+        while (true)
         {
+            var rooms = await _rows.FirstOfEachAsync(after).ConfigureAwait(false);
+            if (rooms.Count == 0)
+                break;
+            after = rooms[^1].Id;
             var due = rooms.Where(room => room.Created < oldest && JournalSchema.IsOfARoom(room.Id));
             await Parallel
                 .ForEachAsync(due, limits, async (room, cancel) =>
@@ -78,7 +79,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
     {
         var room = await _rows.RangeAsync(id, oldest).ConfigureAwait(false);
         if (room.LastExpired < first)
-            return; // A feed handler has not processed the events yet.
+            return; // An event handler of the application (a feed handler) has not processed the events yet.
         var needsSnapshot = room.SnapshotSeq < room.LastExpired;
         if (needsSnapshot)
             await SaveSnapshotAsync(id, rules, room.LastExpired, cancel).ConfigureAwait(false);

@@ -252,6 +252,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public void Dispose() => Contents.Dispose();
 
+    /// <summary>
+    /// Performs the cleanup. With <paramref name="withPreviousCopies"/>, it also removes the copies that a move between file stores has left behind, which requires verifying the current copies and may take hours.
+    /// </summary>
     private async Task CleanUpAsync(bool withPreviousCopies, CancellationToken stop)
     {
         var overdue = Tables.ReadPagedAsync(

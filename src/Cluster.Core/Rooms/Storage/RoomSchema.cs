@@ -9,8 +9,7 @@ namespace ActorCluster.Rooms;
 internal static class RoomSchema
 {
     /// <summary>
-    /// One row for each user and room. For an invited user, <c>since</c> is 0 and <c>read_to</c> is the invitation's
-    /// event.
+    /// One row for each user and room. <c>since</c> is the sequence number of the user's join, and <c>read_to</c> their read position. For an invited user, <c>since</c> is 0 and <c>read_to</c> is the sequence number of the invitation's event.
     /// </summary>
     public const string Members = "ac_member";
 
@@ -36,7 +35,7 @@ internal static class RoomSchema
     public const string Hidden = "ac_hidden";
 
     /// <summary>
-    /// One row for each feed handler: the <c>ordering</c> of the journal up to which it has handled all events.
+    /// One row for each feed handler, which receives the committed events of all rooms. The row holds the journal position (<c>ordering</c>) up to which the handler has handled all events.
     /// </summary>
     public const string FeedCursors = "ac_feed_cursor";
 

@@ -26,6 +26,9 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
 
     private static readonly byte[] s_deleted = new Wire.RoomEvent { Deleted = true }.ToByteArray();
 
+    /// <summary>
+    /// The SQL condition that the journal row <c>j</c> is in the range that the key <c>k</c> selects: in the room <c>id</c>, after the sequence number <c>number1</c> and up to <c>number2</c>.
+    /// </summary>
     private const string IsInSpan =
         "j.persistence_id = k.id AND j.sequence_number > k.number1 AND j.sequence_number <= k.number2";
 
@@ -48,11 +51,9 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     /// <param name="lengths">The number of candidate events in each room, the most active room first.</param>
     public static List<long> WindowOf(IReadOnlyList<long> lengths)
     {
-        var byIsLong = lengths.ToLookup(length => length > EventsPerRoomMin);
-        var perRoom = Math.Max(
-            EventsPerRoomMin,
-            (EventsMax - byIsLong[false].Sum()) / Math.Max(1, byIsLong[true].Count())
-        );
+        var eventsInShortRooms = lengths.Where(length => length <= EventsPerRoomMin).Sum();
+        var longRooms = lengths.Count(length => length > EventsPerRoomMin);
+        var perRoom = Math.Max(EventsPerRoomMin, (EventsMax - eventsInShortRooms) / Math.Max(1, longRooms));
         var events = 0L;
         return
         [

@@ -55,14 +55,14 @@ internal sealed class StreamCodec : IRoomCodec
             append =>
                 new()
                 {
-                    Of = append.MessageSeq,
+                    TargetSeq = append.MessageSeq,
                     Version = append.Piece.Version,
                     Keep = append.Piece.Keep,
                     Text = append.Piece.Text,
                     Stored = append.WaitsUntilStored,
                 },
             wire =>
-                new(wire.User, wire.Of, new Piece(wire.Version, wire.Keep, wire.Text))
+                new(wire.User, wire.TargetSeq, new Piece(wire.Version, wire.Keep, wire.Text))
                 {
                     WaitsUntilStored = wire.Stored,
                 },
@@ -74,11 +74,11 @@ internal sealed class StreamCodec : IRoomCodec
             end =>
                 new()
                 {
-                    Of = end.MessageSeq,
+                    TargetSeq = end.MessageSeq,
                     Stream = (int)end.How,
                     Version = end.Version,
                 },
-            wire => new(wire.User, wire.Of, (StreamState)wire.Stream) { Version = wire.Version },
+            wire => new(wire.User, wire.TargetSeq, (StreamState)wire.Stream) { Version = wire.Version },
             Capability
         );
     }

@@ -51,7 +51,7 @@ internal sealed record Draft(long Version, string Text)
 /// How many UTF-16 code units of the draft are kept, or <see cref="KeepAll"/>. With 0, the piece replaces the whole
 /// text, and needs no earlier piece.
 /// </param>
-/// <param name="Text">The text that is appended to the kept characters.</param>
+/// <param name="Text">The text that is appended to the kept part.</param>
 internal readonly record struct Piece(long Version, int Keep, string Text)
 {
     public const int KeepAll = -1;

@@ -1,6 +1,8 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>A call to a room, or a presence query, got no reply.</summary>
+/// <summary>
+/// A call to a room, or a presence query, has failed without a result, for example because it timed out or the database is unavailable.
+/// </summary>
 /// <param name="message">What failed, and what may be done.</param>
 /// <param name="mayHaveTakenEffect">Whether the call may have taken effect, or still may.</param>
 /// <param name="isTransient">Whether the same call may succeed later.</param>
@@ -13,7 +15,7 @@ public sealed class ChatRoomException(
 ) : Exception(message, inner)
 {
     /// <summary>
-    /// Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.
+    /// Whether the call may have taken effect, or still may. If you retry such a call, pass the same idempotency key, so that it does not take effect twice.
     /// </summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;
 

@@ -15,7 +15,7 @@ public enum RoomAct
     /// <summary>A moderator lifts a ban.</summary>
     Forgive,
 
-    /// <summary>An owner makes another user an owner too.</summary>
+    /// <summary>An owner makes another member an owner too.</summary>
     Owner,
 
     /// <summary>An owner makes a member a moderator.</summary>

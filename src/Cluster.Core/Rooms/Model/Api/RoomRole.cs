@@ -9,7 +9,7 @@ public enum RoomRole
     /// <summary>May also invite other users.</summary>
     Member,
 
-    /// <summary>May also remove and ban users, delete others' messages, and set the title and topic.</summary>
+    /// <summary>May also remove and ban users, pin messages, delete others' messages, and set the room's title, topic and data.</summary>
     Moderator,
 
     /// <summary>May do everything.</summary>

@@ -35,7 +35,7 @@ internal static class ChatNames
             RoomKind.Public => Normalize(room, "Room"),
             RoomKind.Private or RoomKind.Direct => room, // RoomName has already validated it.
             _ => throw new ArgumentException(
-                $"Room name '{room}' has a control character; give one without.",
+                $"Room name '{room}' has a control character; remove it.",
                 nameof(room)
             ),
         };
@@ -107,7 +107,7 @@ internal static class ChatNames
     public static string ValidateLine(string text) =>
         IsLine(ValidateText(text))
             ? text
-            : throw new ArgumentException("The text has a control character; give one without.", nameof(text));
+            : throw new ArgumentException("The text has a control character; remove it.", nameof(text));
 
     /// <summary>Returns whether a text has no control characters, as a title, topic or status must.</summary>
     public static bool IsLine(string text) => !text.Any(char.IsControl);
@@ -134,7 +134,7 @@ internal static class ChatNames
         if (name.Length == 0)
             return $"{noun} name '' has 0 characters; give 1 to {CharactersMax}.";
         if (name.Any(char.IsControl))
-            return $"{noun} name '{name}' has a control character; give one without.";
+            return $"{noun} name '{name}' has a control character; remove it.";
         if (HasUnpairedSurrogate(name))
             return $"{noun} name '{name}' has half a surrogate pair; give a name of whole characters.";
         if (name.Length <= CharactersMax)
