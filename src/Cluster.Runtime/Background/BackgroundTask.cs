@@ -4,7 +4,7 @@ namespace ActorCluster.Background;
 /// Periodic work that a node does in steps. Each step must start from stored state, so that any node can run the next
 /// one.
 /// </summary>
-/// <param name="Name">The task's name. It is shown to operators and is a tag of a metric, so it never changes.</param>
+/// <param name="Name">The task's name. Operators see it, and metrics use it as a tag, so it must never change.</param>
 /// <param name="Consequence">
 /// What goes wrong while the task fails, as the first clause of a sentence: "Mentions are not stored".
 /// </param>
@@ -37,7 +37,7 @@ internal sealed record BackgroundTask(
     /// <summary>The pause before the first step; null for the period.</summary>
     public TimeSpan? FirstAfter { get; init; }
 
-    /// <summary>The longest pause after a failure. The pauses double until they reach it.</summary>
+/// <summary>The longest pause after a failure. The pause doubles with each failure in a row, up to this limit.</summary>
     public TimeSpan RetryMax { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A step that takes longer than this is reported as hanging, but is not cancelled.</summary>

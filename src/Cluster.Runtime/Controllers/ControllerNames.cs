@@ -5,7 +5,7 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>Derives and validates the names by which operators and the database know controllers.</summary>
+/// <summary>Derives and validates the names of controllers, which operators see and the database stores.</summary>
 internal static class ControllerNames
 {
     /// <summary>Returns a type's name in kebab case: <c>NightlyReport</c> becomes <c>nightly-report</c>.</summary>

@@ -11,8 +11,7 @@ internal sealed record ControllerObservation
     public required ControllerRow Row { get; init; }
 
     /// <summary>
-    /// Whether the database has failed over since the row was last written. The row may then lack a term that some node
-    /// is still running.
+/// Whether the database has failed over since a term last began or was renewed in the row. The promoted standby may have missed the last writes, so some node may be running a term that the row does not show.
     /// </summary>
     public bool MayBeStale { get; init; }
 
@@ -47,7 +46,7 @@ internal sealed record ControllerObservation
 /// <param name="HasEnded">Whether the work has ended.</param>
 /// <param name="IsStopRequested">Whether the work was asked to stop.</param>
 /// <param name="MayRestart">False during the pause before work that ended by itself is restarted.</param>
-/// <param name="SinceRenewal">The time since the last successful renewal was requested.</param>
+/// <param name="SinceRenewal">The time since the term was last renewed, counted from just before the database call.</param>
 /// <param name="HeldFor">The time since this node took the controller over.</param>
 internal sealed record OwnTerm(
     long Token,

@@ -36,8 +36,7 @@ internal sealed record ControllerRow(
     public ImmutableArray<long> Hosts { get; init; } = [];
 
     /// <summary>
-    /// The jump in the token after a database failover. It exceeds the number of terms that can begin in the moments
-    /// that a standby may have missed.
+/// How far the fencing token jumps after a database failover. A promoted standby may have missed the last few terms. Far fewer terms than this can begin in that time, so the new token is higher than all of theirs.
     /// </summary>
     private const int TokenJumpAfterFailover = 1_000;
 

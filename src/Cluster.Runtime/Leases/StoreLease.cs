@@ -9,7 +9,7 @@ namespace ActorCluster.Leases;
 /// </summary>
 /// <remarks>
 /// On an ActorCluster node, it is configured at <see cref="ConfigPath"/>. In any other actor system, name this type as
-/// <c>lease-class</c>, and the database as <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.
+/// <c>lease-class</c>, and the database in <c>actorcluster.store.sqlite</c> or <c>actorcluster.store.postgres</c>.
 /// </remarks>
 public sealed class StoreLease : Lease
 {
@@ -26,7 +26,7 @@ public sealed class StoreLease : Lease
         """;
 
     /// <summary>
-    /// The maximum length of a name in UTF-16 code units. An entry of a PostgreSQL index has at most 2,700 bytes.
+/// The maximum length of a name in UTF-16 code units. It keeps a lease's name, which is a primary key, below PostgreSQL's limit of about 2,700 bytes for an index entry.
     /// </summary>
     private const int NameMax = 500;
 
@@ -43,7 +43,8 @@ public sealed class StoreLease : Lease
         {
             if (name is not { Length: > 0 and <= NameMax } || name.EnumerateRunes().Any(c => c.Value is 0 or 0xFFFD))
                 throw new ArgumentException(
-                    $"Names of a lease and of its owner have 1 to {NameMax} valid Unicode characters, and no NUL.",
+$"The names of a lease and of its owner must be valid Unicode text of 1 to {NameMax} "
+    + "UTF-16 code units, without NUL or U+FFFD.",
                     nameof(settings)
                 );
         }

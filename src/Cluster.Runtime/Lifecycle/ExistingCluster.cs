@@ -11,8 +11,7 @@ using Microsoft.Extensions.Configuration;
 namespace ActorCluster.Lifecycle;
 
 /// <summary>
-/// Adds a node to an actor system whose cluster the application runs. It sets no key below <c>akka</c> that the
-/// application reads.
+/// Adds a node to an actor system whose Akka.NET cluster the application configures and runs itself. It leaves the application's own <c>akka</c> settings unchanged.
 /// </summary>
 internal static class ExistingCluster
 {
@@ -76,8 +75,7 @@ internal static class ExistingCluster
     }
 
     /// <summary>
-    /// Derives a node name from the actor system's host and port, so that it is unique in the cluster and survives a
-    /// restart.
+/// Derives a node name from the actor system's host and port, so that it is unique in the cluster and survives a restart. Without a fixed port, a random suffix takes the port's place, and the name changes with each start.
     /// </summary>
     internal static string DefaultName(Config config)
     {

@@ -11,8 +11,7 @@ internal sealed class NodeSetup(NodeState node) : Setup
     public NodeState Node { get; } = node;
 
     /// <summary>
-    /// Completed by <c>StoreDowningProvider</c> with its incarnation and the identity of its database, so that the node
-    /// can share that incarnation and needs no second row.
+/// Completed by <c>StoreDowningProvider</c>, if the application uses it, with the provider's membership agent and the identity of its database. If the node uses the same database, it shares that agent, so that the actor system has only one row in the membership table.
     /// </summary>
     public TaskCompletionSource<(MembershipAgent Membership, string Database)> DowningProviderMembership { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -15,8 +15,7 @@ namespace ActorCluster.Membership;
 internal sealed class NodeState : INodeView
 {
     /// <summary>
-    /// In a cluster that the application runs, this capability marks the nodes that have rooms or presence, and so can
-    /// read the messages of those features.
+/// The entry in <see cref="Capabilities"/> that marks a node with rooms or presence, which can therefore deserialize the messages of those features. It matters only in a cluster that the application runs, where some nodes may lack these features.
     /// </summary>
     public const string Participant = "actorcluster:node";
 
@@ -69,8 +68,7 @@ internal sealed class NodeState : INodeView
     public NodeTimes Times { get; set; }
 
     /// <summary>
-    /// The features that this node announces in the membership table. Entries can be added until the actor system
-    /// starts.
+/// The node's capabilities: strings that it writes into its row of the membership table, mostly to tell other nodes that it supports a feature, which an older release may lack. Entries can be added until the actor system starts.
     /// </summary>
     public HashSet<string> Capabilities { get; } = [];
 

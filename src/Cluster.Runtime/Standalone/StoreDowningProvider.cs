@@ -10,8 +10,7 @@ namespace ActorCluster.Standalone;
 /// Lets a database decide which members are downed, in any Akka.NET cluster and with any discovery method.
 /// </summary>
 /// <remarks>
-/// Name it as <c>akka.cluster.downing-provider-class</c>, and the database as <c>actorcluster.store.sqlite</c> or
-/// <c>.postgres</c>.
+/// Name this type in <c>akka.cluster.downing-provider-class</c>, and the database in <c>actorcluster.store.sqlite</c> or <c>actorcluster.store.postgres</c>.
 /// </remarks>
 public sealed class StoreDowningProvider : IDowningProvider
 {
@@ -39,8 +38,7 @@ public sealed class StoreDowningProvider : IDowningProvider
     /// <c>actorcluster.down-removal-margin</c>.
     /// </summary>
     /// <remarks>
-    /// It is 3 s with the default settings of Akka's failure detector, and grows by as much as the detector's tolerance
-    /// does.
+/// It is 3 s by default. If Akka's failure detector is configured to tolerate longer pauses, the default grows by the same amount.
     /// </remarks>
     public TimeSpan DownRemovalMargin { get; }
 

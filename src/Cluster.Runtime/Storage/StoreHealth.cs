@@ -19,7 +19,7 @@ internal sealed class StoreHealth
     private (string? Text, long At) _lastError;
 
     /// <summary>
-    /// Why the last write probe, a test write that follows a failed one, did not succeed; null if it did.
+/// Why the last write probe failed; null if it succeeded. A write probe is a test write that the node makes after a real write has failed.
     /// </summary>
     public string? ProbeFailure { get; set; }
 

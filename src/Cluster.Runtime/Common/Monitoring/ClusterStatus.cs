@@ -14,7 +14,7 @@ namespace ActorCluster.Hosting;
 /// </param>
 /// <param name="Store">The kind and location of the database.</param>
 /// <param name="StoreFault">
-/// Why the last database call failed, or else what the start waits for; null if neither applies.
+/// Why the last database call failed, or else what the starting node is waiting for; null if neither applies.
 /// </param>
 /// <param name="View">The version of the member list, which grows when a node joins or goes down.</param>
 /// <param name="Members">The running nodes and those that went down recently, ordered by incarnation number.</param>

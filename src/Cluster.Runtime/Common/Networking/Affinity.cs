@@ -6,8 +6,7 @@ namespace ActorCluster.Hosting;
 public enum Affinity
 {
     /// <summary>
-    /// All clients get the order of <c>Cluster:Hosts</c>, followed by the other nodes by age. The clients of a failed
-    /// node all move to the next one.
+/// All clients get the same order: the nodes of <c>Cluster:Hosts</c> as listed, and then any other nodes by age. So all clients of a failed node move to the same other node.
     /// </summary>
     List,
 

@@ -13,8 +13,7 @@ internal enum DownReason
     Silent,
 
     /// <summary>
-    /// It is unreachable and writes no heartbeat: it is paused, or has lost both its links and the database. It can
-    /// neither down others first nor read that it is down.
+/// It is unreachable and writes no database heartbeat: it is paused, or has lost both its links and the database. In that state it cannot down other nodes, and cannot read in the database that it was downed.
     /// </summary>
     Unresponsive,
 

@@ -12,8 +12,7 @@ namespace ActorCluster.Downing;
 public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen = 0)
 {
     /// <summary>
-    /// The wait of the side that should survive, before it downs the members that it cannot reach. It is a value for
-    /// <see cref="ISplitBrainResolver.Wait"/>.
+/// The result of <see cref="ISplitBrainResolver.Wait"/> for the side that should survive: it downs the members that it cannot reach without further delay.
     /// </summary>
     public static readonly TimeSpan First = TimeSpan.Zero;
 
@@ -30,9 +29,7 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     public bool HearsOldest => Members.FirstOrDefault(m => m.Votes)?.IsHeard == true;
 
     /// <summary>
-    /// The wait of a side that should survive, as the built-in resolvers use it. It is longer if the side would down
-    /// more than one voter. Suppose that one node has lost its links to several others: each of those would down only
-    /// that node, so they act first, and only that node is lost.
+/// The wait that the built-in resolvers give to a side that should survive. It is longer if the side would down more than one voter, so that as few nodes as possible are lost. Suppose that node A has lost its links to B and C, while all other links work. A would down two nodes, but B and C would each down only A. So B and C act first, and only A is lost.
     /// </summary>
     internal TimeSpan WinnerWait
     {

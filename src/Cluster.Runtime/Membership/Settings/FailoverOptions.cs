@@ -4,8 +4,7 @@ using ActorCluster.Common;
 namespace ActorCluster.Controller;
 
 /// <summary>
-/// How controllers (work that runs on one node at a time) fail over. All nodes share these settings, which can be
-/// changed at run time.
+/// How controllers (work that runs on one node at a time) fail over. All nodes share these settings, and operators can change them at run time.
 /// </summary>
 public sealed class FailoverOptions
 {

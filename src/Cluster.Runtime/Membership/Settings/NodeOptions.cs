@@ -23,9 +23,7 @@ public sealed class NodeOptions
     public string Bind { get; set; } = "";
 
     /// <summary>
-    /// The URL at which clients reach this node. If it is empty, a node with a gateway uses the first address that its
-    /// web server listens on (<c>urls</c>). Such an address may be hidden behind a proxy, so the listening addresses of
-    /// other nodes are passed only to clients that have connected directly to this node's.
+/// The URL at which clients reach this node. If it is empty, a node with a gateway uses the first address that its web server listens on (<c>urls</c>). Listening addresses may be hidden behind a proxy. So a client is told the listening addresses of other nodes only if it has connected directly to this node's listening address.
     /// </summary>
     public string Clients { get; set; } = "";
 
@@ -60,7 +58,7 @@ public sealed class NodeOptions
     /// </summary>
     public string Zone { get; set; } = "";
 
-    /// <summary>The capacity of this node's media server, 0.01 to 100; 1 is a machine with two cores.</summary>
+/// <summary>The node's relative capacity, 0.01 to 100; 1 is a machine with two cores. It determines the node's share of the shards of rooms, presence and entities, and the load that its media server may carry.</summary>
     public double Capacity { get; set; } = 1;
 
     /// <summary>

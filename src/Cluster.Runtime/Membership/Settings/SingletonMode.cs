@@ -1,6 +1,6 @@
 namespace ActorCluster.Controller;
 
-/// <summary>Where a controller runs while several of its hosts are up.</summary>
+/// <summary>Where a controller (work that runs on one node at a time) runs while several of its hosts, the nodes that may run it, are up.</summary>
 public enum SingletonMode
 {
     /// <summary>

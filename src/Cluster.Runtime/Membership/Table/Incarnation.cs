@@ -52,13 +52,13 @@ internal sealed record Incarnation
     /// <summary>A text for operators.</summary>
     public string Description { get; init; } = "";
 
-    /// <summary>The node's roles and capabilities, separated by commas.</summary>
+/// <summary>The node's Akka.Cluster roles and its <see cref="NodeState.Capabilities"/>, separated by commas.</summary>
     public string Roles { get; init; } = "";
 
     /// <summary>The node's <c>Cluster:Node:Zone</c>; empty for none.</summary>
     public string Zone { get; init; } = "";
 
-    /// <summary>The capacity of the node's media server; 1 is a machine with two cores.</summary>
+/// <inheritdoc cref="Hosting.NodeOptions.Capacity" />
     public double Capacity { get; init; } = 1;
 
     /// <summary>The id of the cluster that it belongs to or bootstraps; empty before that.</summary>
@@ -72,8 +72,7 @@ internal sealed record Incarnation
     public IncarnationState State { get; init; }
 
     /// <summary>
-    /// The sequence number of the incarnation's joining or downing among all membership changes (column <c>place</c>),
-    /// so the oldest member has the lowest. It is 0 before either.
+/// The position of the incarnation's last membership change, its joining or its downing, among all such changes (column <c>place</c>). So the oldest member has the lowest value. It is 0 until the incarnation joins or is downed.
     /// </summary>
     public long Ordinal { get; init; }
 

@@ -7,7 +7,7 @@ namespace ActorCluster.Storage;
 /// Parses a connection string in Npgsql's format, or in one of libpq's two: a URL, or <c>key=value</c> pairs separated
 /// by spaces.
 /// </summary>
-/// <remarks>No message quotes the text or a value in it, since any part may be a password.</remarks>
+/// <remarks>No error message quotes the connection string or a value in it, since any part may be a password.</remarks>
 internal static partial class PostgresConnectionString
 {
     /// <summary>The parameters of libpq that have a counterpart in Npgsql.</summary>
@@ -52,7 +52,7 @@ internal static partial class PostgresConnectionString
                 throw new FormatException("it names no Host");
             if (builder.RootCertificate == "system")
                 UseSystemCertificates(builder);
-            // Other parts of the text that were mistaken for the host would be logged, and may include the password.
+// In a malformed string, other parts may be parsed as the host. The host is logged, and such parts may include the password, so a host with these characters is rejected.
             if (Hosts(builder).Any(host => host.AsSpan().ContainsAny(PostgresHostName.IsSocket(host) ? "=;?" : "=@;?")))
                 throw new FormatException("its Host is not a host name");
             return builder;

@@ -3,8 +3,7 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The split-brain resolver under which the first side to reach the database survives, and a minority tries later. The
-/// cluster's row in the database acts as the lease.
+/// The split-brain resolver under which the first side of a network partition to lock the cluster's row in the database survives; that row acts as the lease. A side with fewer than half of the voters waits longer before it tries.
 /// </summary>
 internal sealed class LeaseMajority : ISplitBrainResolver
 {
