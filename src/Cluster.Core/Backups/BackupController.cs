@@ -32,7 +32,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     /// </summary>
     private Backup? _awaitingCleanup;
 
-    /// <summary>The file contents to back up, or null to leave out the files that are outside the database.</summary>
+/// <summary>Reads the uploaded files for the backup. If it is null, the backup leaves out the files that are stored outside the database.</summary>
     public FileContents? Files { get; init; }
 
     /// <summary>
@@ -73,9 +73,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
 
-        // A controller that does not stop promptly when its term ends makes the node exit, but a database copy cannot
-        // be stopped immediately. The step therefore runs as a separate task. If it is still running when the next term
-        // on this node begins, that term awaits it instead of starting another.
+// A node exits if one of its controllers does not stop promptly at the end of its term. A copy of the database cannot be stopped promptly, so the step runs as a separate task, which may outlive the term. If that task is still running when the next term begins on this node, the new term awaits it instead of starting a second backup.
         Task<NextStep> StepAsync(CancellationToken cancel) =>
             _runningStep.IsCompleted
                 ? _runningStep = Task.Run(() => BackUpIfDueAsync(log, cancel), CancellationToken.None)
@@ -116,8 +114,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
                 LogFileMissing(log, problem);
         }
 
-        _incompleteWarning = last?.Manifest.MissingFiles is > 0 and var lost
-            ? $"The last backup lacks {lost} files that could not be read, so older backups that have them are kept. "
+_incompleteWarning = last?.Manifest.MissingFiles is > 0 and var missingCount
+    ? $"The last backup lacks {missingCount} files that could not be read, "
+        + "so older backups that have them are kept. "
                 + $"The log names them. {FileInventory.PutBackAdvice}"
             : null;
         _lostEventsWarning =

@@ -78,10 +78,7 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>
-    /// Whether to read more of the journal. It is false while the backlog is full, and while turns are waiting for a
-    /// worker and a whole read's worth of events is already queued.
-    /// </summary>
+/// <summary>Whether to read more of the journal. It is false while the backlog is full. It is also false while turns are waiting for a worker and at least <see cref="FeedReader.RowsMax"/> events are already queued.</summary>
     public bool WantsMore
     {
         get
@@ -133,10 +130,7 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>
-    /// Returns which events must be read from the journal before a turn may end, so that its lane knows its next event.
-    /// Returns null if none are needed.
-    /// </summary>
+/// <summary>Returns which events must be read from the journal before a turn is attempted, or null if none are needed. They are needed if the turn's event is the last one in its lane while the journal has more for that room, because a lane that becomes empty is removed.</summary>
     public FeedRefill? RefillFor(FeedTurn turn)
     {
         lock (_gate)

@@ -19,9 +19,7 @@ internal sealed class FeedFeature(
     PresenceFeature presence
 ) : NodeFeature, IPreparationStep
 {
-    /// <summary>
-    /// The capability of nodes that record stuck events, and retry or skip them at an operator's request.
-    /// </summary>
+/// <summary>The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it records stuck events (see <see cref="StuckEvent"/>), and retries or skips them at an operator's request.</summary>
     public const string Capability = "actorcluster:feed";
 
     /// <summary>The name of a handler's controller is this prefix followed by the handler's name.</summary>
@@ -32,9 +30,7 @@ internal sealed class FeedFeature(
         new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckEventTable(store).Statement]),
     ];
 
-    /// <summary>
-    /// The longest name of a handler. With <see cref="ControllerPrefix"/>, its controller's name has 64 characters.
-    /// </summary>
+/// <summary>The maximum length of a handler's name. With <see cref="ControllerPrefix"/>, the name of its controller then has at most 64 characters.</summary>
     private const int MaxNameLength = 59;
 
     private readonly List<FeedSetup> _setups = [];

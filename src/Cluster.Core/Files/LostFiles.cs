@@ -14,10 +14,7 @@ internal sealed class LostFiles
     /// <summary>The maximum average rate at which damaged files are read to verify them again.</summary>
     private const double VerifiedBytesPerSecond = 10 << 20;
 
-    /// <summary>
-    /// Limits a burst of verifications: none is started once more bytes have been read in advance than
-    /// <see cref="VerifiedBytesPerSecond"/> allows in this time.
-    /// </summary>
+/// <summary>Limits a burst of verifications. Each verification moves <see cref="_budgetUsedUntil"/> forward by the time that its bytes take at <see cref="VerifiedBytesPerSecond"/>. None is started while that time is more than this far in the future.</summary>
     private static readonly TimeSpan s_maxBurst = TimeSpan.FromSeconds(30);
 
     private readonly ConcurrentDictionary<string, Entry> _files = new();

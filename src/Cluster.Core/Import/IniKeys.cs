@@ -3,9 +3,7 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 
-/// <summary>
-/// Parses lines of <c>key=value</c>, both as they are typed by hand and as Java writes its properties files.
-/// </summary>
+/// <summary>Parses lines of <c>key=value</c>. It accepts both hand-written INI files and properties files as Java writes them.</summary>
 internal static partial class IniKeys
 {
     public static IEnumerable<ForeignEntry> Parse(ForeignFile file)

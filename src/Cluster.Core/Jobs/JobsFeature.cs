@@ -59,7 +59,7 @@ internal sealed class JobsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveCount("jobs.queued", "job", "The number of queued jobs, on the controller's node.", () =>
+node.Meters.ObserveCount("jobs.queued", "job", "The number of queued jobs. Only the controller's node reports them.", () =>
             _scheduler?.Queued ?? 0
         );
         if (Kinds.Count == 0)

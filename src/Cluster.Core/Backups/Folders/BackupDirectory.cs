@@ -25,13 +25,10 @@ internal sealed class BackupDirectory(string folder)
     /// Returns the backups of one database, the newest first. Backups of its copies, which have the same id but another
     /// <see cref="BackupOrigin"/>, are excluded. Backups of release 0.2.0 record no origin, and are included.
     /// </summary>
-    public IEnumerable<Backup> ListForDatabase(string store, string origin) =>
-        All.Where(b => b.Manifest.Store == store && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0));
+public IEnumerable<Backup> ListForDatabase(string databaseId, string origin) =>
+    All.Where(b => b.Manifest.Store == databaseId && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0));
 
-    /// <summary>
-    /// A warning for each backup that <see cref="All"/> cannot read, for example because another user made it, and for
-    /// each leftover folder that <see cref="Begin"/> could not delete.
-    /// </summary>
+/// <summary>A warning for each backup that <see cref="All"/> cannot read, for example because another user made it, and for each unfinished or partly deleted backup that <see cref="Begin"/> could not delete.</summary>
     public IEnumerable<string> Warnings =>
         Folders("").Select(found => WarningFor(found.Path)).OfType<string>().Concat(_leftoverWarnings);
 
@@ -70,10 +67,7 @@ internal sealed class BackupDirectory(string folder)
                 + "Check the clocks."
             );
 
-    /// <summary>
-    /// Creates the folder for a new backup. It first deletes the leftovers of killed runs, because the new backup may
-    /// need their space.
-    /// </summary>
+/// <summary>Creates the folder for a new backup. It first deletes the abandoned and the partly deleted backups that killed runs have left, because the new backup may need their space.</summary>
     /// <exception cref="BackupException">The directory is itself inside a backup.</exception>
     public UnfinishedBackup Begin(DateTimeOffset now)
     {
@@ -82,20 +76,22 @@ internal sealed class BackupDirectory(string folder)
             if (HasNameOfBackup(ancestor.Name) && File.Exists(Path.Combine(ancestor.FullName, Manifest.Name)))
                 throw new BackupException(
                     $"{ancestor.FullName} is itself a backup, and is pruned with all its contents. "
-                        + "Name its parent folder."
++ "Specify its parent folder instead."
                 );
         }
 
-        var unfinished = Folders(UnfinishedBackup.Suffix).ToLookup(found => Manifest.IsDenied(found.Path));
-        var remnants = unfinished[false]
-            .Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > AbandonedAfter);
+var unfinishedByIsDenied = Folders(UnfinishedBackup.Suffix).ToLookup(found => Manifest.IsDenied(found.Path));
+var accessible = unfinishedByIsDenied[false];
+var denied = unfinishedByIsDenied[true];
+var abandoned = accessible
+    .Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > AbandonedAfter);
         _leftoverWarnings =
         [
-            .. unfinished[true]
+.. denied
                 .Select(found =>
                     $"{found.Path} is another user's unfinished backup. Delete it unless that backup is still running."
                 ),
-            .. remnants.Concat(Folders(PrunedSuffix)).Select(found => TryDelete(found.Path)).OfType<string>(),
+.. abandoned.Concat(Folders(PrunedSuffix)).Select(found => TryDelete(found.Path)).OfType<string>(),
         ];
         return new UnfinishedBackup(PathOf(now));
     }
@@ -103,10 +99,7 @@ internal sealed class BackupDirectory(string folder)
     public string PathOf(DateTimeOffset time) =>
         Path.GetFullPath(Path.Combine(folder, time.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)));
 
-    /// <summary>
-    /// Deletes an unfinished backup. Returns the reason for a failure, or null. It does not throw, because a leftover
-    /// must not stop the next backup.
-    /// </summary>
+/// <summary>Deletes an unfinished or partly deleted backup. Returns the reason for a failure, or null. It does not throw, because a folder that cannot be deleted must not stop the next backup.</summary>
     public static string? TryDelete(string unfinished)
     {
         try
@@ -116,7 +109,8 @@ internal sealed class BackupDirectory(string folder)
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            return $"{unfinished} is no whole backup, and cannot be deleted: {cause.Message}";
+return $"{unfinished} is no whole backup (it is unfinished or partly deleted), "
+    + $"and cannot be deleted: {cause.Message}";
         }
     }
 
@@ -198,6 +192,7 @@ internal sealed class BackupDirectory(string folder)
             ? at
             : null;
 
+/// <summary>Lists the folders whose name is a time followed by the suffix. An empty suffix lists the finished backups.</summary>
     private IEnumerable<(string Path, DateTimeOffset At)> Folders(string suffix)
     {
         foreach (var path in Directory.Exists(folder) ? Directory.GetDirectories(Path.GetFullPath(folder)) : [])

@@ -20,7 +20,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public const string All = "all";
 
     private readonly Dictionary<string, (StoredFile File, string Reason)> _lost = [];
+/// <summary>The ids of the lost files whose loss the operator has accepted; see <see cref="FileGiveUp"/>.</summary>
     private readonly HashSet<string> _acceptedLosses = [];
+/// <summary>The results of <see cref="ResolveTargetAsync"/>, by the name of the requested store.</summary>
     private readonly Dictionary<string, IFileStore> _targets = [];
     private FileHashes _known = FileHashes.None;
 
@@ -124,7 +126,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
                 progress.Skip($"There is no file '{id}'.");
             else if (_known.ExpectedHash(file) is null)
-                progress.Skip($"No backup that was named has the file {id}. Name the folder with all backups.");
+progress.Skip($"None of the given backups has the file {id}. Specify the folder with all backups.");
         }
     }
 
@@ -136,8 +138,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (await copies.FindProblemAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 _lost[file.Id] = (file, problem);
-                // The file was given up, but the operator may not know that its copy in this backup is bad too, so
-                // report it.
+// Even if the operator has accepted the loss of this file, they may not know that its copy in this backup is damaged too. So have the problem reported.
                 _acceptedLosses.Remove(file.Id);
                 continue;
             }
@@ -184,8 +185,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             }
             catch (CallFailedException cause) when (cause.FileStore is not null)
             {
-                // Even a restore continues here. The store may only lack its marker, which a node writes, and no node
-                // can start until the restore has finished.
+// Even a restore continues after this failure. The store may only lack its marker (see StoreMarker), which a node writes. No node can start until the restore has finished, so failing here would block both.
                 SkipUnwritten(file, cause);
             }
         }
@@ -208,7 +208,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private void SkipUnwritten(StoredFile file, CallFailedException cause)
     {
         _lost.Remove(file.Id);
-        progress.Skip($"The file {file.Id} has a sound copy, but that was not put back. {cause.Message}");
+progress.Skip($"The file {file.Id} has an intact copy, which could not be put back. {cause.Message}");
     }
 
     /// <summary>

@@ -58,10 +58,7 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
         }
     }
 
-    /// <summary>
-    /// Detaches a given-up file from its store, so that the file does not keep that store in use. Returns false if the
-    /// file may be intact or has an intact copy, and must therefore be moved normally.
-    /// </summary>
+/// <summary>Detaches a file whose loss the operator has accepted (see <see cref="FileGiveUp"/>) from its store, so that the file does not keep that store in use. If an intact copy may exist but could not be read, the file is only counted as skipped. Returns false if the file may be intact or has an intact copy, and must therefore be moved normally.</summary>
     private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
     {
         var spares = new SpareCopies(contents);
