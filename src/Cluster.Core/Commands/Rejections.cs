@@ -47,7 +47,9 @@ internal static class Rejections
             RetryAfterMs = Random.Shared.Next(500, 1_000),
         };
 
-    /// <summary>Returns a rejection unless a page size is between 1 and <paramref name="max"/>.</summary>
+    /// <summary>
+    /// Returns null if a page size is between 1 and <paramref name="max"/>, and otherwise a rejection whose message begins with <paramref name="command"/>.
+    /// </summary>
     public static Rejection? UnlessLimit(long limit, int max, string command) =>
         limit < 1 || limit > max ? Rejection.OutOfRange("limit", $"{command} needs a limit of 1 to {max}.") : null;
 
@@ -69,7 +71,7 @@ internal static class Rejections
             RoomRefusal.Locked => $"{RoomKey.Describe(room, capitalize: true)} is locked; ask a host to unlock it.",
             RoomRefusal.Ended => $"{RoomKey.Describe(room, capitalize: true)} has ended.",
             RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
-            RoomRefusal.NotHost => "Only a host may do that; some actions are only for the user concerned.",
+            RoomRefusal.NotHost => "You may not do that: either it needs a host, or only the affected user may do it.",
             RoomRefusal.NobodyThere => "No user of that name is in the conference or its lobby.",
             RoomRefusal.LastHost => "A conference must keep at least one host; make another user a host first.",
             RoomRefusal.MediaNotAllowed =>
@@ -82,8 +84,8 @@ internal static class Rejections
             RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
             RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, "
                 + $"by {ChatRoom.ReactingMax} people each.",
-            RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; "
-                + "a file is attached once, by the user who uploaded it, in the same room.",
+            RoomRefusal.NoSuchFile => "There is no such file, or it is not for you. "
+                + "A file can be attached once, by the user who uploaded it, in the same room.",
             RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
             RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
             RoomRefusal.NotOnStage => Webinar.AudienceCannotSend,

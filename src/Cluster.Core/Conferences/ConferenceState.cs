@@ -40,6 +40,7 @@ internal sealed record ConferenceState(
     /// </summary>
     public long LinkGeneration { get; init; }
 
+    /// <summary>The cursor of the next page of participants; empty if there is none.</summary>
     public string Next { get; init; } = "";
 
     /// <summary>
@@ -57,6 +58,7 @@ internal sealed record ConferenceState(
         return (page, page.Count < rest.Count ? page[^1].Name : "");
     }
 
+    /// <summary>Returns this state with the participants of the next page added.</summary>
     public IPagedState With(IPagedState nextPage) =>
         this with
         {

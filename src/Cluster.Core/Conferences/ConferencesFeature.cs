@@ -79,7 +79,7 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
             Rooms.Host,
             tell,
             peers,
-            () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy,
+            drainDeadline: () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy,
             log
         );
         MediaMetrics.Register(Node.Meters, keeper, server);

@@ -155,7 +155,7 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     private Task<T> RunAsync<T>(Func<MediaRoomTable, DateTimeOffset, Task<T>> work) =>
         _store.RunExclusiveAsync(db => work(new MediaRoomTable(store, db), time.GetUtcNow()));
 
-    private async Task<(PlacementView View, MediaRoom? Present)> ReadAsync(
+    private async Task<(PlacementView View, MediaRoom? Existing)> ReadAsync(
         MediaRoomTable table,
         string conference,
         DateTimeOffset now

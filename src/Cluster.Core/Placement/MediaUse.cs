@@ -71,6 +71,7 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// <summary>Returns this group's load on its server, as a part of the conference <paramref name="all"/>.</summary>
     public double UnitsIn(MediaUse all)
     {
+        // A participant has two connections, and a member of the audience one. A camera in its low resolution costs one unit less than in full resolution.
         var received = ReceivedIn(all);
         return (UnitsPerConnection * ((2 * Participants) - Audience))
             + received.Units
@@ -101,8 +102,13 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
             Math.Min(Screens, PicturesMax)
         );
 
+    /// <summary>The number of cameras that a participant can receive in addition to the shared screens.</summary>
     private int CamerasShown => PicturesMax - Math.Min(Screens, PicturesMax);
 
+    /// <summary>Returns how many streams of one kind this group receives, counted once for each receiver.</summary>
+    /// <param name="sendersHere">The number of senders of that kind in this group.</param>
+    /// <param name="senders">The number of senders of that kind in the whole conference.</param>
+    /// <param name="streamsMax">The maximum number of such streams that one participant receives.</param>
     private double Received(int sendersHere, int senders, int streamsMax)
     {
         if (Participants < 1 || senders < 1)
@@ -115,6 +121,7 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// <summary>A number of forwarded streams of each kind, counted once for each receiver.</summary>
     internal readonly record struct Flow(double Voices, double Cameras, double Screens)
     {
+        /// <summary>The load of these streams: one unit for an audio stream, two for a camera, three for a screen.</summary>
         public double Units => Voices + (2 * Cameras) + (3 * Screens);
 
         public double Mbit => (Voices * AudioMbit) + ((Cameras + Screens) * PictureMbit);

@@ -74,8 +74,7 @@ internal static class Placer
     }
 
     /// <summary>
-    /// Returns whether a conference that fits on no single node could be spread over several: the servers with media
-    /// relays together must have enough free capacity for it.
+    /// Returns whether a conference that fits on no single node could be spread over several: the servers with media relays together must have enough free capacity for it. It returns false if spreading would not lower the capacity that the home server needs, which also ends the recursion in <see cref="Decide"/>.
     /// </summary>
     private static bool CanSpread(string conference, ExpectedSize size, PlacementView view) =>
         size.RequiredUnits > size.Spreading().RequiredUnits

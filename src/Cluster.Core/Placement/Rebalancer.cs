@@ -30,7 +30,7 @@ internal static class Rebalancer
     /// <param name="policy">
     /// The placement policy. Only the default policy rebalances, because another may intend an uneven load.
     /// </param>
-    /// <param name="staying">The conferences that must not move; null for none.</param>
+    /// <param name="staying">The pinned conferences, which must not move; null for none.</param>
     public static ImmutableArray<string> SelectConferencesToMove(
         long incarnationId,
         PlacementView view,
@@ -97,9 +97,7 @@ internal static class Rebalancer
     }
 
     /// <summary>
-    /// Returns whether the links between zones can carry a conference on the target node. The move only asks the
-    /// conference to leave, and placement then chooses its node. If the links ruled out this target, placement would
-    /// choose a fuller node, from which the conference would be moved again.
+    /// Returns whether the links between zones can carry a conference on the target node. This class only selects the conferences that leave, and <see cref="Placer"/> then chooses their new nodes. If the links ruled out the intended target, the conference would be placed on a fuller node, and would soon be moved again.
     /// </summary>
     private static bool LinksCanCarry(MediaRoom room, MediaNode to, PlacementView view) =>
         view.OverloadedLink(to, room.Conference, ExpectedSize.FromRoom(room, view.Now).Participants, room.Zones)

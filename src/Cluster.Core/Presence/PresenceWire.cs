@@ -6,19 +6,15 @@ using Akka.Cluster;
 namespace ActorCluster.Presence;
 
 /// <summary>Serializes the presence messages as those of <c>presence.proto</c>.</summary>
-/// <remarks>
-/// The wire's names are fixed: <c>Word</c> sets a status, <c>News</c> is an update, and <c>Life</c> is a bucket's run
-/// id.
-/// </remarks>
 internal static class PresenceWire
 {
     /// <summary>The message types to register with <see cref="WireSerializer"/>.</summary>
     public static IReadOnlyList<WireType> Types { get; } =
     [
-        WireType.Of<PresenceAnnouncement, Wire.Announcement>(
+        WireType.Of<PresenceAnnouncement, Wire.PresenceAnnouncement>(
             "presence.announcement.v1",
-            Wire.Announcement.Parser,
-            message => new Wire.Announcement
+            Wire.PresenceAnnouncement.Parser,
+            message => new Wire.PresenceAnnouncement
             {
                 Bucket = message.Bucket,
                 Node = message.Node.Address.ToString(),
@@ -33,10 +29,10 @@ internal static class PresenceWire
                 wire.Users
             )
         ),
-        WireType.Of<PresenceLookup, Wire.Question>(
+        WireType.Of<PresenceLookup, Wire.PresenceLookup>(
             "presence.question.v1",
-            Wire.Question.Parser,
-            message => new Wire.Question
+            Wire.PresenceLookup.Parser,
+            message => new Wire.PresenceLookup
             {
                 Bucket = message.Bucket,
                 Number = message.Number,
@@ -44,10 +40,10 @@ internal static class PresenceWire
             },
             wire => new PresenceLookup(wire.Bucket, wire.Number, wire.Users)
         ),
-        WireType.Of<SetStatus, Wire.Word>(
+        WireType.Of<SetStatus, Wire.SetStatus>(
             "presence.word.v1",
-            Wire.Word.Parser,
-            message => new Wire.Word
+            Wire.SetStatus.Parser,
+            message => new Wire.SetStatus
             {
                 Bucket = message.Bucket,
                 Number = message.Number,
@@ -61,54 +57,54 @@ internal static class PresenceWire
                 Erases = wire.Erases,
             }
         ),
-        WireType.Of<PresenceReply, Wire.Answer>(
+        WireType.Of<PresenceReply, Wire.PresenceReply>(
             "presence.answer.v1",
-            Wire.Answer.Parser,
-            message => new Wire.Answer { Number = message.Number, People = { message.Presences.Select(ToWire) } },
-            wire => new PresenceReply(wire.Number, [.. wire.People.Select(From)])
+            Wire.PresenceReply.Parser,
+            message => new Wire.PresenceReply { Number = message.Number, Presences = { message.Presences.Select(ToWire) } },
+            wire => new PresenceReply(wire.Number, [.. wire.Presences.Select(From)])
         ),
-        WireType.Of<PresenceWatch, Wire.Watch>(
+        WireType.Of<PresenceWatch, Wire.PresenceWatch>(
             "presence.watch.v1",
-            Wire.Watch.Parser,
-            message => new Wire.Watch
+            Wire.PresenceWatch.Parser,
+            message => new Wire.PresenceWatch
             {
                 Bucket = message.Bucket,
-                Life = message.BucketRunId,
+                BucketRunId = message.BucketRunId,
                 Users = { message.Users },
             },
-            wire => new PresenceWatch(wire.Bucket, wire.Life, wire.Users)
+            wire => new PresenceWatch(wire.Bucket, wire.BucketRunId, wire.Users)
         ),
-        WireType.Of<PresenceUpdate, Wire.News>(
+        WireType.Of<PresenceUpdate, Wire.PresenceUpdate>(
             "presence.news.v1",
-            Wire.News.Parser,
-            message => new Wire.News
+            Wire.PresenceUpdate.Parser,
+            message => new Wire.PresenceUpdate
             {
                 Bucket = message.Bucket,
-                Life = message.BucketRunId,
-                People = { message.Presences.Select(ToWire) },
+                BucketRunId = message.BucketRunId,
+                Presences = { message.Presences.Select(ToWire) },
             },
-            wire => new PresenceUpdate(wire.Bucket, wire.Life, [.. wire.People.Select(From)])
+            wire => new PresenceUpdate(wire.Bucket, wire.BucketRunId, [.. wire.Presences.Select(From)])
         ),
-        WireType.Of<RoomsChangedNotice, Wire.Notice>(
+        WireType.Of<RoomsChangedNotice, Wire.RoomsChangedNotice>(
             "presence.notice.v1",
-            Wire.Notice.Parser,
-            message => new Wire.Notice { Bucket = message.Bucket, User = message.User },
+            Wire.RoomsChangedNotice.Parser,
+            message => new Wire.RoomsChangedNotice { Bucket = message.Bucket, User = message.User },
             wire => new RoomsChangedNotice(wire.Bucket, wire.User)
         ),
-        WireType.Of<AnnouncementRequest, Wire.Request>(
+        WireType.Of<AnnouncementRequest, Wire.AnnouncementRequest>(
             "presence.request.v1",
-            Wire.Request.Parser,
-            message => new Wire.Request { Bucket = message.Bucket },
+            Wire.AnnouncementRequest.Parser,
+            message => new Wire.AnnouncementRequest { Bucket = message.Bucket },
             wire => new AnnouncementRequest(wire.Bucket)
         ),
-        WireType.Of<ReadPositionsUpdate, Wire.Reads>(
+        WireType.Of<ReadPositionsUpdate, Wire.ReadPositionsUpdate>(
             "presence.reads.v1",
-            Wire.Reads.Parser,
-            message => new Wire.Reads
+            Wire.ReadPositionsUpdate.Parser,
+            message => new Wire.ReadPositionsUpdate
             {
-                Marks =
+                Positions =
                 {
-                    message.Marks.Select(position => new Wire.Reads.Types.Mark
+                    message.Marks.Select(position => new Wire.ReadPositionsUpdate.Types.Position
                     {
                         User = position.User,
                         Room = position.Room,
@@ -117,12 +113,12 @@ internal static class PresenceWire
                 },
             },
             wire => new ReadPositionsUpdate([
-                .. wire.Marks.Select(position => new ReadPositionUpdate(position.User, position.Room, position.Seq)),
+                .. wire.Positions.Select(position => new ReadPositionUpdate(position.User, position.Room, position.Seq)),
             ])
         ),
     ];
 
-    private static Wire.Person ToWire(PersonPresence presence) =>
+    private static Wire.PersonPresence ToWire(PersonPresence presence) =>
         new()
         {
             User = presence.User,
@@ -132,7 +128,7 @@ internal static class PresenceWire
             SeenUnixMs = presence.LastSeen?.ToUnixTimeMilliseconds() ?? 0,
         };
 
-    private static PersonPresence From(Wire.Person wire) =>
+    private static PersonPresence From(Wire.PersonPresence wire) =>
         new(wire.User, wire.Online)
         {
             Show = (Availability)wire.Show,

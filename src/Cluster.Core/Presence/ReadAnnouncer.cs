@@ -5,12 +5,10 @@ using Akka.Event;
 
 namespace ActorCluster.Presence;
 
-/// <summary>
-/// The read positions (<c>Marks</c>) that one commit has stored, for the users' connections on another node.
-/// </summary>
+/// <summary>The read positions that one commit has stored, for the users' connections on another node.</summary>
 internal sealed record ReadPositionsUpdate(IReadOnlyList<ReadPositionUpdate> Marks) : IWire, IDeadLetterSuppression
 {
-    /// <summary>The capability of the nodes that can deserialize this message.</summary>
+    /// <summary>The name by which a node announces that its release can deserialize this message.</summary>
     public const string Capability = "actorcluster:reads";
 
     /// <summary>

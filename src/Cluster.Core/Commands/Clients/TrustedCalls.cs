@@ -14,7 +14,9 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     private readonly CommandDispatcher _dispatcher = new(host) { Filters = filters, GuestLinks = guestLinks };
     private readonly CommandIds _ids = new();
 
-    /// <summary>Returns the key of a chat room for the name that the application uses.</summary>
+    /// <summary>
+    /// Returns the key of a chat room for the name that the application uses. A room from the classic engine (the implementation before Akka.NET) may have a special key; see <see cref="IRoomHost.ClassicNames"/>.
+    /// </summary>
     /// <exception cref="ArgumentException">No room can have that name.</exception>
     public string KeyOf(string room) =>
         room is not null && host.ClassicNames.TryGetValue(room, out var key) ? key : ChatNames.ValidateRoom(room!);
@@ -87,6 +89,8 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
                 .WaitAsync(cancel)
                 .ConfigureAwait(false);
             var reply = result.Rejection is { } rejection ? ToReply(rejection) : result.Value;
+
+            // The id was generated for this call, and is not the application's idempotency key. The room has replied, so a later command may reuse the id's client part.
             if (reusesId)
                 _ids.Release(request.Id);
 

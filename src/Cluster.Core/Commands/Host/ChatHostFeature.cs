@@ -98,8 +98,7 @@ internal sealed class ChatHostFeature(
 
     /// <summary>Starts the actors of the rooms that have unfinished streamed messages (drafts).</summary>
     /// <remarks>
-    /// A running room marks a message as interrupted when its writer is gone. If the room's node has crashed together
-    /// with the writer's, nothing else may start the room again, and the message would stay open.
+    /// A running room marks a message as interrupted when its writer is gone. If the room's node and the writer's node have both crashed, the room's actor is not running, and possibly no call arrives that would start it. The message would then stay open.
     /// </remarks>
     private async Task<NextStep> WakeRoomsWithDraftsAsync()
     {

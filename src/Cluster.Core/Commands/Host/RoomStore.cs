@@ -79,10 +79,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         if (command is LeaveCommand)
             return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
 
-        // A join shows the conversation again if the user hid it before the sequence number "before". A join by an
-        // existing member undoes any hiding. A join that stored an event may be a retry, so it must not undo a leave
-        // that came after that event. A leave before that event exists only if the id belonged to a user who was
-        // erased, and there is none if the join is the first event.
+        // The command is a join, which shows the conversation again if the user hid it before the sequence number hiddenBefore. If the user was already a member, the join undoes any hiding.
+        //
+        // If the join stored an event, this call may be a retry that arrives after the user has hidden the conversation. So it undoes only a hiding from before that event, which an erased user with the same id may have left behind. No such hiding can exist if the join is the conversation's first event.
         var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
         if (before == 1)
             return true;

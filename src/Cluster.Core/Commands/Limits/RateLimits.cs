@@ -6,6 +6,7 @@ namespace ActorCluster.Commands;
 /// <summary>How a request counts against the rate limits.</summary>
 internal enum RateCost
 {
+    /// <summary>The request is not rate limited.</summary>
     None,
 
     /// <summary>

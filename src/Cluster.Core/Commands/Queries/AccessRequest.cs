@@ -25,6 +25,8 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
             .Host.MembershipAsync(Room!, context.Caller.User)
             .WaitAsync(ReplyTimeout)
             .ConfigureAwait(false);
+
+        // A user who may read an ended conference is no longer a member. A JoinedSeq above 0 makes Check treat them as one.
         return Check(
             context.Caller,
             Room!,

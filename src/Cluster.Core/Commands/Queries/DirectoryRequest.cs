@@ -19,6 +19,8 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
                 "text",
                 $"directory needs a text of {SearchText.CharactersMax} characters at most."
             );
+
+        // Clients send the cursor in a field named "behind".
         if (After.Length > 0 && !ChatNames.IsLine(After))
             return Rejection.Invalid("behind", "directory: the cursor in 'behind' is not the name of a room.");
         return Rejections.UnlessLimit(Limit, 100, "directory");
@@ -35,6 +37,8 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
             Matches = room => room.Members > 0 && text.IsIn($"{room.Room} {room.Title} {room.Topic}"),
         };
         var (page, rejection) = await pager.PageAsync(After, (int)Limit).ConfigureAwait(false);
+
+        // The directory does not show the application's data of a room.
         return rejection
             ?? Result.Of(page with { Rooms = [.. page.Rooms.Select(room => room with { DataText = "" })] });
     }

@@ -4,7 +4,9 @@ namespace ActorCluster.Commands;
 
 /// <summary>Returns a page of a room's members, sorted by name.</summary>
 /// <param name="Room">The room's key.</param>
-/// <param name="After">The last name of the previous page; empty for the first page.</param>
+/// <param name="After">
+/// The last name of the previous page; empty for the first page. Clients and <c>IChatRooms</c> call it <c>behind</c>.
+/// </param>
 /// <param name="Limit">The size of the page.</param>
 internal sealed record MembersRequest(string Room, string After, long Limit) : Request<IReadOnlyList<RoomMember>>(Room)
 {

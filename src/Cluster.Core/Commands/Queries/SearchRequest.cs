@@ -24,9 +24,9 @@ internal sealed record SearchRequest(string? Room, MessageQuery Query, long Limi
         if (Query.Typed.Length > SearchText.CharactersMax)
             return Rejection.OutOfRange("text", textError);
         if (Query.Author.Length > 0 && !ChatNames.IsUser(Query.Author))
-            return Rejection.Invalid("author", "search: author is not a user's id.");
+            return Rejection.Invalid("author", "search: 'author' is not a valid user id.");
         if (Query.ReplyTo != 0 && (Room is null || Query.ReplyTo < 0))
-            return Rejection.Invalid("reply", "search: reply needs a room, and the seq of a message.");
+            return Rejection.Invalid("reply", "search: 'reply' needs a room, and must be a message's sequence number.");
         if (Query.Since >= Query.Until)
             return Rejection.OutOfRange("until", "search: until must be later than since.");
         return Rejections.UnlessLimit(Limit, FoundMax, "search");

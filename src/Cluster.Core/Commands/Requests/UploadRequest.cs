@@ -7,6 +7,10 @@ namespace ActorCluster.Commands;
 /// <summary>
 /// Checks whether the caller may upload a file to a room. Returns the file's name as it will be stored.
 /// </summary>
+/// <param name="Room">The room's key.</param>
+/// <param name="Name">The file's name as the caller gave it.</param>
+/// <param name="Bytes">The file's size.</param>
+/// <param name="BytesMax">The largest size that this node accepts.</param>
 internal sealed record UploadRequest(string Room, string Name, long Bytes, long BytesMax) : Request<string>(Room)
 {
     public override RoomEffects Effects => RoomEffects.Speak;

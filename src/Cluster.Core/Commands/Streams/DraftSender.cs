@@ -9,14 +9,17 @@ namespace ActorCluster.Commands;
 /// call at a time.
 /// </summary>
 /// <remarks>
-/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one
-/// piece a second to the database, so after a failover it may lack the later ones. It then rejects the next piece, and
-/// is sent the whole text.
+/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one piece a second to the database, so after a failover it may lack the later ones. The room then rejects the next piece, and this class sends the whole text instead. <c>seq</c> is the message's sequence number, and <c>attempt</c> is <see cref="StreamOptions.Attempt"/>.
 /// </remarks>
 internal sealed class DraftSender(TrustedCalls calls, string room, string user, long seq, int attempt)
 {
+    /// <summary>How often a piece is sent with the request to store it before the room replies.</summary>
     private static readonly TimeSpan s_storeEvery = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a command is retried after transient failures.</summary>
     private static readonly TimeSpan s_retryFor = TimeSpan.FromMinutes(2);
+
+    /// <summary>The delay between those retries.</summary>
     private static readonly TimeSpan s_retryAfter = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
@@ -24,6 +27,8 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     /// </summary>
     private long _version = Draft.VersionOf(attempt + 1, 0);
     private Draft _accepted = Draft.Empty;
+
+    /// <summary>The last text that the room has confirmed as written to the database.</summary>
     private string _stored = "";
     private long _storedAt = Stopwatch.GetTimestamp();
 

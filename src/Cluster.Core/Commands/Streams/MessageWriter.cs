@@ -94,6 +94,7 @@ internal sealed class MessageWriter(
         catch (Exception cause)
             when (cause is TimeoutException || (cancel.IsCancellationRequested && options.Attempt == 0))
         {
+            // A cancelled writer that has an attempt number does not get here. It leaves the message open, so that a later attempt can take it over.
             await InterruptAsync(sender).ConfigureAwait(false);
             throw;
         }
@@ -126,6 +127,8 @@ internal sealed class MessageWriter(
                 var (filteredText, rejection) =
                     text == written ? Result.Of(sender.Text) : await FilterAsync(text, seq).ConfigureAwait(false);
                 _filterFailures = rejection?.Code == MessageFilters.Failed ? _filterFailures + 1 : 0;
+
+                // A filter's own rejection (which leaves the failure count at 0) ends the message at once. A filter that throws or times out ends it only after several failures in a row. A rejection with a retry delay never does. While the message continues after a rejection, the room keeps the last accepted text.
                 var wasRejectedOrKeepsFailing = _filterFailures is 0 or >= FilterFailuresMax;
                 if (rejection is { RetryAfterMs: null } && wasRejectedOrKeepsFailing)
                     return RoomRefusal.Filtered;

@@ -27,7 +27,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         if (Text is null)
             return HasValidIds ? null : Rejection.Invalid("users", $"users needs 1 to {IdsMax} ids, or a text.");
         if (Ids.Count + UnknownCount > 0)
-            return Rejection.Invalid("text", "users takes either users or a text.");
+            return Rejection.Invalid("text", "The command users takes either 'users' or 'text', but not both.");
         if (Text.Trim().Length is 0 or > 100)
             return Rejection.Invalid("text", "users needs a text of 1 to 100 characters.");
         return Rejection.UnlessLine(Text, "text") ?? Rejections.UnlessLimit(Limit, 50, "users");

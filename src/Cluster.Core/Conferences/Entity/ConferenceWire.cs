@@ -9,10 +9,7 @@ namespace ActorCluster.Conferences;
 /// Serializes the commands, events and state of conferences as the messages of <c>conferences.proto</c>.
 /// </summary>
 /// <remarks>
-/// The field names in that file are fixed. <c>Deed</c> is an action, <c>Life</c> a node incarnation, <c>Standing</c> a
-/// participant's status, and <c>Off</c> a general flag whose meaning depends on the command or event. A
-/// <i>capability</i> is a name by which a node announces that its release supports a feature. The feature is used only
-/// once all members announce it.
+/// Those messages are nested, as bytes, in the commands and events of <c>rooms.proto</c>, whose fields all kinds of rooms share. There, <c>Deed</c> holds a serialized action, <c>Off</c> is a general flag whose meaning depends on the command or event, and <c>Title</c> holds the zone of an assignment. A <i>capability</i> is a name by which a node announces that its release supports a feature. The feature is used only once all members announce it.
 /// </remarks>
 internal sealed class ConferenceWire : IRoomCodec
 {
@@ -29,6 +26,7 @@ internal sealed class ConferenceWire : IRoomCodec
 
     public void Register(RoomCodecs codecs)
     {
+        // A command is registered with its number on the wire and its name, and an event with its manifest.
         codecs.Command<ConferenceCommand.Schedule>(
             4,
             "Schedule",
@@ -46,7 +44,7 @@ internal sealed class ConferenceWire : IRoomCodec
             5,
             "Do",
             action => new() { Deed = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
-            wire => ReadCommand(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed))
+            wire => ReadCommand(wire.User, Wire.ConferenceAction.Parser.ParseFrom(wire.Deed))
         );
         codecs.Event<ConferenceEvent.Scheduled>(
             "conference.scheduled.v1",
@@ -61,7 +59,7 @@ internal sealed class ConferenceWire : IRoomCodec
         codecs.Event<ConferenceEvent.Did>(
             "conference.did.v1",
             did => new() { Deed = ToWire(did).ToByteString() },
-            wire => ReadEvent(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed))
+            wire => ReadEvent(wire.User, Wire.ConferenceAction.Parser.ParseFrom(wire.Deed))
         );
         codecs.Event<ConferenceEvent.Placed>(
             "conference.placed.v1",
@@ -92,16 +90,16 @@ internal sealed class ConferenceWire : IRoomCodec
         );
     }
 
-    private static ConferenceCommand.Do ReadCommand(string user, Wire.Deed action) =>
+    private static ConferenceCommand.Do ReadCommand(string user, Wire.ConferenceAction action) =>
         new(user, ActOf(action), action.Whom, (MediaKinds)action.Sends);
 
-    private static ConferenceEvent.Did ReadEvent(string user, Wire.Deed action) =>
+    private static ConferenceEvent.Did ReadEvent(string user, Wire.ConferenceAction action) =>
         new(user, ActOf(action), action.Whom, (MediaKinds)action.Sends)
         {
             IsListed = action.HasIsListed ? action.IsListed : null,
         };
 
-    private static Wire.Deed ToWire(ConferenceEvent.Did did)
+    private static Wire.ConferenceAction ToWire(ConferenceEvent.Did did)
     {
         var wire = ToWire(did.Act, did.Whom, did.Sends);
         if (did.IsListed is { } isListed)
@@ -135,7 +133,7 @@ internal sealed class ConferenceWire : IRoomCodec
             IsWebinar = wire.IsWebinar,
         };
 
-    private static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) =>
+    private static Wire.ConferenceAction ToWire(ConferenceAct act, string whom, MediaKinds sends) =>
         new()
         {
             Act = (int)act,
@@ -144,7 +142,7 @@ internal sealed class ConferenceWire : IRoomCodec
         };
 
     /// <exception cref="InvalidDataException">A later release wrote an action that this one does not know.</exception>
-    private static ConferenceAct ActOf(Wire.Deed action) =>
+    private static ConferenceAct ActOf(Wire.ConferenceAction action) =>
         Enum.IsDefined((ConferenceAct)action.Act)
             ? (ConferenceAct)action.Act
             : throw new InvalidDataException($"Conference action {action.Act} is unknown; update this node.");
@@ -153,21 +151,21 @@ internal sealed class ConferenceWire : IRoomCodec
         new()
         {
             Node = media.Node,
-            Life = media.IncarnationId,
+            IncarnationId = media.IncarnationId,
             Reason = media.Reason,
             HasRelays = media.HasRelays,
         };
 
     private static MediaPlace From(Wire.Place? wire) =>
-        wire is null or { Life: 0, Reason: "" }
+        wire is null or { IncarnationId: 0, Reason: "" }
             ? MediaPlace.None
-            : new MediaPlace(wire.Node, wire.Life, wire.Reason) { HasRelays = wire.HasRelays };
+            : new MediaPlace(wire.Node, wire.IncarnationId, wire.Reason) { HasRelays = wire.HasRelays };
 
     private static Wire.State ToWire(ConferenceState state)
     {
         var wire = new Wire.State
         {
-            MadeBy = state.CreatedBy,
+            CreatedBy = state.CreatedBy,
             Plan = ToWire(state.Plan),
             IsStarted = state.IsStarted,
             IsLocked = state.IsLocked,
@@ -180,11 +178,11 @@ internal sealed class ConferenceWire : IRoomCodec
         wire.Next = state.Next;
         foreach (var participant in state.Participants)
         {
-            wire.People.Add(
-                new Wire.State.Types.Person
+            wire.Participants.Add(
+                new Wire.State.Types.Participant
                 {
                     Name = participant.Name,
-                    Standing = (int)participant.Status,
+                    Status = (int)participant.Status,
                     Since = participant.Since,
                     IsHost = participant.IsHost,
                     IsMuted = participant.IsMuted,
@@ -194,7 +192,7 @@ internal sealed class ConferenceWire : IRoomCodec
                     ReadsFrom = participant.ReadsFrom,
                     Device = participant.Device,
                     IsAdmin = participant.IsAdmin,
-                    ComesMuted = participant.RejoinsMuted,
+                    RejoinsMuted = participant.RejoinsMuted,
                     ReadsAfterEnd = participant.ReadsAfterEnd,
                     IsGuest = participant.IsGuest,
                     IsInvited = participant.IsInvited,
@@ -203,19 +201,19 @@ internal sealed class ConferenceWire : IRoomCodec
                 }
             );
             if (participant.Zone is { } zone)
-                wire.People[^1].Zone = zone;
+                wire.Participants[^1].Zone = zone;
         }
         return wire;
     }
 
     private static ConferenceState From(Wire.State wire) =>
         new(
-            wire.MadeBy,
+            wire.CreatedBy,
             From(wire.Plan),
             wire.IsStarted,
             wire.IsLocked,
             wire.HasEnded,
-            [.. wire.People.Select(From)],
+            [.. wire.Participants.Select(From)],
             From(wire.Media)
         )
         {
@@ -225,10 +223,10 @@ internal sealed class ConferenceWire : IRoomCodec
             Next = wire.Next,
         };
 
-    private static Participant From(Wire.State.Types.Person wire) =>
+    private static Participant From(Wire.State.Types.Participant wire) =>
         new(
             wire.Name,
-            (ParticipantStatus)wire.Standing,
+            (ParticipantStatus)wire.Status,
             wire.Since,
             wire.IsHost,
             wire.IsMuted,
@@ -240,7 +238,7 @@ internal sealed class ConferenceWire : IRoomCodec
             ReadsFrom = wire.ReadsFrom,
             Device = wire.Device,
             IsAdmin = wire.IsAdmin,
-            RejoinsMuted = wire.ComesMuted,
+            RejoinsMuted = wire.RejoinsMuted,
             ReadsAfterEnd = wire.ReadsAfterEnd,
             IsGuest = wire.IsGuest,
             IsInvited = wire.IsInvited,

@@ -172,6 +172,8 @@ internal sealed class HostedMediaRoom
             await foreach (var item in _calls.SubscribeAsync(key, after, stop.Token).ConfigureAwait(false))
             {
                 _conference.Apply(item);
+
+                // The room ends at once if the conference has ended, or no longer has any media server.
                 if (
                     item.Event
                     is ConferenceEvent.Did { Act: ConferenceAct.End }
@@ -180,7 +182,7 @@ internal sealed class HostedMediaRoom
                     return;
                 await ApplyToServerAsync(item.Event).ConfigureAwait(false);
 
-                // The conference may move back here while its participants are still leaving.
+                // Check after each event, because the conference may move back here while its participants are still leaving. That cancels the wait in StopWhenEmptyAsync.
                 Volatile.Write(ref hasMovedAway, !IsUsed());
                 if (hasMovedAway && leaving.IsCompleted)
                     leaving = StopWhenEmptyAsync();

@@ -168,7 +168,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// </summary>
     private async Task ReportAsync()
     {
-        (MediaServerState, bool, bool)? reported = null;
+        (MediaServerState State, bool MayKeepPinned, bool HasRelays)? reported = null;
         var reportedAt = 0L;
         while (!_stop.IsCancellationRequested)
         {
@@ -176,8 +176,12 @@ internal sealed class MediaKeeper : IAsyncDisposable
             {
                 var drainDeadline = _drainDeadline();
                 var state = CurrentState(isDraining: drainDeadline is not null);
-                var mayKeepPinned =
-                    !_isLeaving && state != MediaServerState.None && !(drainDeadline <= DateTimeOffset.UtcNow);
+
+                // Pinned conferences stay on a draining node, but not beyond the drain's deadline.
+                var isDrainOverdue = drainDeadline <= DateTimeOffset.UtcNow;
+                var mayKeepPinned = !_isLeaving && state != MediaServerState.None && !isDrainOverdue;
+
+                // Media relays are offered only once the releases of all cluster members support them.
                 var hasRelays =
                     _server is IRelayServer { HasRelays: true }
                     && _host.MemberWithout(ConferenceWire.StagesCapability) is null;

@@ -40,9 +40,17 @@ internal sealed class ParticipantServers(string name, Conference conference)
     /// costs seconds of video.
     /// </summary>
     private readonly HashSet<long> _failed = [];
+
+    /// <summary>The time of the last request. It starts far in the past.</summary>
     private TimeSpan _requestedAt = TimeSpan.MinValue / 2;
+
+    /// <summary><see cref="ParticipantSet.MediaChanges"/> at the last request; -1 before the first.</summary>
     private long _changesAtLastRequest = -1;
+
+    /// <summary>Whether the next request is due at once, regardless of the intervals above.</summary>
     private bool _isUrgent;
+
+    /// <summary><see cref="Assignment.IsSettled"/> of the last assignment.</summary>
     private bool _isSettled;
 
     /// <summary>Records that a participant has begun to use audio or video, and needs a server.</summary>

@@ -14,17 +14,17 @@ internal static class MediaCallWire
     [
         WireType.Of<MediaCall, Wire.MediaCall>("media.call.v1", Wire.MediaCall.Parser, ToWire, From),
         WireType.Of<MediaReply, Wire.MediaReply>("media.reply.v1", Wire.MediaReply.Parser, ToWire, From),
-        WireType.Of<MediaRoomEvicted, Wire.MediaLeaves>(
+        WireType.Of<MediaRoomEvicted, Wire.MediaRoomEvicted>(
             "media.leaves.v1",
-            Wire.MediaLeaves.Parser,
-            eviction => new Wire.MediaLeaves
+            Wire.MediaRoomEvicted.Parser,
+            eviction => new Wire.MediaRoomEvicted
             {
                 Room = eviction.Key,
-                Life = eviction.IncarnationId,
+                IncarnationId = eviction.IncarnationId,
                 IsLost = eviction.IsLost,
                 To = eviction.To,
             },
-            wire => new MediaRoomEvicted(wire.Room, wire.Life, wire.IsLost) { To = wire.To }
+            wire => new MediaRoomEvicted(wire.Room, wire.IncarnationId, wire.IsLost) { To = wire.To }
         ),
         .. RelayWire.Types,
     ];
@@ -34,8 +34,8 @@ internal static class MediaCallWire
         var wire = new Wire.MediaCall
         {
             Conference = call.Conference,
-            Person = call.User,
-            Joined = call.JoinedSeq,
+            User = call.User,
+            JoinedSeq = call.JoinedSeq,
             Head = call.Head,
         };
         switch (call.Request)
@@ -69,8 +69,8 @@ internal static class MediaCallWire
     private static MediaCall From(Wire.MediaCall wire) =>
         new(
             wire.Conference,
-            wire.Person,
-            wire.Joined,
+            wire.User,
+            wire.JoinedSeq,
             wire.Kind switch
             {
                 Wire.MediaCall.Types.Kind.Publish => new MediaRequest.Publish(

@@ -10,6 +10,8 @@ namespace ActorCluster.Conferences;
 internal abstract record MediaRequest
 {
     /// <summary>Starts or changes what the participant sends, with an SDP offer.</summary>
+    /// <param name="Offer">The browser's SDP offer.</param>
+    /// <param name="Kinds">The kind of each media section of the offer, in order.</param>
     public sealed record Publish(string Offer, IReadOnlyList<MediaKind> Kinds) : MediaRequest;
 
     /// <summary>Sets the complete list of streams that the participant receives.</summary>
@@ -35,7 +37,7 @@ internal abstract record MediaRequest
 /// <param name="Conference">The conference's name.</param>
 /// <param name="User">The requesting user.</param>
 /// <param name="JoinedSeq">
-/// The sequence number of the user's join. A leave after that event means that the user is gone.
+/// The sequence number of the user's join. The media room applies that event before it executes the request.
 /// </param>
 /// <param name="Request">The request.</param>
 internal sealed record MediaCall(string Conference, string User, long JoinedSeq, MediaRequest Request)

@@ -53,7 +53,7 @@ internal static partial class JanusLog
     [LoggerMessage(
         1410,
         LogLevel.Information,
-        "Janus has no rooms and is restarted, because it keeps the ports of ended relays open",
+        "Restarting Janus, which has no rooms, to free the ports that it has kept open after media relays ended",
         EventName = "Renews"
     )]
     public static partial void RestartingToFreePorts(this ILogger log);

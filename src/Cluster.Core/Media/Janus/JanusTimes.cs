@@ -16,8 +16,7 @@ internal sealed record JanusTimes
     public TimeSpan SilenceMax { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Janus before 1.3.2 keeps the ports of ended media relays open. To free them, it is restarted when it has had no
-    /// room for this long.
+    /// Janus versions before 1.3.2 keep the ports of ended media relays open. If such ports are open, a Janus that this node has started is restarted once it has hosted no media room for this long.
     /// </summary>
     public TimeSpan IdleBeforeRestart { get; init; } = TimeSpan.FromSeconds(5);
 }

@@ -41,7 +41,7 @@ internal sealed class ParticipantPlacer
     private readonly List<MediaNode> _accepting;
 
     /// <summary>The moves so far, each with the previous server, so that a tentative move can be undone.</summary>
-    private readonly Stack<(Attendee Person, MediaNode? From)> _moves = new();
+    private readonly Stack<(Attendee Attendee, MediaNode? From)> _moves = new();
 
     private ParticipantPlacer(AssignmentRequest request, PlacementView view)
     {
@@ -193,14 +193,19 @@ internal sealed class ParticipantPlacer
                 )
                 .FirstOrDefault(reason => reason is not null);
 
+    /// <summary>Returns a server's load from this conference and from the capacity guaranteed to others.</summary>
     private double LoadOf(MediaNode node) =>
         1 - ((_freeUnits[node.IncarnationId] - _layout.UnitsOn(node)) / node.Units);
 
+    /// <summary>Returns whether the whole conference is on this server, and is too small to be split.</summary>
     private bool IsSmallOn(MediaNode node) =>
         _layout.CountOn(node) == _layout.Servers.Count && _layout.UnitsOn(node) < SmallShare * node.Units;
 
     private bool IsHome(MediaNode node) => node.IncarnationId == _request.Home;
 
+    /// <summary>
+    /// Returns the home server from now on: the current one if it has participants, or else the server with the most. If no participant has a server, the current one stays as long as it is usable.
+    /// </summary>
     private MediaNode? NextHome() =>
         _layout.InUse.FirstOrDefault(IsHome)
         ?? _layout.InUse.MaxBy(_layout.CountOn)
@@ -233,8 +238,7 @@ internal sealed class ParticipantPlacer
     private sealed record Option(MediaNode Node, bool OverloadsLink, bool Fits, double Mbit, bool IsNew, double Load)
     {
         /// <summary>
-        /// The sort key, of which the lowest is best. Options that overload no link come first. Among those that fit,
-        /// the least link traffic wins, and otherwise the least load.
+        /// The sort key, of which the lowest is best. Options that overload no link come first, and then those that fit. Among those that fit, the least link traffic wins, where a server that the conference does not use yet is charged <see cref="SavingMbitMin"/> extra and loses a tie. The lowest load decides all remaining cases.
         /// </summary>
         public (bool, bool, double, bool, double) Rank =>
             (OverloadsLink, !Fits, Fits ? Math.Round(Mbit + (IsNew ? SavingMbitMin : 0), 3) : 0, Fits && IsNew, Load);

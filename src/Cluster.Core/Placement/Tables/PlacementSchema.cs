@@ -32,6 +32,7 @@ internal static class PlacementSchema
     /// <summary>One row for each incarnation whose media server has relays.</summary>
     public const string RelayServers = "ac_media_relay";
 
+    /// <summary>Returns the statements that create the tables for media relays.</summary>
     public static ImmutableArray<string> ForRelays(StoreAddress store) =>
         [
             $"""
@@ -43,6 +44,7 @@ internal static class PlacementSchema
             $"CREATE TABLE IF NOT EXISTS {store.Table(RelayServers)}(life BIGINT PRIMARY KEY)",
         ];
 
+    /// <summary>Returns the statements that create the tables of rooms, servers and series.</summary>
     public static ImmutableArray<string> Statements(StoreAddress store) =>
         [
             $"""

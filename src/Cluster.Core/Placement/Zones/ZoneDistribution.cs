@@ -4,7 +4,9 @@ using System.Globalization;
 namespace ActorCluster.Placement;
 
 /// <summary>How a conference's participants are distributed over zones.</summary>
-/// <param name="Counts">The number of participants known to be in each zone, always above 0.</param>
+/// <param name="Counts">
+/// The number of participants known to be in each zone, always above 0. Only the ratio between the zones is used.
+/// </param>
 internal sealed record ZoneDistribution(ImmutableSortedDictionary<string, int> Counts)
 {
     /// <summary>The distribution is unknown, so no link traffic is counted.</summary>

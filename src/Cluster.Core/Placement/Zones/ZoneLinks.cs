@@ -34,8 +34,7 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     }
 
     /// <summary>
-    /// Returns the Mbit/s that a conference's server sends to the participants in another zone, each of whom receives
-    /// all audio streams and up to nine videos.
+    /// Returns the Mbit/s that a conference's server sends to the participants in the zone <paramref name="other"/>, each of whom receives all audio streams and up to nine videos.
     /// </summary>
     public static double Mbit(int participants, ZoneDistribution zones, string other) =>
         zones.ShareOf(other) * MediaUse.Expected(participants).ReceivedIn(MediaUse.Expected(participants)).Mbit;

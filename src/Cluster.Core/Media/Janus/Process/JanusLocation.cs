@@ -43,7 +43,7 @@ internal sealed record JanusLocation(string Program, string Folder, string Secre
         var bytesMax = system == OSPlatform.OSX ? 103 : 107;
         return Encoding.UTF8.GetByteCount(path) <= bytesMax
             ? null
-            : $"{path} is too long for the name of a socket, of which {bytesMax} bytes are allowed. "
+            : $"{path} is too long for a Unix socket's path; at most {bytesMax} bytes are allowed. "
                 + "Choose a shorter folder for Cluster:Data.";
     }
 

@@ -54,6 +54,8 @@ internal sealed class JanusProcess : IAsyncDisposable
     public static JanusProcess Start(JanusLocation location, ILogger log)
     {
         var shell = Shell(CurrentSystem.Platform);
+
+        // The options name the configuration folder (-F) and the main configuration file (-C), and turn off colours in the output (-o).
         string[] janus =
         [
             location.Program,

@@ -23,15 +23,15 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
     /// Returns the streams that can be relayed, each with its id in Janus. After a sender reconnects, their streams are
     /// left out until the new connection delivers media.
     /// </summary>
-    public IEnumerable<(RelaySource Source, FeedStream At)> Sources()
+    public IEnumerable<(RelaySource Source, FeedStream FeedStream)> Sources()
     {
-        foreach (var (stream, at) in room.Feeds.Streams)
+        foreach (var (stream, feedStream) in room.Feeds.Streams)
         {
-            if (room.Participants.Find(stream.Person)?.Sender is not { } sender || sender.Feed != at.Feed)
+            if (room.Participants.Find(stream.Person)?.Sender is not { } sender || sender.Feed != feedStream.Feed)
                 continue;
-            var connectionNumber = at.Feed[at.Feed.LastIndexOf('#')..];
-            var id = $"{_generation:x}{connectionNumber}/{at.Mid.GetHashCode(StringComparison.Ordinal):x}";
-            yield return (new RelaySource(stream, id, sender.FormatOf(stream.Kind)), at);
+            var connectionNumber = feedStream.Feed[feedStream.Feed.LastIndexOf('#')..];
+            var id = $"{_generation:x}{connectionNumber}/{feedStream.Mid.GetHashCode(StringComparison.Ordinal):x}";
+            yield return (new RelaySource(stream, id, sender.FormatOf(stream.Kind)), feedStream);
         }
     }
 
@@ -65,10 +65,10 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
 
     public async Task RequestKeyFramesAsync(IReadOnlyCollection<string> sources, CancellationToken cancel)
     {
-        foreach (var (source, at) in Sources().Where(sent => sources.Contains(sent.Source.Id)))
+        foreach (var (source, feedStream) in Sources().Where(sent => sources.Contains(sent.Source.Id)))
         {
             if (room.Participants.Find(source.Stream.Person)?.Sender.Handle is { } sender)
-                await sender.AskAsync(VideoRoom.RequestKeyFrame(at.Mid), cancel).ConfigureAwait(false);
+                await sender.AskAsync(VideoRoom.RequestKeyFrame(feedStream.Mid), cancel).ConfigureAwait(false);
         }
     }
 
@@ -86,7 +86,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
                 target => target.Source,
                 (sent, target) =>
                     new Forwarding(
-                        sent.At,
+                        sent.FeedStream,
                         target,
                         sent.Source.Format.IsSimulcast && !target.IsSmall ? SimulcastLayers : 1
                     )
@@ -143,7 +143,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
     }
 }
 
-/// <summary>A media relay as its origin sends it. <c>Sizes</c> is the number of its simulcast layers.</summary>
+/// <summary>A media relay as its origin sends it, with the number of its simulcast layers.</summary>
 internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Sizes)
 {
     public IEnumerable<Forwarder> Forwarders =>

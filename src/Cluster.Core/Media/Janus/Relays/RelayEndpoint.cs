@@ -161,5 +161,9 @@ internal sealed class RelayEndpoint : IDisposable
         }
     }
 
+    /// <summary>The probe history of the network path to one other node.</summary>
+    /// <param name="ProbedAt">When the last round of probes was sent.</param>
+    /// <param name="SilentSince">When the first round without an echo was sent.</param>
+    /// <param name="LostRounds">The number of rounds sent since the last echo.</param>
     private readonly record struct Path(TimeSpan ProbedAt, TimeSpan SilentSince, int LostRounds);
 }

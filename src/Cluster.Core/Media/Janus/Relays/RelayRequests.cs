@@ -51,6 +51,8 @@ internal static class RelayRequests
                 ["port"] = target.Port,
                 ["ssrc"] = target.Ssrc,
             };
+
+            // The fields above are for the lowest simulcast layer. Janus gives those of higher layers the suffixes 2 and 3.
             for (var size = 2u; size <= sizes; size++)
             {
                 stream[$"port_{size}"] = target.Port;

@@ -25,6 +25,8 @@ internal sealed record RemotePublisher(int Port)
     /// then has a second <c>#</c>.
     /// </summary>
     private const string Prefix = "#relay";
+
+    // Janus expects the SSRC of a remote publisher's stream to be FirstSsrc + SsrcStep * index.
     private const uint FirstSsrc = 1_000;
     private const uint SsrcStep = 10;
 

@@ -16,7 +16,7 @@ internal sealed class JanusRoom
     private readonly ILogger _log;
     private readonly SemaphoreSlim _gate = new(1, 1);
     private readonly Lock _lock = new();
-    private readonly Dictionary<long, (JanusPeer End, JanusHandle Handle)> _peers = [];
+    private readonly Dictionary<long, (JanusPeer Peer, JanusHandle Handle)> _peers = [];
     private Action<MediaEvent> _listener = _ => { };
     private long _session;
     private long _observerHandle;
@@ -204,11 +204,11 @@ internal sealed class JanusRoom
             else if (message.Sender == _observerHandle)
                 OnObserverEvent(message);
             else if (message.Type == "event")
-                (_peers.GetValueOrDefault(message.Sender).End as JanusReceiver)?.OnEvent(message.Data);
+                (_peers.GetValueOrDefault(message.Sender).Peer as JanusReceiver)?.OnEvent(message.Data);
             else if (message.Type is "hangup" or "detached" && _peers.Remove(message.Sender, out var ended))
             {
-                Notify(new MediaDropped(_name, ended.End.User, ended.End.Way, message.Reason));
-                _ = ended.End.DropAsync(ended.Handle);
+                Notify(new MediaDropped(_name, ended.Peer.User, ended.Peer.Way, message.Reason));
+                _ = ended.Peer.DropAsync(ended.Handle);
             }
         }
     }

@@ -26,10 +26,8 @@ internal static class RoomRemoval
         var locked = await janus.AdministerAsync(room.Lock(pin), cancel).ConfigureAwait(false);
         if (locked.Error == JanusErrors.NoSuchRoom)
             return;
-        var feedsByIsRemote = (await ListAsync(janus, room, cancel).ConfigureAwait(false)).ToLookup(
-            RemotePublisher.IsRemoteFeed
-        );
-        foreach (var feed in feedsByIsRemote[false])
+        var feeds = await ListAsync(janus, room, cancel).ConfigureAwait(false);
+        foreach (var feed in feeds.Where(name => !RemotePublisher.IsRemoteFeed(name)))
             await janus.AdministerAsync(room.Kick(feed), cancel).ConfigureAwait(false);
         if (session != 0)
         {
@@ -43,7 +41,7 @@ internal static class RoomRemoval
                 // An earlier attempt has destroyed the session.
             }
         }
-        foreach (var feed in feedsByIsRemote[true])
+        foreach (var feed in feeds.Where(RemotePublisher.IsRemoteFeed))
             await janus.AdministerAsync(room.RemoveRemote(feed), cancel).ConfigureAwait(false);
         while ((await ListAsync(janus, room, cancel).ConfigureAwait(false)).Length > 0)
             await Task.Delay(s_poll, cancel).ConfigureAwait(false);
