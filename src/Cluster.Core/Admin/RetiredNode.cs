@@ -6,10 +6,7 @@ namespace ActorCluster.Admin;
 /// <summary>Removes the database's records of a node that is permanently retired.</summary>
 internal static class RetiredNode
 {
-    /// <summary>
-    /// Removes a node's past incarnations, its mode and the shard pins to it, and releases the controllers that wait
-    /// for it. Events and the audit log are kept.
-    /// </summary>
+/// <summary>Removes a node's past incarnations (runs), its mode setting, and the settings that pin shards to it. Controllers (cluster singletons) that are waiting for the node to return may then start elsewhere. Events and the audit log are kept.</summary>
     /// <param name="db">A database session with an open transaction.</param>
     /// <param name="store">The database's address.</param>
     /// <param name="name">The node's name, case-insensitive.</param>
@@ -37,8 +34,7 @@ internal static class RetiredNode
             )
             .ConfigureAwait(false);
         var settings = new SettingTable(store, db);
-        // Reset twice: the first pass removes an operator's value, and the second the value from the node's
-        // configuration.
+// A shared setting has two layers: an operator's value overrides the value from the nodes' configuration. A reset removes only the upper layer, so reset twice.
         for (var layer = 0; layer < 2; layer++)
         {
             var keys = KeysOf(await settings.ReadAsync().ConfigureAwait(false), name);
@@ -51,7 +47,7 @@ internal static class RetiredNode
 
         return changedCount > 0
             ? new(true, $"{name} is forgotten.")
-            : new(false, $"Nothing is known of a node called {name}.");
+: new(false, $"The cluster has no record of a node called {name}.");
     }
 
     private static List<string> KeysOf(LiveSettings live, string name) =>

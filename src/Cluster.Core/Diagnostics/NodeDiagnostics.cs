@@ -23,7 +23,7 @@ namespace ActorCluster.Diagnostics;
 /// </param>
 /// <param name="warnings">Returns the current warnings of the node's features.</param>
 /// <param name="tasks">Runs the node's background tasks, and reports their failures.</param>
-/// <param name="clock">Times the rounds.</param>
+/// <param name="clock">Times the rounds. A round is one periodic run of all checks.</param>
 /// <param name="log">Receives each finding once.</param>
 internal sealed class NodeDiagnostics(
     ActorSystem system,
@@ -73,10 +73,7 @@ internal sealed class NodeDiagnostics(
     /// </summary>
     private IEnumerable<Finding> WriteFindings => membership.StoreError is null ? store.Health.Findings() : [];
 
-    /// <summary>
-    /// True if the database cannot stop two owners of an entity from both writing, for example because a unique key is
-    /// missing. Rooms must then not write.
-    /// </summary>
+/// <summary>True if the database cannot stop two instances of an entity, running on different nodes, from both writing its events, for example because a unique key is missing. Rooms must then not write.</summary>
     public bool IsUnfenced => _databaseFindings.Exists(static f => f.IsFault);
 
     /// <summary>Checks the database once, and then starts the periodic rounds of all checks.</summary>
@@ -232,7 +229,7 @@ internal sealed class NodeDiagnostics(
         )
             Restart($"its region {regionName} finds no coordinator");
 
-        // Both nodes with a duplicate shard must end, because it is unknown which of them is its rightful owner.
+// If a shard runs on two nodes, both must restart, because it is unknown which of them is the shard's rightful owner.
         foreach (
             var member in members
                 .Where(m => persistent.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id)))
@@ -279,11 +276,12 @@ internal sealed class NodeDiagnostics(
         if (OnlyReports)
             advice =
                 "The oldest member of its role must host it. "
-                + "If that one runs an older build, use a role that only updated nodes have.";
++ "If that member runs an older release, use a role that only updated nodes have.";
         else if (isOwn)
             advice = "The node restarts if the problem persists.";
         else
-            advice = "Start the region on every node of its role; if it is there, restart the oldest of them.";
+advice =
+"Start the region on every node of its role. If they all run it, restart the oldest of those nodes.";
         return new(
             Finding.NoCoordinator,
             isOwn,
@@ -304,7 +302,8 @@ internal sealed class NodeDiagnostics(
                 + (
                     duplicate.IsSameShard
                         ? "Both nodes restart."
-                        : "Nodes put them into different shards: give all the same extractor and number of shards."
+: "Nodes put them into different shards: "
++ "use the same message extractor and number of shards on all nodes."
                 )
         );
 

@@ -117,8 +117,7 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
 
     private BackgroundTask CreateSendTask(IChannel channel)
     {
-        // The events stay here until the database has recorded them as sent, so that a database failure does not send
-        // them twice.
+// Events that were sent stay in this list until the database has recorded their delivery. If that write fails, the next run repeats only the write, and does not send the events again.
         List<ClusterEvent> sent = [];
         return new(
             $"notify-{channel.Name.ToLowerInvariant()}",
@@ -128,8 +127,7 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
         )
         {
             FirstAfter = TimeSpan.Zero,
-            // A run of this task lasts as long as the receiver is down. That has its own warning, so the task must not
-            // also be reported as hanging.
+// A run of this task keeps retrying for as long as the receiver is down. The failing channel already causes a warning, so the task must not also be reported as hanging.
             StepMax = TimeSpan.MaxValue,
         };
 

@@ -24,10 +24,7 @@ internal static class WebhookSignature
         return string.Join(' ', keys.Select(key => $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, signed))}"));
     }
 
-    /// <summary>
-    /// Returns the key of a secret. A secret that is <c>whsec_</c> followed by regular Base64 is decoded, and any other
-    /// is used as UTF-8 bytes. Existing receivers depend on this rule, so it must not change.
-    /// </summary>
+/// <summary>Returns the key of a secret. A secret that is <c>whsec_</c> followed by standard, padded Base64 is decoded, and any other is used as UTF-8 bytes. Existing receivers depend on this rule, so it must not change.</summary>
     private static byte[] KeyOf(string secret) =>
         WithoutPrefix(secret) is { } key && Base64.IsValid(key)
             ? Convert.FromBase64String(key)
@@ -43,8 +40,7 @@ internal static class WebhookSignature
         var digits = key.Trim().TrimEnd('=').Replace('-', '+').Replace('_', '/');
         if (digits.Length == 0 || !digits.All(digit => char.IsAsciiLetterOrDigit(digit) || digit is '+' or '/'))
             return null;
-        // Pad with zero bits, and drop the extra bytes. The last digit of a random string may have bits that belong to
-        // no byte.
+// Pad with 'A' (zero bits) instead of '=', and drop the extra bytes. In a random string, the last digit may have leftover bits that belong to no byte, and a strict decoder would reject them before '='.
         return Convert.FromBase64String(digits.PadRight((digits.Length + 3) / 4 * 4, 'A'))[..(digits.Length * 3 / 4)];
     }
 

@@ -85,6 +85,8 @@ internal static class CoreFeatures
         node.Add(new AdminFeature(state, options.Secrets));
 
         roomJournal.IsUnavailable = () => state.Membership?.StoreError is not null || diagnostics.IsUnfenced;
+
+// Capabilities are strings that a node publishes in the membership table to announce what its release supports. Other nodes check them during a rolling update.
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([
             ConferenceWire.GuestsCapability,

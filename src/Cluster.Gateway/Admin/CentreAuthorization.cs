@@ -7,10 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>
-/// Authorizes requests to the control centre (the admin web page and its API), and limits how many run concurrently. It
-/// admits users who satisfy the admin policy, and the command-line tool with a valid <see cref="ToolToken"/>.
-/// </summary>
+/// <summary>Authorizes requests to the control centre (the operators' web page and its API), and limits how many run concurrently. It admits users who satisfy the authorization policy that was passed to <c>MapClusterCentre</c>, and the command-line tool with a valid <see cref="ToolToken"/>.</summary>
 internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens, Func<IOperator> cluster)
 {
     private const int ConcurrentMax = 64;
@@ -90,7 +87,7 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
             return (
                 null,
                 StatusCodes.Status403Forbidden,
-                "Pages of another origin may not send this request. A proxy must pass on the header Host."
+"Pages of another origin may not send this request. A proxy must forward the Host header."
             );
         if (request.Headers.Authorization.ToString().Split(' ') is [ToolToken.Scheme, var token])
         {
@@ -114,11 +111,11 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
         if ((await evaluator.AuthorizeAsync(adminPolicy, signedIn, context, context).ConfigureAwait(false)).Succeeded)
             return (OperatorRoute.UserOf(context), 0, "");
         return signedIn.Succeeded
-            ? (null, StatusCodes.Status403Forbidden, "This is for admins, and you are not an admin.")
+? (null, StatusCodes.Status403Forbidden, "Only the cluster's operators may use the control centre.")
             : (
                 null,
                 StatusCodes.Status401Unauthorized,
-                "Sign in as an admin, or use the tool with the cluster's secret."
+"Sign in as an operator, or use the command-line tool with the cluster's secret."
             );
     }
 }

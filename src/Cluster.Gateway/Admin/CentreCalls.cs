@@ -13,7 +13,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Serves the views and actions of the control centre (the admin web page) over HTTP.</summary>
+/// <summary>Serves the views and actions of the control centre (the operators' web page) over HTTP.</summary>
 /// <remarks>
 /// The status is 200 for success, 400 for an invalid request, 409 if an action was not carried out, 415 if the body is
 /// not JSON, and 503 if the database or another node did not respond, so that the result is unknown.

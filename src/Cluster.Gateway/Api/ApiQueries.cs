@@ -245,10 +245,7 @@ internal static class ApiQueries
     private static void WriteNext(Utf8JsonWriter json, string position) =>
         json.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 
-    /// <summary>
-    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be an
-    /// administrator who is not one of them.
-    /// </summary>
+/// <summary>Writes a room's address. For a direct conversation it lists both users, because the caller may be a room admin who is not one of those users.</summary>
     private static void WriteAddressForAdmin(Utf8JsonWriter json, string room)
     {
         if (RoomKey.KindOf(room) != RoomKind.Direct)

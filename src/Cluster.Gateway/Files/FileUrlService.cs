@@ -8,10 +8,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>
-/// Issues and serves the URLs of uploads and downloads. The token in a URL identifies the user, so cookies are ignored
-/// and a page of another origin cannot exploit them.
-/// </summary>
+/// <summary>Issues and serves the URLs of uploads and downloads. The token in a URL identifies the user. Cookies are ignored, so a page of another origin cannot act with the user's cookies.</summary>
 internal sealed class FileUrlService(
     IChatHost host,
     IRoomFiles files,

@@ -37,10 +37,7 @@ internal static class InputMistakes
         ["q"] = "text",
     };
 
-    /// <summary>
-    /// Real words that differ from a field by one letter, and so are not typos. Some servers use a <c>user</c>
-    /// parameter for sign-in.
-    /// </summary>
+/// <summary>Real words that differ from a field's name by one letter, but must not be reported as typos. For example, some applications read a <c>user</c> parameter for their sign-in, and it is not a misspelling of <c>users</c>.</summary>
     private static readonly string[] s_realWords = ["date", "next", "test", "user", "of"];
 
     /// <summary>

@@ -20,7 +20,9 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
     public const string Protocol = "actorcluster.v1";
 
     private const string BearerPrefix = "actorcluster.bearer.";
-    private const int CharactersMax = 32 * 1024;
+
+/// <summary>The maximum length of an access token, which consists of ASCII characters only.</summary>
+private const int CharactersMax = 32 * 1024;
 
     private readonly Lazy<RequestDelegate> _signInPipeline = new(() => BuildSignInPipeline(services, options));
 

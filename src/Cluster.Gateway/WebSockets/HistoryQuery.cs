@@ -76,10 +76,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             ? new HistoryRange(access, command.Fields.Before, IsBackwards: true, (int)command.Limit)
             : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
 
-    /// <summary>
-    /// Reads the page in parts of up to 100 items, because messages may be long. Reading stops after the first part
-    /// that exceeds the frame's size limit.
-    /// </summary>
+/// <summary>Reads the page in parts of up to 100 items, because messages may be long. Reading stops once the items read so far exceed the frame's size limit.</summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
         if (command.Fields.OnlyMessages)
@@ -124,7 +121,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         )
             return null;
 
-        // Check the membership after reading the head, so that the check covers the whole page.
+// The head is the newest cached sequence number. Check the membership after reading it, so that the check covers all events of the page.
         if (session.Subscriptions.FanoutIfMember(cursor) is not { } fanout)
             return null;
         var range = RangeOf(cursor.Access with { Head = head });

@@ -29,8 +29,7 @@ internal sealed class MembershipChange
         _pending = Subscriptions.MembershipReplies.Begin(Room, isLeave);
         _rechecks = session.Subscriber.RecheckCount;
 
-        // The room is still being resumed, so the client may have missed items before this leave. Ask for the
-        // membership now, because after the leave the room no longer reports what the user was allowed to read.
+// If the room's stream is still being resumed after a reconnect, the client may have missed items before this leave. Ask for the membership now, because after the leave the room no longer reports what the user was allowed to read.
         if (isLeave && Subscriptions.Resumes.Has(Room))
             _beforeLeave = TryMembershipAsync();
     }

@@ -82,9 +82,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         {
             if (_rooms.TryGetValue(room, out cursor))
             {
-                // This join began a newer membership than the one being streamed. The older one was ended by another
-                // user or on another connection, and the stream has not reached that event yet. So queue a leave that
-                // has no reply.
+// This join began a newer membership than the one being streamed. The older membership was ended by another user or on another connection, and the stream has not reached that event yet. So queue a leave that ends the older membership. It has no reply, because this connection did not request it.
                 if (cursor.Transitions.Count == 0 && access.Since > cursor.Access.Since)
                     cursor.Transitions.Enqueue(
                         new RoomCursor.Transition(IsJoin: false, access.Since - 1, Ok: null, session.Now)
@@ -98,8 +96,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             }
             else if (Resumes.Take(room) is { } resumed && resumed.After >= start.After)
             {
-                // The client's hello gave a position at or after this join's start. Resume from there, which makes the
-                // room check that position, because a client's cursor is not trusted.
+// The room was still being resumed, from a position at or after this join's start. Continue from that position, but through the normal resume, which validates it: the position came from the client and is not trusted.
                 resumeAgain = Resumes.PutBack(resumed);
             }
 
@@ -159,8 +156,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         RoomCursor? cursor;
         lock (_lock)
         {
-            // If the stream has already passed the user's leave event, it is waiting for this command's reply to end
-            // it. The command has failed, so end the stream here, unless another leave or join is pending.
+// If the stream has already passed the user's leave event, it expects the reply to this command to end it. The command has failed, so end the stream here, unless another leave or join is pending.
             if (
                 !_rooms.TryGetValue(room, out cursor)
                 || !cursor.HasLeft
