@@ -37,8 +37,7 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     public Func<bool> HasBegun { get; init; } = static () => true;
 
     /// <summary>
-    /// Creates progress counters that print problems to standard error as they occur, except for the first few, which
-    /// the final report lists.
+/// Creates progress counters for an operation that may skip many files. The first few problems are kept for the final report. Each further problem is printed to standard error as it occurs.
     /// </summary>
     public static FileProgress CreateVerboseTally(ParseResult parseResult) =>
         new()

@@ -37,8 +37,7 @@ internal sealed class NodeClient(ParseResult parseResult)
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The timeout for slow requests. Switching a controller to another node waits for an operator's hook, whose
-    /// timeout can be ten minutes. Erasing or exporting a user may first have to search the journal for that user.
+/// The timeout for slow requests. Moving a controller (a service that runs on one node at a time) to another node waits for a hook, a command that the operator has configured, whose timeout can be ten minutes. Erasing or exporting a user may first have to search the journal for that user.
     /// </summary>
     private static readonly TimeSpan SlowRequestTimeout = TimeSpan.FromMinutes(13);
 
@@ -105,7 +104,7 @@ internal sealed class NodeClient(ParseResult parseResult)
     public async Task DownloadAsync(string path, string file)
     {
         if (Path.Exists(file))
-            throw new RejectionException($"{file} exists. Name a new file.");
+            throw new RejectionException($"{file} exists. Specify a file that does not exist yet.");
         await SendAsync(HttpMethod.Get, path, await IssueTokenAsync().ConfigureAwait(false), save: content =>
             {
                 var tally = new FileProgress();
@@ -163,7 +162,7 @@ internal sealed class NodeClient(ParseResult parseResult)
             {
                 throw new UnfinishedException(
                     "the node or its proxy has broken off the download, so no file is written. "
-                        + "See their logs, and run it again with the node's own "
+                        + "Check their logs, and run the command again with the node's own "
                         + $"--url. {cause.GetBaseException().Message}"
                 );
             }

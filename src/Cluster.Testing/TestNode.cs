@@ -51,7 +51,7 @@ public sealed class TestNode
     /// <summary>The name with which the node was started.</summary>
     public string Name { get; }
 
-    /// <summary>The port of the node's links, in all its incarnations.</summary>
+/// <summary>The port on which the node listens for other nodes. It is the same in all incarnations.</summary>
     public int Port { get; }
 
     /// <summary>Completes when the node ends, with the code with which its process would exit.</summary>
@@ -74,7 +74,7 @@ public sealed class TestNode
     /// <summary>The chat rooms service of the current incarnation.</summary>
     public IChatRooms Rooms => Get<IChatRooms>();
 
-    /// <summary>The controllers, as this node sees them.</summary>
+/// <summary>The controllers, which are services that run on one node at a time, as this node sees them.</summary>
     public IControllers Controllers => Get<IControllers>();
 
     /// <summary>The status that <c>/cluster/status</c> would return.</summary>
@@ -237,7 +237,7 @@ public sealed class TestNode
     private Task SetPartitionsAsync(string description, TestNode[] others, bool dropOutgoing, bool? dropIncoming)
     {
         if (dropOutgoing && (others is [] || others.Contains(this)))
-            throw new ArgumentException($"Name the other nodes from which to partition {Name}.", nameof(others));
+            throw new ArgumentException($"Specify the other nodes from which to partition {Name}.", nameof(others));
         RecordFault($"{description} {string.Join<TestNode>(", ", others)}");
         foreach (var other in others)
         {

@@ -13,7 +13,7 @@ internal static class BackupVerbs
 {
     private const string StaleStandbyNote =
         "The backup is of a standby that had replayed no commit lately, "
-        + "so its data may be much older than the backup's timestamp, and no older backup is deleted for it. "
+        + "so its data may be much older than the backup's timestamp. Making it therefore deletes no older backup. "
         + "If nodes were running at that time, check the replication.";
 
     private static readonly Argument<string> BackupsFolder = new("FOLDER")
@@ -27,7 +27,7 @@ internal static class BackupVerbs
     };
     private static readonly Option<bool> WithoutFiles = new("--without-files")
     {
-        Description = "Leave out the files that are outside the database.",
+        Description = "Leave out the uploaded files that are stored outside the database.",
     };
     private static readonly Option<bool> Adopt = new("--adopt")
     {
@@ -99,8 +99,7 @@ internal static class BackupVerbs
                     vanishedNote = await folder.VanishedWarningAsync(db, isForNode: false).ConfigureAwait(false);
                 }
 
-                // These warnings name file stores that this database must not change. If there are any, no older backup
-                // is deleted, and the exit code is 1.
+// A retirement warning names a file store that this database must no longer change. If there is such a warning, no older backup is deleted, and the exit code is 1.
                 if (backup.Manifest.Files is not null)
                     retirementNotes = await new FileInventory(files!).RetirementWarningsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {backup.Folder}, which is complete");
@@ -109,8 +108,7 @@ internal static class BackupVerbs
             })
             .ConfigureAwait(false);
 
-        // Record the backup for the control centre. A failure is ignored here, because the audit entry below reports a
-        // read-only database.
+// Record the backup in the database, so that the control centre can show it. This fails if the database is read-only. The failure is ignored here, because writing the audit entry below then fails too, and that is reported.
         await folder.RecordAsync(backup!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var auditError = await ToolAudit.WriteAsync(parseResult, $"backup to {backup!.Folder}").ConfigureAwait(false);
         List<string?> notes =
@@ -190,7 +188,7 @@ internal static class BackupVerbs
             await parseResult
                 .InvocationConfiguration.Error.WriteLineAsync(
                     "the files that were in the database stay there. "
-                        + $"Once nodes run, move them by: actorcluster files move --to {other.Name}"
+                        + $"Once nodes run, move them with: actorcluster files move --to {other.Name}"
                 )
                 .ConfigureAwait(false);
         }
@@ -223,8 +221,8 @@ internal static class BackupVerbs
                 restore.Progress.Skipped == 0
                     ? "To find damaged files, run check --contents on the restored database. "
                         + "To delete what was uploaded after the backup, run: actorcluster files prune"
-                    : "If files were moved after the backup, run put-back with their new store too, "
-                        + "or restore a later backup";
+                    : "If the files were moved to another file store after the backup, "
+                        + "run put-back with their new store too, or restore a later backup";
             await error
                 .WriteLineAsync(
                     $"the backup's objects are adopted, and {restore.Progress.Files:N0} missing files were put back. "
@@ -271,11 +269,10 @@ internal static class BackupVerbs
     }
 
     /// <summary>
-    /// Prints the result of a verb. <paramref name="status"/> is its key in the JSON and its label in the text.
+/// Prints the result of a verb. <paramref name="status"/> is <c>made</c>, <c>sound</c> or <c>restored</c>, and serves as the key in the JSON and as the label in the text.
     /// </summary>
     /// <returns>
-    /// The exit code: 1 if the backup lacks files, or lacks events that an earlier backup or the primary has, and
-    /// otherwise 0.
+/// The exit code. It is 1 if the backup lacks files, lacks events that an earlier backup has, or was made from a standby whose data may be outdated. Otherwise it is 0.
     /// </returns>
     private static int Report(ParseResult parseResult, string status, Backup backup, Outcome outcome)
     {

@@ -9,7 +9,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>check</c>. It checks the whole database and the uploaded files, and adds the findings of running nodes.
+/// The verb <c>check</c>. It checks the whole database and the uploaded files, and also reports the problems that the diagnostics of running nodes have recorded in the database.
 /// </summary>
 internal static class CheckVerb
 {
@@ -20,7 +20,11 @@ internal static class CheckVerb
 
     public static Command Create()
     {
-        var verb = new Command("check", "Checks the database, regions and settings; exits with 1 if it finds a fault.")
+        var verb = new Command(
+            "check",
+            "Checks the database and the uploaded files, and shows the problems that nodes have recorded; "
+                + "exits with 1 if it finds an error, and with 0 if there are only warnings."
+        )
         {
             StoreOption.Store,
             FileOption.Settings,
@@ -55,6 +59,7 @@ internal static class CheckVerb
             findings.DistinctBy(f => f.Text).Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text })
         );
 
+/// <summary>Returns the findings, the number of events in the journal, and whether the database has the tables for uploaded files. If the database is corrupt, only that damage is reported.</summary>
     private static async Task<(List<Finding> Found, long Events, bool HasFiles)> CheckDatabaseAsync(StoreView store)
     {
         var checks = StoreChecks.For(store.Db, store.Address);
@@ -83,8 +88,7 @@ internal static class CheckVerb
     }
 
     /// <summary>
-    /// Checks the uploaded files. This runs outside the read transaction, because it may take hours, during which the
-    /// database could not reuse space.
+/// Checks the uploaded files. This may take hours, so it runs outside the read transaction: while a transaction is open, the database cannot reuse the space of deleted rows.
     /// </summary>
     private static async Task<List<Finding>> CheckFilesAsync(StoreAddress store, ParseResult parseResult)
     {

@@ -10,8 +10,7 @@ using ActorCluster.Membership;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>explain</c>. It shows the outcome of every possible network partition under a split-brain resolver, as
-/// computed by <see cref="CutWalk"/>.
+/// The verb <c>explain</c>. It shows the outcome of every possible network partition under a split-brain resolver, as computed by <see cref="CutWalk"/>. A witness is an external resource, such as a URL, that a resolver can use to decide which side survives.
 /// </summary>
 internal static class ExplainVerb
 {
@@ -33,12 +32,14 @@ internal static class ExplainVerb
     };
     private static readonly Option<string> Minority = new("--minority")
     {
-        Description = "For keep-majority: with late, the smaller side continues if no other does; with stop, never.",
+        Description =
+            "For keep-majority: 'late' lets the smaller side continue if no other side does; 'stop' always stops it.",
         DefaultValueFactory = _ => new DowningOptions().Minority,
     };
     private static readonly Option<int?> Quorum = new("--quorum")
     {
-        Description = "The nodes that a side needs, as in Cluster:Downing:QuorumSize; more than half by default.",
+        Description =
+            "The number of nodes that a side needs, as in Cluster:Downing:QuorumSize; more than half by default.",
     };
     private static readonly Option<string> Referee = new("--referee")
     {
@@ -157,8 +158,7 @@ internal static class ExplainVerb
     }
 
     /// <summary>
-    /// Returns the note on a noteworthy outcome, or an empty string. These texts are part of the JSON output, in which
-    /// "store" means the database.
+/// Returns the note on a noteworthy outcome, or an empty string. These texts are part of the JSON output, in which "store" means the database. The last text means that the outcome is a race: the group that writes to the database first survives.
     /// </summary>
     private static string DescribeOutcome(CutOutcome partition)
     {
@@ -172,8 +172,7 @@ internal static class ExplainVerb
     }
 
     /// <summary>
-    /// Returns one partition for the JSON output. <c>store</c> and <c>witness</c> list the groups that reach them, and
-    /// <c>lives</c> lists the surviving nodes.
+/// Returns one partition for the JSON output. <c>store</c> lists the groups of nodes that reach the database, <c>witness</c> the groups that reach the witness, and <c>lives</c> the surviving nodes.
     /// </summary>
     private static JsonObject ToJson(CutOutcome partition) =>
         new()

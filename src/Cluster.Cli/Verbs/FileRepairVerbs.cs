@@ -7,8 +7,7 @@ using static ActorCluster.Cli.Verbs.FileVerbSupport;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verbs <c>files put-back</c>, <c>give-up</c> and <c>prune</c>. They handle files whose content is lost or
-/// damaged, and stored objects that belong to no file.
+/// The verbs <c>files put-back</c>, <c>give-up</c> and <c>prune</c>. They handle uploaded files whose content is lost or damaged, and stored objects that belong to no file. An object is a file's content as it is kept in a folder or in S3.
 /// </summary>
 internal static class FileRepairVerbs
 {
@@ -41,7 +40,9 @@ internal static class FileRepairVerbs
     };
     private static readonly Argument<string[]> s_ids = new("ID")
     {
-        Description = $"The ids of files that check reports, or {FilePutBack.All} for the files of forgotten stores.",
+        Description =
+            $"The ids of files that the verb check reports, or {FilePutBack.All} for the files of all stores "
+            + "that were given up with files forget.",
         Arity = ArgumentArity.OneOrMore,
     };
 
@@ -156,8 +157,8 @@ internal static class FileRepairVerbs
         return search.Found is [_, ..] backups
             ? backups
             : throw new RejectionException(
-                $"{folder} has no backup. Name one backup or the folder that has all, "
-                    + "or name none to search only the stores."
+                $"{folder} has no backup. Specify one backup or the folder with all backups, "
+                    + "or omit the folder to search only the file stores."
             );
     }
 
@@ -199,7 +200,7 @@ internal static class FileRepairVerbs
     private static async Task<int> PruneAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         if (contents.Stores.External.Count == 0)
-            throw new RejectionException("name the store, as in --files Folder=/mnt/chat.");
+            throw new RejectionException("specify the file store, as in --files Folder=/mnt/chat.");
         var tally = new FileProgress();
         var isConfirmed = parseResult.GetValue(Yes);
         var prune = new FilePrune(contents, tally)

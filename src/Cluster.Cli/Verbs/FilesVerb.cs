@@ -11,16 +11,16 @@ namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
 /// The verb <c>files</c>, which shows where uploaded files are stored, and its subcommands <c>move</c>, <c>adopt</c>
-/// and <c>forget</c>.
+/// and <c>forget</c>. A file store is a place that holds uploaded files: the database, a folder or S3.
 /// </summary>
 internal static class FilesVerb
 {
     private static readonly Option<string> s_to = new("--to")
     {
-        Description = "database, folder or s3.",
+        Description = "The file store to move the files to: database, folder or s3.",
         Required = true,
     };
-    private static readonly Argument<string> s_store = new("STORE") { Description = "folder or s3." };
+    private static readonly Argument<string> s_store = new("STORE") { Description = "The file store: folder or s3." };
 
     public static Command Create()
     {
@@ -57,6 +57,7 @@ internal static class FilesVerb
         return verb;
     }
 
+/// <summary>Prints the usage of each file store. <c>borrowed</c> counts the files that another cluster has written, and <c>leftovers</c> the stored contents that are waiting for deletion or are still being written. <c>givenUp</c> counts the files whose loss an operator has accepted with <c>files give-up</c>.</summary>
     private static async Task<int> ShowAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
@@ -105,7 +106,7 @@ internal static class FilesVerb
     private static async Task<int> ForgetAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         var name = parseResult.GetRequiredValue(s_store).Trim();
-        // A store that the cluster has used, as its marker shows, can be forgotten even if it has no files.
+// The database records a marker for each file store that the cluster has used. A store with a marker can be forgotten even if it has no files.
         var markedNames = await contents.Stores.ReadMarkedNamesAsync().ConfigureAwait(false);
         var marked = markedNames.Select(store => new FileStoreUsage(store, 0, 0, 0, 0));
         var use = (await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false))
@@ -165,7 +166,7 @@ internal static class FilesVerb
             await externalStore.EnsureWritableAsync().ConfigureAwait(false);
         }
 
-        // A node without this capability runs release 0.3.0 or older.
+// Nodes announce the features that they support as capabilities. This one serves as a version check: a node without it runs release 0.3.0 or older.
         if (await FindNodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } olderNode)
         {
             await NoteAsync(
@@ -214,7 +215,7 @@ internal static class FilesVerb
         );
     }
 
-    /// <summary>Returns the name of a running node that lacks the capability, or null if there is none.</summary>
+/// <summary>Returns the name of a running node that does not announce the capability (the name of a feature that it supports), or null if there is no such node.</summary>
     private static Task<string?> FindNodeWithoutAsync(FileContents contents, string capability) =>
         StoreOption.ReadAsync(contents.Tables.Store, store => FindNodeWithoutAsync(store, capability));
 

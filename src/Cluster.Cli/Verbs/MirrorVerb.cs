@@ -105,7 +105,7 @@ internal static class MirrorVerb
     {
         if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
             throw new RejectionException(
-                $"{folder} is not empty. Name a new folder: each run makes new passwords and keys."
+                $"{folder} is not empty. Specify a new folder, because each run makes new passwords and keys."
             );
         using var authority = new MirrorAuthority(DateTimeOffset.UtcNow);
         var files = new MirrorFiles(plan, authority, secret);

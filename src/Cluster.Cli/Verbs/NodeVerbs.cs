@@ -28,14 +28,19 @@ internal static class NodeVerbs
             ),
             ViewVerb(
                 "conferences",
-                "Shows where the audio and video of conferences are and were, with their servers, relays and links.",
+                "Shows which nodes carry or carried each conference's audio and video, "
+                    + "with their media servers, relays and links.",
                 PagingParameters()
             ),
             ViewVerb("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
             ViewVerb("audit", "Shows what operators did.", Limit()),
             DrainVerb.Create(),
             ActionVerb("undrain", "Ends a drain, so that the node takes its share of the work again.", Operand("node")),
-            ActionVerb("forget", "Removes a retired node from the lists, with its mode and pins.", Operand("node")),
+            ActionVerb(
+                "forget",
+                "Removes what the cluster has recorded about a retired node, including its mode and the pins to it.",
+                Operand("node")
+            ),
             ActionVerb(
                 "mode",
                 "Makes a node a worker, controller, frontend or backend.",
@@ -44,10 +49,10 @@ internal static class NodeVerbs
             ),
             ActionVerb(
                 "switch",
-                "Moves a controller to another node.",
+                "Moves a controller, a service that runs on one node at a time, to another node.",
                 Operand("controller", isRequired: false),
                 To(),
-                Flag("--term", "The controller's term to end. Default: the current term.")
+                Flag("--term", "Moves the controller only if its current run (term) has this number.")
             ),
             ActionVerb(
                 "move",

@@ -92,7 +92,7 @@ internal static class UserVerb
             var erasure = (await client.GetViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]
                 ?.AsArray()
                 .FirstOrDefault()
-                ?? throw new RejectionException("the database has lost the request. Run this again.");
+                ?? throw new RejectionException("the database has lost the erasure request. Run this command again.");
             if ($"{erasure["state"]}" != "Done")
             {
                 if (sinceProgress.Elapsed < s_progressInterval)

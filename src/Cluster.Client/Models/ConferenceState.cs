@@ -37,8 +37,7 @@ public sealed record ConferenceState
     public bool Ended { get; init; }
 
     /// <summary>
-    /// Whether a host has pinned the conference's media, so that the media stay on the node that currently carries
-    /// them.
+/// Whether a host has pinned the conference to the node that currently carries its audio and video, so that they are not moved to another node.
     /// </summary>
     public bool Pinned { get; init; }
 

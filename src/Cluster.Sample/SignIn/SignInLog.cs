@@ -22,7 +22,7 @@ internal static partial class SignInLog
     [LoggerMessage(
         3,
         LogLevel.Warning,
-        "The accounts cannot be reached, so users cannot sign in: {Reason}",
+        "The database with the accounts cannot be reached, so users cannot sign in: {Reason}",
         EventName = "AccountsAway"
     )]
     public static partial void AccountsUnavailable(this ILogger log, string reason);

@@ -16,7 +16,7 @@ internal static partial class BackplaneLog
         LogLevel.Warning,
         "Node {Node} does not answer, and its backlog has exceeded MaxNodeBacklogBytes. "
             + "Messages to its clients are dropped. "
-            + "It will close those clients when it is reachable again."
+            + "When that node is reachable again, it will close its clients' connections, so that they reconnect."
     )]
     public static partial void BacklogDropped(this ILogger log, string node);
 

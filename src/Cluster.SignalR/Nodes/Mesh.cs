@@ -1,8 +1,7 @@
 namespace ActorCluster.SignalR;
 
 /// <summary>
-/// Writes notices to the other nodes, and limits their backlogs. Callers must hold <see cref="NodeContext.Gate"/>,
-/// except for <see cref="Flush"/>.
+/// Writes notices (see <see cref="Notice"/>) to the other nodes, and limits each node's backlog, the bytes that it has not acknowledged yet. Callers must hold <see cref="NodeContext.Gate"/>, except for <see cref="Flush"/>.
 /// </summary>
 internal sealed class Mesh(NodeContext node) : IFlushable
 {
@@ -131,6 +130,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         _frameRecipients.Clear();
     }
 
+/// <summary>Returns whether the peer's backlog exceeds the limit, not counting the snapshot that begins the stream.</summary>
     private bool IsFull(Peer peer)
     {
         peer.SnapshotBytes = Math.Min(peer.SnapshotBytes, peer.Link.Backlog);

@@ -28,8 +28,7 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
     }
 
     /// <summary>
-    /// Calls the nodes that are known to have a connection of the target, and waits for their replies. If this node's
-    /// copy of a peer's connections may be outdated, that peer gets the notice too, but its reply is not awaited.
+/// Calls the nodes that are known to have a connection of the target, and waits for their replies. A peer that is not known to have such a connection also gets the notice if this node's copy of its connections may be outdated, but that peer's reply is not awaited.
     /// </summary>
     public Task CallOwnersAsync(Target target, Func<string, Notice> createCall)
     {

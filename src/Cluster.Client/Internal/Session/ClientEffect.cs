@@ -80,8 +80,7 @@ internal abstract record ClientEffect
 internal sealed record RetryTimer(object Target, int Connection);
 
 /// <summary>
-/// The go-back-N retry state of one room. After a retryable rejection, no ordered command is sent to the room until the
-/// backoff has passed.
+/// The retry state of one room's ordered commands. After a retryable rejection, no ordered command is sent to the room until the backoff has passed. The rejected command and all later ones are then resent (go-back-N).
 /// </summary>
 internal sealed class RetryLane(string room)
 {

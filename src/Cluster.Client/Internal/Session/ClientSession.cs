@@ -19,6 +19,8 @@ internal sealed class ClientSession
     /// node.
     /// </summary>
     private static readonly TimeSpan StableConnectionTime = TimeSpan.FromSeconds(1);
+
+/// <summary>The upper bound of the period over which the server may ask clients to spread their reconnects.</summary>
     private const int SpreadMaxMs = 60_000;
     private const string EarlierTokenRejected =
         "The AccessToken callback failed, and the server rejected the earlier token.";
@@ -89,7 +91,7 @@ internal sealed class ClientSession
     public int FailOvers { get; private set; }
 
     /// <summary>
-    /// The size of the largest frame that the server accepts. It is 64 KiB until a welcome states it.
+/// The size in bytes of the largest frame that the server accepts. It is 64 KiB until a <c>welcome</c> frame states the limit.
     /// </summary>
     public int FrameBytesMax { get; private set; } = 1 << 16;
 

@@ -74,7 +74,11 @@ internal static class AccountName
             else
                 marks = Rune.IsLetter(rune) ? 0 : MarksMax;
             if (isMark && marks > MarksMax)
-                return ("", "The name has marks without a letter, or too many on one; leave them out.");
+                return (
+                    "",
+                    "The name has accents or other combining marks without a letter, or too many on one letter; "
+                        + "leave them out."
+                );
         }
         return Skeleton.Of(name).Length == 0 ? ("", "The name has no letter and no digit; add one.") : (name, null);
     }

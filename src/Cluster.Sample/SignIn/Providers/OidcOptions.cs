@@ -41,7 +41,7 @@ internal sealed class OidcOptions
         )
             yield return $"Oidc:Authority is '{Authority}'; give the provider's https URL.";
         if (ClientId.Length == 0)
-            yield return "Oidc:ClientId is missing; give the one that the provider has for this server.";
+            yield return "Oidc:ClientId is missing; give the client id that the provider has assigned to this server.";
         if (AccountName.Parse(Name).Fault is not null || Name.Length > NameMax)
             yield return $"Oidc:Name is '{Name}'; give 1 to {NameMax} letters and digits.";
     }

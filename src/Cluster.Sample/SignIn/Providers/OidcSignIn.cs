@@ -120,7 +120,7 @@ internal static class OidcSignIn
     )
     {
         var subject = external.FindFirst("sub")
-            ?? throw new InvalidOperationException($"{settings.Name} names no subject.");
+            ?? throw new InvalidOperationException($"The provider {settings.Name} sent no 'sub' claim.");
         var preferredName = s_nameClaims
             .Select(name => AccountName.Parse(external.FindFirst(name)?.Value.Split('@')[0].Trim()))
             .FirstOrDefault(parsed => parsed.Fault is null)

@@ -88,8 +88,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     }
 
     /// <summary>
-    /// Replaces the remote address with the client's, for the gateway. It must run after sign-in, which needs the
-    /// proxy's address.
+/// Replaces the connection's remote address with the client's address, so that the gateway does not see all clients at the proxy's address. This must run after <see cref="Identify"/>, which recognises the proxy by the original remote address.
     /// </summary>
     public Task ApplyForwardedAddress(HttpContext context, RequestDelegate next)
     {

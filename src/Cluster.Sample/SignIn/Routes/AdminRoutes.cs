@@ -81,7 +81,7 @@ internal sealed class AdminRoutes(
             };
             if (ApplyAction(action, account, request.Password) is { } rejection)
                 return rejection;
-            // The library keeps display names to recognise mentions, so reset that of a deleted account.
+// The library keeps its own copy of each display name, to recognise mentions. Reset the copy for a deleted account to the account's name.
             if (
                 action == "delete"
                 && account.DisplayName.Length > 0

@@ -27,7 +27,7 @@ internal sealed record Rejection([property: JsonIgnore] int Status, string Code,
     public static readonly Rejection NoPassword = new(
         Status409Conflict,
         "NoPassword",
-        "This account is signed in by another service, and has no password here."
+        "This account signs in through an external provider, and has no password here."
     );
 
     /// <summary>The value of the <c>Retry-After</c> header; zero for none.</summary>

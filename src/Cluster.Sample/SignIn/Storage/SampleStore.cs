@@ -9,8 +9,7 @@ namespace ActorCluster.Sample.SignIn;
 internal sealed class SampleStore(StoreAddress store)
 {
     /// <summary>
-    /// The migrations. Their SQL works on both databases, because a restore copies the tables from SQLite to
-    /// PostgreSQL.
+/// The migrations. Their SQL must work on both SQLite and PostgreSQL, because a backup of SQLite can be restored to PostgreSQL.
     /// </summary>
     public static readonly Migration[] Migrations =
     [
