@@ -8,7 +8,8 @@ namespace ActorCluster.AI;
 internal sealed class Assistant(string user, AssistantOptions options)
 {
     /// <summary>
-/// The assistants of each node. They are keyed by the Akka builder, because that is the only per-node object that is available both to <c>WithAssistant</c> and, through dependency injection, to the feed handler and the job.
+    /// The assistants of each node. They are keyed by the Akka builder, because that is the only per-node object that
+    /// is available both to <c>WithAssistant</c> and, through dependency injection, to the feed handler and the job.
     /// </summary>
     private static readonly ConditionalWeakTable<AkkaConfigurationBuilder, Dictionary<string, Assistant>> s_all = [];
 

@@ -95,7 +95,8 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
             await _silenceTimeout.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _silenceTimeout.Dispose();
 
-// An enumerator cannot be disposed while MoveNextAsync is running, and that call may ignore its token. So the enumerator is disposed in a continuation of MoveNextAsync, which this method does not await.
+            // An enumerator cannot be disposed while MoveNextAsync is running, and that call may ignore its token. So
+            // the enumerator is disposed in a continuation of MoveNextAsync, which this method does not await.
             _ = _moveNext?.ContinueWith(_ => _updates!.DisposeAsync().AsTask(), TaskScheduler.Default);
         }
     }

@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.AI;
 
 /// <summary>
-/// Handles the feed, the stream of all rooms' committed events. It submits an <see cref="AnswerJob"/> for each question to an assistant, and joins an assistant to each room to which it is invited. The model is too slow to be called from the feed itself.
+/// Handles the feed, the stream of all rooms' committed events. It submits an <see cref="AnswerJob"/> for each question
+/// to an assistant, and joins an assistant to each room to which it is invited. The model is too slow to be called from
+/// the feed itself.
 /// </summary>
 internal sealed partial class QuestionFinder(
     AkkaConfigurationBuilder akka,
@@ -55,7 +57,9 @@ internal sealed partial class QuestionFinder(
     private static partial void RateLimited(ILogger log, string user, long seq);
 
     /// <summary>
-/// Returns whether an entry is a message that a user has posted whole, and that was not deleted (<c>IsOff</c>). Assistants always stream their answers, so excluding streamed messages keeps them from answering each other, even across applications.
+    /// Returns whether an entry is a message that a user has posted whole, and that was not deleted (<c>IsOff</c>).
+    /// Assistants always stream their answers, so excluding streamed messages keeps them from answering each other,
+    /// even across applications.
     /// </summary>
     private bool MayBeQuestion(RoomEntry entry) =>
         entry is { Kind: RoomEntryKind.Said, IsOff: false, IsSystem: false, Stream: StreamState.None, Text.Length: > 0 }

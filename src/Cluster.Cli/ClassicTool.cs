@@ -5,7 +5,9 @@ using System.Runtime.InteropServices;
 namespace ActorCluster.Cli;
 
 /// <summary>
-/// Runs the command-line tool of the classic engine, which preceded the current, Akka.NET-based engine. The classic tool is installed in the subfolder <c>former</c> of this tool's folder. It runs as a separate process, so that its verbs and flags keep working unchanged.
+/// Runs the command-line tool of the classic engine, which preceded the current, Akka.NET-based engine. The classic
+/// tool is installed in the subfolder <c>former</c> of this tool's folder. It runs as a separate process, so that its
+/// verbs and flags keep working unchanged.
 /// </summary>
 internal static class ClassicTool
 {

@@ -8,7 +8,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Cli;
 
 /// <summary>
-/// The <c>--files</c> option. It configures a verb's file stores, the places that hold uploaded files: the database, a folder or S3. The settings come from the environment variables that a node would use, overridden by the option's values.
+/// The <c>--files</c> option. It configures a verb's file stores, the places that hold uploaded files: the database, a
+/// folder or S3. The settings come from the environment variables that a node would use, overridden by the option's
+/// values.
 /// </summary>
 internal static class FileOption
 {

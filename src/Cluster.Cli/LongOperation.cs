@@ -37,7 +37,8 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     public Func<bool> HasBegun { get; init; } = static () => true;
 
     /// <summary>
-/// Creates progress counters for an operation that may skip many files. The first few problems are kept for the final report. Each further problem is printed to standard error as it occurs.
+    /// Creates progress counters for an operation that may skip many files. The first few problems are kept for the
+    /// final report. Each further problem is printed to standard error as it occurs.
     /// </summary>
     public static FileProgress CreateVerboseTally(ParseResult parseResult) =>
         new()

@@ -37,7 +37,9 @@ internal sealed class NodeClient(ParseResult parseResult)
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-/// The timeout for slow requests. Moving a controller (a service that runs on one node at a time) to another node waits for a hook, a command that the operator has configured, whose timeout can be ten minutes. Erasing or exporting a user may first have to search the journal for that user.
+    /// The timeout for slow requests. Moving a controller (a service that runs on one node at a time) to another node
+    /// waits for a hook, a command that the operator has configured, whose timeout can be ten minutes. Erasing or
+    /// exporting a user may first have to search the journal for that user.
     /// </summary>
     private static readonly TimeSpan SlowRequestTimeout = TimeSpan.FromMinutes(13);
 

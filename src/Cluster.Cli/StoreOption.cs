@@ -35,7 +35,9 @@ internal static class StoreOption
 
     /// <summary>Runs a callback on a read-only snapshot of the database.</summary>
     /// <exception cref="RejectionException">The database cannot be read, or is only partly restored.</exception>
-/// <exception cref="ClassicStoreException">The database has none of the current engine's tables, so it may belong to the earlier, classic engine.</exception>
+    /// <exception cref="ClassicStoreException">
+    /// The database has none of the current engine's tables, so it may belong to the earlier, classic engine.
+    /// </exception>
     public static async Task<T> ReadAsync<T>(StoreAddress store, Func<StoreView, Task<T>> read)
     {
         try

@@ -23,7 +23,7 @@ internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnl
         return Output.List(await Db.ReadAsync(ToJson, sql).ConfigureAwait(false));
     }
 
-/// <summary>Returns the problems that the diagnostics of running nodes have recorded in the database.</summary>
+    /// <summary>Returns the problems that the diagnostics of running nodes have recorded in the database.</summary>
     public async Task<List<Finding>> FindingsAsync() =>
         Tables.Contains(FindingTable.Name) ? await FindingTable.ReadAsync(Db, Address).ConfigureAwait(false) : [];
 

@@ -29,7 +29,8 @@ public sealed class ClientConference
 
     /// <summary>
     /// Raised when the user is no longer in the conference without having left: it ended, a host removed them, the
-/// server's policy rejects them, or they were disconnected for too long. In the last case the code is <see cref="ErrorCodes.NotInRoom"/>, and the user can join again.
+    /// server's policy rejects them, or they were disconnected for too long. In the last case the code is
+    /// <see cref="ErrorCodes.NotInRoom"/>, and the user can join again.
     /// </summary>
     public event Action<RoomEnded>? Ended;
 

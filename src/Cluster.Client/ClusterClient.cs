@@ -100,7 +100,8 @@ public sealed class ClusterClient : IAsyncDisposable
     }
 
     /// <summary>
-/// Raised with the text so far of a streamed message, which its author writes piece by piece. It is also raised after a join or a reconnect. An <see cref="RoomItemKind.Edited"/> item ends the message.
+    /// Raised with the text so far of a streamed message, which its author writes piece by piece. It is also raised
+    /// after a join or a reconnect. An <see cref="RoomItemKind.Edited"/> item ends the message.
     /// </summary>
     public event Action<MessageGrowth>? MessageGrew
     {
@@ -465,7 +466,8 @@ public sealed class ClusterClient : IAsyncDisposable
         _commands.PinMessageAsync(room, seq, cancel);
 
     /// <summary>
-/// Stops a message that is still being streamed, and keeps its text so far. A user can stop their own messages, and other users' replies to those messages. A moderator can stop any message.
+    /// Stops a message that is still being streamed, and keeps its text so far. A user can stop their own messages, and
+    /// other users' replies to those messages. A moderator can stop any message.
     /// </summary>
     /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
     public Task<long> StopMessageAsync(string room, long seq, CancellationToken cancel = default) =>
@@ -808,7 +810,8 @@ public sealed class ClusterClient : IAsyncDisposable
         CancellationToken cancel = default
     ) => _activity.WatchUsersAsync(users, cancel);
 
-// The constructor passes these callbacks to the dispatcher and the driver before _files and _sender exist. That is safe, because the methods read those fields only when they are called.
+    // The constructor passes these callbacks to the dispatcher and the driver before _files and _sender exist. That is
+    // safe, because the methods read those fields only when they are called.
     private void OnConnected(string node) => _files.OnConnected(node);
 
     private Task<TimeSpan?> RenewTokenAsync(string token, CancellationToken cancel) =>

@@ -21,7 +21,8 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// The path that the server passed to <c>MapClusterGateway</c>, <c>/ws</c> by default. It is appended to each
-/// host's path. An address in <see cref="Hosts"/> keeps its query string. If the server lists a further address without a query string, the client appends the first query string that occurs in <see cref="Hosts"/>.
+    /// host's path. An address in <see cref="Hosts"/> keeps its query string. If the server lists a further address
+    /// without a query string, the client appends the first query string that occurs in <see cref="Hosts"/>.
     /// </summary>
     public string Path { get; init; } = "/ws";
 
@@ -31,7 +32,8 @@ public sealed record ClusterClientOptions
     /// </summary>
     /// <remarks>
     /// Before a connection attempt the callback has the same timeout as the host (<see cref="ConnectTimeout"/>); for a
-/// renewal it has 10 s. If the callback fails or times out, the attempt uses the previous token, or fails if there is none. A failed renewal is retried with backoff.
+    /// renewal it has 10 s. If the callback fails or times out, the attempt uses the previous token, or fails if there
+    /// is none. A failed renewal is retried with backoff.
     /// </remarks>
     public Func<CancellationToken, ValueTask<string>>? AccessToken { get; init; }
 

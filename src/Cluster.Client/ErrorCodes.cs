@@ -126,7 +126,8 @@ public static class ErrorCodes
     public const string Full = "Full";
 
     /// <summary>
-/// Another client has resumed this client's session, and has already used the command's id. This client then starts a new session automatically, and resends the command.
+    /// Another client has resumed this client's session, and has already used the command's id. This client then starts
+    /// a new session automatically, and resends the command.
     /// </summary>
     public const string IdUsed = "IdUsed";
 
@@ -139,7 +140,7 @@ public static class ErrorCodes
     /// <summary>Conferences: only a host, or only the affected user, may do this.</summary>
     public const string NotHost = "NotHost";
 
-/// <summary>The user whom the command targets is neither present nor waiting to be admitted.</summary>
+    /// <summary>The user whom the command targets is neither present nor waiting to be admitted.</summary>
     public const string NobodyThere = "NobodyThere";
 
     /// <summary>Conferences: the last host cannot be removed or demoted.</summary>
@@ -148,7 +149,7 @@ public static class ErrorCodes
     /// <summary>Conferences: this kind of media is not allowed.</summary>
     public const string MediaNotAllowed = "MediaNotAllowed";
 
-/// <summary>Webinars: the user is in the audience, and cannot send audio or video.</summary>
+    /// <summary>Webinars: the user is in the audience, and cannot send audio or video.</summary>
     public const string NotOnStage = "NotOnStage";
 
     /// <summary>Webinars: only a user who has raised their hand can be brought on stage.</summary>

@@ -16,7 +16,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 {
     private const int PartBytes = 8 << 20;
     private const string NotS3Message =
-"The server reported success, but its response is not that of S3. A proxy or a firewall may be in the way.";
+        "The server reported success, but its response is not that of S3. A proxy or a firewall may be in the way.";
 
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
@@ -144,7 +144,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             yield return key;
         }
 
-// Nothing was found. The server may have stored the objects under the normalized prefix, so list that too.
+        // Nothing was found. The server may have stored the objects under the normalized prefix, so list that too.
         if (!isEmpty || NormalizePrefix(_prefix) == _prefix)
             yield break;
         await foreach (var key in KeysBelowAsync(NormalizePrefix(_prefix), cancel).ConfigureAwait(false))

@@ -5,10 +5,13 @@ using ActorCluster.Controller;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// A sample controller (a service that runs on one node at a time) with a side effect outside the database. Ten times a second it appends a line to a file or a named pipe. The line has the fencing token and the process id. The fencing token is a number that rises each time the controller is started on a node.
+/// A sample controller (a service that runs on one node at a time) with a side effect outside the database. Ten times a
+/// second it appends a line to a file or a named pipe. The line has the fencing token and the process id. The fencing
+/// token is a number that rises each time the controller is started on a node.
 /// </summary>
 /// <remarks>
-/// The controller runs only if the setting <see cref="Key"/> names the file. It demonstrates that two nodes do not run a controller at once: the tokens in the file never decrease, whichever nodes or networks fail.
+/// The controller runs only if the setting <see cref="Key"/> names the file. It demonstrates that two nodes do not run
+/// a controller at once: the tokens in the file never decrease, whichever nodes or networks fail.
 /// </remarks>
 internal sealed class Beacon(IConfiguration configuration) : IController
 {

@@ -6,7 +6,8 @@ using Akka.Hosting;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// Registers the <see cref="Beacon"/> controller if it is configured, and maps the routes for operators: draining a node, moving a controller, and the control centre. These routes require the admin role.
+/// Registers the <see cref="Beacon"/> controller if it is configured, and maps the routes for operators: draining a
+/// node, moving a controller, and the control centre. These routes require the admin role.
 /// </summary>
 internal static class OperatorSetup
 {

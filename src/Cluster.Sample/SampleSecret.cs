@@ -34,7 +34,7 @@ internal static class SampleSecret
             }
             catch (IOException cause) when (cause.HResult is UnixDiskFull or WindowsDiskFull)
             {
-// Wait for free space instead of failing. The later stages of a node's start also wait on a full disk.
+                // Wait for free space instead of failing. The later stages of a node's start also wait on a full disk.
                 if (!hasReported)
                     Console.Error.WriteLine(
                         $"The start waits: {path} cannot be written, the disk is full. Free some space."

@@ -24,7 +24,8 @@ internal sealed class NodeLogCollector(string node, Action<string> addNote) : IL
         Func<TState, Exception?, string> formatter
     )
     {
-// Remove the time, thread and address that Akka puts before each message, and the stack trace after the message.
+        // Remove the time, thread and address that Akka puts before each message, and the stack trace after the
+        // message.
         var text = formatter(state, exception).Split('\n')[0];
         text = text[(text.LastIndexOf("][", StringComparison.Ordinal) + 1)..];
         addNote($"{node} {logLevel}: {text[..Math.Min(text.Length, 400)]} {exception?.Message}");

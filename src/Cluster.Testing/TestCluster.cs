@@ -136,7 +136,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     /// <param name="store">
     /// A PostgreSQL connection string or the path of a SQLite file; <see cref="Store"/> by default.
     /// </param>
-/// <param name="port">The port on which the node listens for other nodes; a free one by default.</param>
+    /// <param name="port">The port on which the node listens for other nodes; a free one by default.</param>
     public TestNode Start(string name, string? store = null, int? port = null)
     {
         var node = new TestNode(this, name, store ?? Store, port ?? TestPorts.Next());

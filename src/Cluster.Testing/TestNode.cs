@@ -51,7 +51,7 @@ public sealed class TestNode
     /// <summary>The name with which the node was started.</summary>
     public string Name { get; }
 
-/// <summary>The port on which the node listens for other nodes. It is the same in all incarnations.</summary>
+    /// <summary>The port on which the node listens for other nodes. It is the same in all incarnations.</summary>
     public int Port { get; }
 
     /// <summary>Completes when the node ends, with the code with which its process would exit.</summary>
@@ -74,7 +74,7 @@ public sealed class TestNode
     /// <summary>The chat rooms service of the current incarnation.</summary>
     public IChatRooms Rooms => Get<IChatRooms>();
 
-/// <summary>The controllers, which are services that run on one node at a time, as this node sees them.</summary>
+    /// <summary>The controllers, which are services that run on one node at a time, as this node sees them.</summary>
     public IControllers Controllers => Get<IControllers>();
 
     /// <summary>The status that <c>/cluster/status</c> would return.</summary>
@@ -331,7 +331,7 @@ public sealed class TestNode
             // "trttl" is Akka.Remote's throttle adapter, with which ThrottleAsync drops traffic.
             akka.AddSetup(_faults)
                 .AddHocon(
-                    PluggedExecutor.Settings
+                    FreezableExecutor.Settings
                         + "\nakka { stdout-loglevel = OFF, remote.dot-netty.tcp.applied-adapters = [trttl] }",
                     HoconAddMode.Prepend
                 );

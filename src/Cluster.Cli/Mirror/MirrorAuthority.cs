@@ -5,7 +5,9 @@ using System.Security.Cryptography.X509Certificates;
 namespace ActorCluster.Cli.Mirror;
 
 /// <summary>
-/// The certificate authority of one mirror, a pair of servers that replicate the database (see <see cref="MirrorPlan"/>). The authority's private key is never stored, so no further certificate can be issued later.
+/// The certificate authority of one mirror, a pair of servers that replicate the database (see
+/// <see cref="MirrorPlan"/>). The authority's private key is never stored, so no further certificate can be issued
+/// later.
 /// </summary>
 internal sealed class MirrorAuthority : IDisposable
 {

@@ -4,7 +4,9 @@ using System.Text.RegularExpressions;
 namespace ActorCluster.Cli.Mirror;
 
 /// <summary>
-/// Generates the files for each host of a mirror, a pair of servers that replicate the database (see <see cref="MirrorPlan"/>). A host gets its certificates and the embedded templates, filled with its values. The witness, the third host that only breaks ties, gets no passwords.
+/// Generates the files for each host of a mirror, a pair of servers that replicate the database (see
+/// <see cref="MirrorPlan"/>). A host gets its certificates and the embedded templates, filled with its values. The
+/// witness, the third host that only breaks ties, gets no passwords.
 /// </summary>
 /// <param name="plan">The hosts and addresses.</param>
 /// <param name="authority">Issues the hosts' certificates.</param>

@@ -99,7 +99,8 @@ internal static class BackupVerbs
                     vanishedNote = await folder.VanishedWarningAsync(db, isForNode: false).ConfigureAwait(false);
                 }
 
-// A retirement warning names a file store that this database must no longer change. If there is such a warning, no older backup is deleted, and the exit code is 1.
+                // A retirement warning names a file store that this database must no longer change. If there is such a
+                // warning, no older backup is deleted, and the exit code is 1.
                 if (backup.Manifest.Files is not null)
                     retirementNotes = await new FileInventory(files!).RetirementWarningsAsync().ConfigureAwait(false);
                 tally.Begin($"deleting the backups before {backup.Folder}, which is complete");
@@ -108,7 +109,9 @@ internal static class BackupVerbs
             })
             .ConfigureAwait(false);
 
-// Record the backup in the database, so that the control centre can show it. This fails if the database is read-only. The failure is ignored here, because writing the audit entry below then fails too, and that is reported.
+        // Record the backup in the database, so that the control centre can show it. This fails if the database is
+        // read-only. The failure is ignored here, because writing the audit entry below then fails too, and that is
+        // reported.
         await folder.RecordAsync(backup!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var auditError = await ToolAudit.WriteAsync(parseResult, $"backup to {backup!.Folder}").ConfigureAwait(false);
         List<string?> notes =
@@ -269,10 +272,12 @@ internal static class BackupVerbs
     }
 
     /// <summary>
-/// Prints the result of a verb. <paramref name="status"/> is <c>made</c>, <c>sound</c> or <c>restored</c>, and serves as the key in the JSON and as the label in the text.
+    /// Prints the result of a verb. <paramref name="status"/> is <c>made</c>, <c>sound</c> or <c>restored</c>, and
+    /// serves as the key in the JSON and as the label in the text.
     /// </summary>
     /// <returns>
-/// The exit code. It is 1 if the backup lacks files, lacks events that an earlier backup has, or was made from a standby whose data may be outdated. Otherwise it is 0.
+    /// The exit code. It is 1 if the backup lacks files, lacks events that an earlier backup has, or was made from a
+    /// standby whose data may be outdated. Otherwise it is 0.
     /// </returns>
     private static int Report(ParseResult parseResult, string status, Backup backup, Outcome outcome)
     {

@@ -9,7 +9,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>check</c>. It checks the whole database and the uploaded files, and also reports the problems that the diagnostics of running nodes have recorded in the database.
+/// The verb <c>check</c>. It checks the whole database and the uploaded files, and also reports the problems that the
+/// diagnostics of running nodes have recorded in the database.
 /// </summary>
 internal static class CheckVerb
 {
@@ -59,7 +60,10 @@ internal static class CheckVerb
             findings.DistinctBy(f => f.Text).Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text })
         );
 
-/// <summary>Returns the findings, the number of events in the journal, and whether the database has the tables for uploaded files. If the database is corrupt, only that damage is reported.</summary>
+    /// <summary>
+    /// Returns the findings, the number of events in the journal, and whether the database has the tables for uploaded
+    /// files. If the database is corrupt, only that damage is reported.
+    /// </summary>
     private static async Task<(List<Finding> Found, long Events, bool HasFiles)> CheckDatabaseAsync(StoreView store)
     {
         var checks = StoreChecks.For(store.Db, store.Address);
@@ -88,7 +92,8 @@ internal static class CheckVerb
     }
 
     /// <summary>
-/// Checks the uploaded files. This may take hours, so it runs outside the read transaction: while a transaction is open, the database cannot reuse the space of deleted rows.
+    /// Checks the uploaded files. This may take hours, so it runs outside the read transaction: while a transaction is
+    /// open, the database cannot reuse the space of deleted rows.
     /// </summary>
     private static async Task<List<Finding>> CheckFilesAsync(StoreAddress store, ParseResult parseResult)
     {

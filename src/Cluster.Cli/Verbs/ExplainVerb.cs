@@ -10,7 +10,9 @@ using ActorCluster.Membership;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>explain</c>. It shows the outcome of every possible network partition under a split-brain resolver, as computed by <see cref="CutWalk"/>. A witness is an external resource, such as a URL, that a resolver can use to decide which side survives.
+/// The verb <c>explain</c>. It shows the outcome of every possible network partition under a split-brain resolver, as
+/// computed by <see cref="CutWalk"/>. A witness is an external resource, such as a URL, that a resolver can use to
+/// decide which side survives.
 /// </summary>
 internal static class ExplainVerb
 {
@@ -158,7 +160,9 @@ internal static class ExplainVerb
     }
 
     /// <summary>
-/// Returns the note on a noteworthy outcome, or an empty string. These texts are part of the JSON output, in which "store" means the database. The last text means that the outcome is a race: the group that writes to the database first survives.
+    /// Returns the note on a noteworthy outcome, or an empty string. These texts are part of the JSON output, in which
+    /// "store" means the database. The last text means that the outcome is a race: the group that writes to the
+    /// database first survives.
     /// </summary>
     private static string DescribeOutcome(CutOutcome partition)
     {
@@ -172,7 +176,8 @@ internal static class ExplainVerb
     }
 
     /// <summary>
-/// Returns one partition for the JSON output. <c>store</c> lists the groups of nodes that reach the database, <c>witness</c> the groups that reach the witness, and <c>lives</c> the surviving nodes.
+    /// Returns one partition for the JSON output. <c>store</c> lists the groups of nodes that reach the database,
+    /// <c>witness</c> the groups that reach the witness, and <c>lives</c> the surviving nodes.
     /// </summary>
     private static JsonObject ToJson(CutOutcome partition) =>
         new()

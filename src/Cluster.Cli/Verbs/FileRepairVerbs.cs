@@ -7,7 +7,9 @@ using static ActorCluster.Cli.Verbs.FileVerbSupport;
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verbs <c>files put-back</c>, <c>give-up</c> and <c>prune</c>. They handle uploaded files whose content is lost or damaged, and stored objects that belong to no file. An object is a file's content as it is kept in a folder or in S3.
+/// The verbs <c>files put-back</c>, <c>give-up</c> and <c>prune</c>. They handle uploaded files whose content is lost
+/// or damaged, and stored objects that belong to no file. An object is a file's content as it is kept in a folder or in
+/// S3.
 /// </summary>
 internal static class FileRepairVerbs
 {

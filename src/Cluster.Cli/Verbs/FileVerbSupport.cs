@@ -21,7 +21,10 @@ internal static class FileVerbSupport
     public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the change." };
 
     /// <summary>
-/// The option by which the operator confirms that the tool uses the nodes' own file store, although that store looks like an outdated copy of it. A verb that has this option rejects such a store unless the option is set. The verbs without the option only warn, so that scripts written for release 0.3.0, which do not pass it, keep working.
+    /// The option by which the operator confirms that the tool uses the nodes' own file store, although that store
+    /// looks like an outdated copy of it. A verb that has this option rejects such a store unless the option is set.
+    /// The verbs without the option only warn, so that scripts written for release 0.3.0, which do not pass it, keep
+    /// working.
     /// </summary>
     public static readonly Option<bool> SameStore = new("--same-store")
     {

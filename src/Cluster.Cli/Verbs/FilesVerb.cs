@@ -57,7 +57,11 @@ internal static class FilesVerb
         return verb;
     }
 
-/// <summary>Prints the usage of each file store. <c>borrowed</c> counts the files that another cluster has written, and <c>leftovers</c> the stored contents that are waiting for deletion or are still being written. <c>givenUp</c> counts the files whose loss an operator has accepted with <c>files give-up</c>.</summary>
+    /// <summary>
+    /// Prints the usage of each file store. <c>borrowed</c> counts the files that another cluster has written, and
+    /// <c>leftovers</c> the stored contents that are waiting for deletion or are still being written. <c>givenUp</c>
+    /// counts the files whose loss an operator has accepted with <c>files give-up</c>.
+    /// </summary>
     private static async Task<int> ShowAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
@@ -106,7 +110,8 @@ internal static class FilesVerb
     private static async Task<int> ForgetAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         var name = parseResult.GetRequiredValue(s_store).Trim();
-// The database records a marker for each file store that the cluster has used. A store with a marker can be forgotten even if it has no files.
+        // The database records a marker for each file store that the cluster has used. A store with a marker can be
+        // forgotten even if it has no files.
         var markedNames = await contents.Stores.ReadMarkedNamesAsync().ConfigureAwait(false);
         var marked = markedNames.Select(store => new FileStoreUsage(store, 0, 0, 0, 0));
         var use = (await new FileInventory(contents).ReadUsageAsync().ConfigureAwait(false))
@@ -166,7 +171,8 @@ internal static class FilesVerb
             await externalStore.EnsureWritableAsync().ConfigureAwait(false);
         }
 
-// Nodes announce the features that they support as capabilities. This one serves as a version check: a node without it runs release 0.3.0 or older.
+        // Nodes announce the features that they support as capabilities. This one serves as a version check: a node
+        // without it runs release 0.3.0 or older.
         if (await FindNodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } olderNode)
         {
             await NoteAsync(
@@ -215,7 +221,10 @@ internal static class FilesVerb
         );
     }
 
-/// <summary>Returns the name of a running node that does not announce the capability (the name of a feature that it supports), or null if there is no such node.</summary>
+    /// <summary>
+    /// Returns the name of a running node that does not announce the capability (the name of a feature that it
+    /// supports), or null if there is no such node.
+    /// </summary>
     private static Task<string?> FindNodeWithoutAsync(FileContents contents, string capability) =>
         StoreOption.ReadAsync(contents.Tables.Store, store => FindNodeWithoutAsync(store, capability));
 

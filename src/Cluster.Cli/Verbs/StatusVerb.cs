@@ -20,7 +20,8 @@ internal static class StatusVerb
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
-// The table ac_life has one row for each incarnation of a node, that is, for each start or rejoin. Its column "place" numbers the joins and downings in order.
+        // The table ac_life has one row for each incarnation of a node, that is, for each start or rejoin. Its column
+        // "place" numbers the joins and downings in order.
         const string MemberColumns = """
             name, place AS inc,
             CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status,
@@ -47,7 +48,8 @@ internal static class StatusVerb
             member.Remove("id");
         }
 
-// A controller is a service that runs on one node at a time, its holder. The column "life" is the id of the holder's incarnation, and "token" is the fencing token of the controller's current run (its term).
+        // A controller is a service that runs on one node at a time, its holder. The column "life" is the id of the
+        // holder's incarnation, and "token" is the fencing token of the controller's current run (its term).
         var controllers = await store
             .RowsAsync("name, node AS holder, token AS term, life", "ac_controller", "ORDER BY name")
             .ConfigureAwait(false);

@@ -37,7 +37,8 @@ public sealed record ConferenceState
     public bool Ended { get; init; }
 
     /// <summary>
-/// Whether a host has pinned the conference to the node that currently carries its audio and video, so that they are not moved to another node.
+    /// Whether a host has pinned the conference to the node that currently carries its audio and video, so that they
+    /// are not moved to another node.
     /// </summary>
     public bool Pinned { get; init; }
 

@@ -51,7 +51,8 @@ public sealed record OwnRoom(string Room)
 public sealed record RoomMember(string User, string Role);
 
 /// <summary>
-/// A page of the user's rooms. If there are several pages, the rooms that the user has joined fill the first pages, and the invitations follow.
+/// A page of the user's rooms. If there are several pages, the rooms that the user has joined fill the first pages, and
+/// the invitations follow.
 /// </summary>
 /// <param name="Rooms">Up to 1,000, the most recently active first.</param>
 /// <param name="After">The cursor for the next page; 0 if this is the last page.</param>

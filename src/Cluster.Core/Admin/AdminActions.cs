@@ -141,12 +141,12 @@ internal sealed class AdminActions(
     private PreparedAction ChangeSettings(IReadOnlyDictionary<string, string?> changes)
     {
         if (changes.Count == 0)
-throw new ArgumentException("Specify at least one setting.");
+            throw new ArgumentException("Specify at least one setting.");
         // Apply the changes to the default settings only to validate them. That must happen before the action is
         // audited, so that a secret that was typed under a wrong key, or as a key, does not reach the audit log.
         _ = LiveSettings.First.WithChanges(changes.Where(c => c.Value is not null));
 
-// For the same reason, the description names a key that is being reset only if that key is currently set.
+        // For the same reason, the description names a key that is being reset only if that key is currently set.
         return (
             DescribeChanges(
                 changes.Select(c =>
@@ -188,7 +188,7 @@ throw new ArgumentException("Specify at least one setting.");
                 : SetAsync(
                     _ => [Pair(LiveOptions.PinKey(shard), to.Name)],
                     $"Shard {shard} goes to {to.Name} with all its rooms, "
-+ $"and stays there until the setting {LiveOptions.PinKey(shard)} is reset."
+                        + $"and stays there until the setting {LiveOptions.PinKey(shard)} is reset."
                 )
         );
 

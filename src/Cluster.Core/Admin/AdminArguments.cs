@@ -3,7 +3,10 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Admin;
 
-/// <summary>The arguments of an operator's view or action, as the operator typed them. Each method that reads one throws an <see cref="ArgumentException"/> that explains an invalid value.</summary>
+/// <summary>
+/// The arguments of an operator's view or action, as the operator typed them. Each method that reads one throws an
+/// <see cref="ArgumentException"/> that explains an invalid value.
+/// </summary>
 internal sealed record AdminArguments(IReadOnlyDictionary<string, string?> Values)
 {
     public static readonly AdminArguments Empty = new(new Dictionary<string, string?>());

@@ -11,7 +11,9 @@ namespace ActorCluster.Admin;
 /// </summary>
 internal sealed partial class Audit(NodeState node, ILogger<Audit> log)
 {
-/// <summary>Runs an action and audits it. <c>who</c> describes the caller, and <c>what</c> describes the action.</summary>
+    /// <summary>
+    /// Runs an action and audits it. <c>who</c> describes the caller, and <c>what</c> describes the action.
+    /// </summary>
     /// <exception cref="StoreUnavailableException">
     /// The action was not started because it could not be recorded, or the action itself found the database
     /// unavailable.

@@ -86,9 +86,9 @@ internal sealed class FeedOperations(NodeState node)
             return $"Feed handler {name} runs on no node at the moment.";
         return host.Has(FeedFeature.Capability)
             ? null
-: $"Feed handler {name} runs on {host.Name}, which has 0.2.1 installed. "
-+ "That release cannot retry or skip events. "
-+ $"Update that node, or run: actorcluster switch {FeedFeature.ControllerPrefix}{name} --to NODE";
+            : $"Feed handler {name} runs on {host.Name}, which has 0.2.1 installed. "
+                + "That release cannot retry or skip events. "
+                + $"Update that node, or run: actorcluster switch {FeedFeature.ControllerPrefix}{name} --to NODE";
     }
 
     private async Task<Outcome> RequestAsync(string request, string handler, Guid id)

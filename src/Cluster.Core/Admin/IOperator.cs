@@ -2,7 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Admin;
 
-/// <summary>The interface through which operators inspect and change the cluster, using the command-line tool or the control centre. Thread-safe.</summary>
+/// <summary>
+/// The interface through which operators inspect and change the cluster, using the command-line tool or the control
+/// centre. Thread-safe.
+/// </summary>
 /// <remarks>
 /// Calls throw <see cref="ArgumentException"/> for an invalid request, and
 /// <see cref="Storage.StoreUnavailableException"/> if the database is unavailable.

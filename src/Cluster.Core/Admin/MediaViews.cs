@@ -3,7 +3,11 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Builds two tables for operators: the media servers of each conference that is spread over several servers by media relays, and the links between zones. Traffic figures are not measured: they are the estimates by which conferences are placed on servers.</summary>
+/// <summary>
+/// Builds two tables for operators: the media servers of each conference that is spread over several servers by media
+/// relays, and the links between zones. Traffic figures are not measured: they are the estimates by which conferences
+/// are placed on servers.
+/// </summary>
 internal static class MediaViews
 {
     /// <summary>

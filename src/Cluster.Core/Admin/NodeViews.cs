@@ -11,7 +11,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Builds the operators' views of nodes with their load, of controllers (cluster singletons), and of recent shard moves.</summary>
+/// <summary>
+/// Builds the operators' views of nodes with their load, of controllers (cluster singletons), and of recent shard
+/// moves.
+/// </summary>
 internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSession db)
 {
     private const int MovesMax = 20;

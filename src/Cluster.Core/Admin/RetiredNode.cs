@@ -6,7 +6,11 @@ namespace ActorCluster.Admin;
 /// <summary>Removes the database's records of a node that is permanently retired.</summary>
 internal static class RetiredNode
 {
-/// <summary>Removes a node's past incarnations (runs), its mode setting, and the settings that pin shards to it. Controllers (cluster singletons) that are waiting for the node to return may then start elsewhere. Events and the audit log are kept.</summary>
+    /// <summary>
+    /// Removes a node's past incarnations (runs), its mode setting, and the settings that pin shards to it. Controllers
+    /// (cluster singletons) that are waiting for the node to return may then start elsewhere. Events and the audit log
+    /// are kept.
+    /// </summary>
     /// <param name="db">A database session with an open transaction.</param>
     /// <param name="store">The database's address.</param>
     /// <param name="name">The node's name, case-insensitive.</param>
@@ -34,7 +38,8 @@ internal static class RetiredNode
             )
             .ConfigureAwait(false);
         var settings = new SettingTable(store, db);
-// A shared setting has two layers: an operator's value overrides the value from the nodes' configuration. A reset removes only the upper layer, so reset twice.
+        // A shared setting has two layers: an operator's value overrides the value from the nodes' configuration. A
+        // reset removes only the upper layer, so reset twice.
         for (var layer = 0; layer < 2; layer++)
         {
             var keys = KeysOf(await settings.ReadAsync().ConfigureAwait(false), name);
@@ -47,7 +52,7 @@ internal static class RetiredNode
 
         return changedCount > 0
             ? new(true, $"{name} is forgotten.")
-: new(false, $"The cluster has no record of a node called {name}.");
+            : new(false, $"The cluster has no record of a node called {name}.");
     }
 
     private static List<string> KeysOf(LiveSettings live, string name) =>

@@ -9,7 +9,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Builds the paged views that show operators which node hosts each room and conference. The arguments <c>find</c> (part of a name) and <c>node</c> filter the rows, and <c>after</c> selects the page.</summary>
+/// <summary>
+/// Builds the paged views that show operators which node hosts each room and conference. The arguments <c>find</c>
+/// (part of a name) and <c>node</c> filter the rows, and <c>after</c> selects the page.
+/// </summary>
 internal sealed class RoomViews(NodeState node, StoreSession db, AdminArguments arguments, int pageSize)
 {
     /// <summary>
@@ -146,7 +149,7 @@ internal sealed class RoomViews(NodeState node, StoreSession db, AdminArguments 
         row["node"] = isHosted ? home!.Node : "";
         row["since"] = isHosted ? ViewFormat.Time(home!.Since) : "";
         row["before"] = isHosted ? home!.PreviousNode : home?.Node ?? "";
-row["why"] = isHosted ? home!.Reason : "it is assigned to a node on its next use";
+        row["why"] = isHosted ? home!.Reason : "it is assigned to a node on its next use";
         return row;
     }
 }

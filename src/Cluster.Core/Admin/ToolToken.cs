@@ -35,7 +35,10 @@ internal sealed class ToolToken(ImmutableArray<string> secrets)
         )
             return (null, "The token was not signed with this cluster's Cluster:Secret.");
         if (tokenCluster != cluster)
-return (null, "The token is for another cluster, or was issued before all nodes of this cluster restarted.");
+            return (
+                null,
+                "The token is for another cluster, or was issued before all nodes of this cluster restarted."
+            );
         var age = now.ToUnixTimeSeconds() - issuedAt;
         if (age > s_lifetime.TotalSeconds)
             return (null, "The token is older than ten minutes. Make a new one; if it is new, synchronize the clocks.");

@@ -6,7 +6,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Builds the operators' views of each node's activity and resource usage, currently and over the last hour.</summary>
+/// <summary>
+/// Builds the operators' views of each node's activity and resource usage, currently and over the last hour.
+/// </summary>
 internal sealed class UsageViews(NodeState node, StoreSession db)
 {
     /// <summary>The maximum number of points in one chart, for all nodes together.</summary>

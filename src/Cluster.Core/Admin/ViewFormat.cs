@@ -49,7 +49,10 @@ internal static partial class ViewFormat
         return value.Contains("//", StringComparison.Ordinal) ? WitnessAddress.Redact(value) : value;
     }
 
-/// <summary>Matches the keys whose values are hidden. A hook or checker is configured as a list, with the program at index 0 and its arguments after it, so keys that end in a higher index are hidden too.</summary>
+    /// <summary>
+    /// Matches the keys whose values are hidden. A hook or checker is configured as a list, with the program at index 0
+    /// and its arguments after it, so keys that end in a higher index are hidden too.
+    /// </summary>
     [GeneratedRegex(@"(Secret|Password|User|Postgres|Url|Input|Witnesses|:[1-9]\d*)$")]
     private static partial Regex MayBeSecret();
 }

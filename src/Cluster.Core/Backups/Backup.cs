@@ -25,15 +25,18 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <inheritdoc cref="Manifest.Read" path="/exception" />
     public static Backup Open(string folder) => new(folder, Manifest.Read(folder));
 
-/// <summary>Returns the warning for a backup that was made while events were missing from the rooms' histories; see <see cref="Backups.Manifest.LostEvents"/>.</summary>
+    /// <summary>
+    /// Returns the warning for a backup that was made while events were missing from the rooms' histories; see
+    /// <see cref="Backups.Manifest.LostEvents"/>.
+    /// </summary>
     /// <param name="older">An earlier backup that has lost fewer events, or null if there is none.</param>
     public string LostEventsNote(Backup? older) =>
         $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
         + (
             older is null
                 ? ""
-: $" The backup {Path.GetFileName(older.Folder)} may have them: restore it elsewhere, and run check. "
-    + "To accept the loss, move that backup and all older ones to another folder."
+                : $" The backup {Path.GetFileName(older.Folder)} may have them: restore it elsewhere, and run check. "
+                    + "To accept the loss, move that backup and all older ones to another folder."
         );
 
     /// <summary>Verifies the database copy and the backed-up files.</summary>
@@ -55,9 +58,9 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     public async Task VerifyDatabaseAsync(CancellationToken cancel)
     {
         if (!File.Exists(DatabaseCopyPath))
-throw new BackupException($"{DatabaseCopyPath} is missing. Use or make another backup.");
+            throw new BackupException($"{DatabaseCopyPath} is missing. Use or make another backup.");
         if (!Manifest.HashOf(DatabaseCopyPath).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase))
-throw new BackupException($"{DatabaseCopyPath} has changed since it was made. Use or make another backup.");
+            throw new BackupException($"{DatabaseCopyPath} has changed since it was made. Use or make another backup.");
         await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);
     }
 

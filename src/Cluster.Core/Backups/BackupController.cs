@@ -32,7 +32,10 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     /// </summary>
     private Backup? _awaitingCleanup;
 
-/// <summary>Reads the uploaded files for the backup. If it is null, the backup leaves out the files that are stored outside the database.</summary>
+    /// <summary>
+    /// Reads the uploaded files for the backup. If it is null, the backup leaves out the files that are stored outside
+    /// the database.
+    /// </summary>
     public FileContents? Files { get; init; }
 
     /// <summary>
@@ -73,7 +76,10 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
 
-// A node exits if one of its controllers does not stop promptly at the end of its term. A copy of the database cannot be stopped promptly, so the step runs as a separate task, which may outlive the term. If that task is still running when the next term begins on this node, the new term awaits it instead of starting a second backup.
+        // A node exits if one of its controllers does not stop promptly at the end of its term. A copy of the database
+        // cannot be stopped promptly, so the step runs as a separate task, which may outlive the term. If that task is
+        // still running when the next term begins on this node, the new term awaits it instead of starting a second
+        // backup.
         Task<NextStep> StepAsync(CancellationToken cancel) =>
             _runningStep.IsCompleted
                 ? _runningStep = Task.Run(() => BackUpIfDueAsync(log, cancel), CancellationToken.None)
@@ -114,9 +120,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
                 LogFileMissing(log, problem);
         }
 
-_incompleteWarning = last?.Manifest.MissingFiles is > 0 and var missingCount
-    ? $"The last backup lacks {missingCount} files that could not be read, "
-        + "so older backups that have them are kept. "
+        _incompleteWarning = last?.Manifest.MissingFiles is > 0 and var missingCount
+            ? $"The last backup lacks {missingCount} files that could not be read, "
+                + "so older backups that have them are kept. "
                 + $"The log names them. {FileInventory.PutBackAdvice}"
             : null;
         _lostEventsWarning =

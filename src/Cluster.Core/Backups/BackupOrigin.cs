@@ -18,7 +18,9 @@ internal static class BackupOrigin
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)"];
 
-/// <summary>Returns the database's origin: its <see cref="ServedIdentity"/>, followed by the id of its last restore, if any.</summary>
+    /// <summary>
+    /// Returns the database's origin: its <see cref="ServedIdentity"/>, followed by the id of its last restore, if any.
+    /// </summary>
     public static async Task<string> ReadAsync(BulkConnection source)
     {
         var store = source.Address;

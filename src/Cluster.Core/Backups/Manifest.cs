@@ -65,7 +65,11 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }
 
-/// <summary>Whether every file had its current content in the database, although the backup has <see cref="FileStoresFormat"/>. That happens if the only objects in file stores are additional copies, such as those left by a move. The backup is then complete even if <see cref="Files"/> is null.</summary>
+    /// <summary>
+    /// Whether every file had its current content in the database, although the backup has
+    /// <see cref="FileStoresFormat"/>. That happens if the only objects in file stores are additional copies, such as
+    /// those left by a move. The backup is then complete even if <see cref="Files"/> is null.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoneOutside { get; init; }
 
@@ -120,12 +124,12 @@ internal sealed record Manifest(
         var file = new FileInfo(Path.Combine(folder, Name));
         if (file is not { Exists: true, Length: <= MaxBytes })
             throw new BackupException(
-$"{folder} has no {Name} of a backup. Specify the folder of one backup, which is named after its time."
+                $"{folder} has no {Name} of a backup. Specify the folder of one backup, which is named after its time."
             );
         try
         {
             var manifest = JsonSerializer.Deserialize(File.ReadAllText(file.FullName), ManifestJson.Default.Manifest)
-?? throw new JsonException("Its content is the JSON value null.");
+                ?? throw new JsonException("Its content is the JSON value null.");
             return manifest.Format <= NewestFormat
                 ? manifest
                 : throw new BackupException(

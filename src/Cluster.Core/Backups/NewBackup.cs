@@ -8,7 +8,10 @@ namespace ActorCluster.Backups;
 /// <summary>Makes one backup while the nodes are running.</summary>
 internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
 {
-/// <summary>Reads the uploaded files for the backup. If it is null, the backup leaves out the files that are stored outside the database.</summary>
+    /// <summary>
+    /// Reads the uploaded files for the backup. If it is null, the backup leaves out the files that are stored outside
+    /// the database.
+    /// </summary>
     public FileContents? Files { get; init; }
 
     /// <summary>Receives the progress, and the files that are skipped because they cannot be read.</summary>

@@ -49,9 +49,10 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private ErasedPartners? _erased;
 
     /// <summary>
-    /// The sequence number of the newest message that was applied to this instance; 0 for none. Snapshots do not store it.
+    /// The sequence number of the newest message that was applied to this instance; 0 for none. Snapshots do not store
+    /// it.
     /// </summary>
-    private long _lastMessage;
+    private long _lastMessageSeq;
 
     /// <summary>The user who created the room; null while the room does not exist.</summary>
     private string? _createdBy;
@@ -123,7 +124,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 Succession.Forget(erased.User);
                 return [];
             case SaidEvent:
-                _lastMessage = seq;
+                _lastMessageSeq = seq;
                 return _erased?.AfterMessage() ?? [];
             case ManagedEvent managed:
                 return Apply(managed);
@@ -403,7 +404,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     }
 
     /// <summary>
-    /// Returns the events that erase a user. The usual events of a leave come first, because clients of earlier releases ignore an <see cref="ErasedEvent"/>, and would otherwise not learn that the user has left.
+    /// Returns the events that erase a user. The usual events of a leave come first, because clients of earlier
+    /// releases ignore an <see cref="ErasedEvent"/>, and would otherwise not learn that the user has left.
     /// </summary>
     private IEnumerable<RoomEvent> EraseMember(EraseCommand erase)
     {
@@ -426,7 +428,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             yield break;
         if (_blockers.Contains(user) && !erase.Keeps(GainedRights.Block))
             yield return new BlockedEvent(user, IsOff: true);
-        yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessage) ? erase.UpTo : 0);
+        yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessageSeq) ? erase.UpTo : 0);
     }
 
     private RoomDecision Manage(ManageCommand manage, RoomRole role)

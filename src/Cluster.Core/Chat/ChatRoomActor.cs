@@ -49,7 +49,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                 break;
             case Saved saved:
                 _drafts?.RecordStored(saved.MessageSeq, saved.Draft);
-                Outbox.Reply(saved.Caller, saved.Answer);
+                Outbox.Reply(saved.Caller, saved.Reply);
                 break;
             case DraftWanted wanted:
                 if (_drafts?.Find(wanted.MessageSeq) is { } draft)
@@ -193,7 +193,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                     saved with
                     {
                         MessageSeq = 0,
-                        Answer = CallReply.Failed(saved.Answer.Number, EntityFailure.OfStore(cause)),
+                        Reply = CallReply.Failed(saved.Reply.Number, EntityFailure.OfStore(cause)),
                     }
             );
     }
@@ -212,7 +212,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     }
 
     /// <summary>The result of writing a draft. The message's sequence number is 0 if the write failed.</summary>
-    private sealed record Saved(long MessageSeq, Draft Draft, IActorRef Caller, CallReply Answer)
+    private sealed record Saved(long MessageSeq, Draft Draft, IActorRef Caller, CallReply Reply)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 

@@ -48,9 +48,10 @@ internal static class Rejections
         };
 
     /// <summary>
-    /// Returns null if a page size is between 1 and <paramref name="max"/>, and otherwise a rejection whose message begins with <paramref name="command"/>.
+    /// Returns null if a page size is between 1 and <paramref name="max"/>, and otherwise a rejection whose message
+    /// begins with <paramref name="command"/>.
     /// </summary>
-    public static Rejection? UnlessLimit(long limit, int max, string command) =>
+    public static Rejection? ValidatePageSize(long limit, int max, string command) =>
         limit < 1 || limit > max ? Rejection.OutOfRange("limit", $"{command} needs a limit of 1 to {max}.") : null;
 
     public static string Explain(RoomRefusal refusal, string room) =>

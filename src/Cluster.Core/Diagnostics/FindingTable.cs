@@ -29,7 +29,10 @@ internal static class FindingTable
     public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
         store.Sql.ReplicateWithoutKey(store.Table(Name));
 
-/// <summary>Replaces the findings of this incarnation, and deletes those of incarnations that are not members. The result is always true.</summary>
+    /// <summary>
+    /// Replaces the findings of this incarnation, and deletes those of incarnations that are not members. The result is
+    /// always true.
+    /// </summary>
     public static async Task<bool> WriteAsync(
         StoreSession db,
         StoreAddress store,

@@ -73,7 +73,10 @@ internal sealed class NodeDiagnostics(
     /// </summary>
     private IEnumerable<Finding> WriteFindings => membership.StoreError is null ? store.Health.Findings() : [];
 
-/// <summary>True if the database cannot stop two instances of an entity, running on different nodes, from both writing its events, for example because a unique key is missing. Rooms must then not write.</summary>
+    /// <summary>
+    /// True if the database cannot stop two instances of an entity, running on different nodes, from both writing its
+    /// events, for example because a unique key is missing. Rooms must then not write.
+    /// </summary>
     public bool IsUnfenced => _databaseFindings.Exists(static f => f.IsFault);
 
     /// <summary>Checks the database once, and then starts the periodic rounds of all checks.</summary>
@@ -229,7 +232,8 @@ internal sealed class NodeDiagnostics(
         )
             Restart($"its region {regionName} finds no coordinator");
 
-// If a shard runs on two nodes, both must restart, because it is unknown which of them is the shard's rightful owner.
+        // If a shard runs on two nodes, both must restart, because it is unknown which of them is the shard's rightful
+        // owner.
         foreach (
             var member in members
                 .Where(m => persistent.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id)))
@@ -276,12 +280,12 @@ internal sealed class NodeDiagnostics(
         if (OnlyReports)
             advice =
                 "The oldest member of its role must host it. "
-+ "If that member runs an older release, use a role that only updated nodes have.";
+                + "If that member runs an older release, use a role that only updated nodes have.";
         else if (isOwn)
             advice = "The node restarts if the problem persists.";
         else
-advice =
-"Start the region on every node of its role. If they all run it, restart the oldest of those nodes.";
+            advice =
+                "Start the region on every node of its role. If they all run it, restart the oldest of those nodes.";
         return new(
             Finding.NoCoordinator,
             isOwn,
@@ -302,8 +306,8 @@ advice =
                 + (
                     duplicate.IsSameShard
                         ? "Both nodes restart."
-: "Nodes put them into different shards: "
-+ "use the same message extractor and number of shards on all nodes."
+                        : "Nodes put them into different shards: "
+                            + "use the same message extractor and number of shards on all nodes."
                 )
         );
 

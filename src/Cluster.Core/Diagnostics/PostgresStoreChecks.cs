@@ -23,8 +23,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
                     {
                         "recovery" => PostgresHosts.ReadOnlyMessage,
                         "encoding" =>
-"The database's encoding is not UTF8, so names, titles and topics with characters outside "
-+ "that encoding are rejected. Restore a backup into a UTF8 database.",
+                            "The database's encoding is not UTF8, so names, titles and topics with characters outside "
+                                + "that encoding are rejected. Restore a backup into a UTF8 database.",
                         "connections" => "PostgreSQL has less than a tenth of its connections left, "
                             + "and loading inactive rooms needs more. Raise max_connections.",
                         var setting => $"PostgreSQL has {setting} = off, "

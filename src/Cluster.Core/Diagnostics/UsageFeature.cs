@@ -51,7 +51,7 @@ internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeat
         node.Meters.ObserveGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () =>
             _replication?.Copies
         );
-node.Meters.ObserveGauge("database.hosts", "{host}", "The number of hosts in the connection string.", () =>
+        node.Meters.ObserveGauge("database.hosts", "{host}", "The number of hosts in the connection string.", () =>
             _replication?.Hosts
         );
         node.Meters.ObserveGauge(

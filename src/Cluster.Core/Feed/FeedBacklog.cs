@@ -78,7 +78,10 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-/// <summary>Whether to read more of the journal. It is false while the backlog is full. It is also false while turns are waiting for a worker and at least <see cref="FeedReader.RowsMax"/> events are already queued.</summary>
+    /// <summary>
+    /// Whether to read more of the journal. It is false while the backlog is full. It is also false while turns are
+    /// waiting for a worker and at least <see cref="FeedReader.RowsMax"/> events are already queued.
+    /// </summary>
     public bool WantsMore
     {
         get
@@ -130,7 +133,11 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-/// <summary>Returns which events must be read from the journal before a turn is attempted, or null if none are needed. They are needed if the turn's event is the last one in its lane while the journal has more for that room, because a lane that becomes empty is removed.</summary>
+    /// <summary>
+    /// Returns which events must be read from the journal before a turn is attempted, or null if none are needed. They
+    /// are needed if the turn's event is the last one in its lane while the journal has more for that room, because a
+    /// lane that becomes empty is removed.
+    /// </summary>
     public FeedRefill? RefillFor(FeedTurn turn)
     {
         lock (_gate)

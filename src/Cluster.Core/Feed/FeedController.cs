@@ -31,7 +31,7 @@ internal sealed class FeedController(
     /// <summary>The last run that completed a step. It is kept for reporting while later runs fail.</summary>
     private volatile FeedRun? _run;
 
-/// <summary>When the last step succeeded, as UTC <see cref="DateTime.Ticks"/>.</summary>
+    /// <summary>When the last step succeeded, as UTC <see cref="DateTime.Ticks"/>.</summary>
     private long _steppedAt;
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed class FeedController(
         }
     }
 
-/// <summary>A counter that increases whenever the database has lost commits, for example in a failover.</summary>
+    /// <summary>A counter that increases whenever the database has lost commits, for example in a failover.</summary>
     private long CommitLosses => journal.RollbackCount;
 
     public string? Warning => _isRunning && _run is { } run ? WarningOf(run.Backlog) : null;

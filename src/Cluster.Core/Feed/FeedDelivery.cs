@@ -26,7 +26,10 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
 
     private volatile ReceiverPause _receiverPause = new();
 
-/// <summary>The remaining time for which a webhook's receiver has asked, with <c>Retry-After</c>, not to be called. It is zero or less if there is no such pause.</summary>
+    /// <summary>
+    /// The remaining time for which a webhook's receiver has asked, with <c>Retry-After</c>, not to be called. It is
+    /// zero or less if there is no such pause.
+    /// </summary>
     public TimeSpan Pause => _receiverPause.Remaining;
 
     public void EndPause() => _receiverPause = new ReceiverPause();
@@ -79,7 +82,8 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     {
         var room = row.Room!;
         var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.DecodeError}");
-// A streamed message is one whose text arrives in parts. If the handler waits for complete messages, skip the message's own event. The complete message is delivered below, in place of the edit that ends its stream.
+        // A streamed message is one whose text arrives in parts. If the handler waits for complete messages, skip the
+        // message's own event. The complete message is delivered below, in place of the edit that ends its stream.
         var isStreamed = item.Event is SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 };
         if (setup.WaitsForStreams && isStreamed)
             return null;

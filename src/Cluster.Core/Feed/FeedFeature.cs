@@ -19,7 +19,10 @@ internal sealed class FeedFeature(
     PresenceFeature presence
 ) : NodeFeature, IPreparationStep
 {
-/// <summary>The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it records stuck events (see <see cref="StuckEvent"/>), and retries or skips them at an operator's request.</summary>
+    /// <summary>
+    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it records stuck events (see
+    /// <see cref="StuckEvent"/>), and retries or skips them at an operator's request.
+    /// </summary>
     public const string Capability = "actorcluster:feed";
 
     /// <summary>The name of a handler's controller is this prefix followed by the handler's name.</summary>
@@ -30,7 +33,10 @@ internal sealed class FeedFeature(
         new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckEventTable(store).Statement]),
     ];
 
-/// <summary>The maximum length of a handler's name. With <see cref="ControllerPrefix"/>, the name of its controller then has at most 64 characters.</summary>
+    /// <summary>
+    /// The maximum length of a handler's name. With <see cref="ControllerPrefix"/>, the name of its controller then has
+    /// at most 64 characters.
+    /// </summary>
     private const int MaxNameLength = 59;
 
     private readonly List<FeedSetup> _setups = [];

@@ -27,7 +27,11 @@ internal sealed class FeedProgressTable(StoreAddress store)
     public string Statement =>
         $"CREATE TABLE IF NOT EXISTS {_table}(name TEXT PRIMARY KEY, read_to BIGINT NOT NULL, waiting TEXT NOT NULL)";
 
-/// <summary>Loads the progress. The stored row is used only if the cursor that follows from it equals the stored cursor; otherwise the row is outdated. That happens because the cursor is moved without updating the row while no room is waiting, and by nodes of release 0.2.1, which do not know this table.</summary>
+    /// <summary>
+    /// Loads the progress. The stored row is used only if the cursor that follows from it equals the stored cursor;
+    /// otherwise the row is outdated. That happens because the cursor is moved without updating the row while no room
+    /// is waiting, and by nodes of release 0.2.1, which do not know this table.
+    /// </summary>
     public async Task<FeedProgress> LoadAsync(StoreSession db, string name, long cursor)
     {
         var stored = await db.ReadAsync(

@@ -24,7 +24,7 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 
     public long Seq { get; init; }
 
-/// <summary>The size of the stored event in bytes.</summary>
+    /// <summary>The size of the stored event in bytes.</summary>
     public int Bytes { get; init; }
 
     /// <summary>

@@ -66,7 +66,12 @@ internal sealed class FeedRun : IAsyncDisposable
     public long OldestUnhandledAt =>
         Backlog.Heads() is [var oldest, ..] ? oldest.Slot.Created : Volatile.Read(ref _unreadSince);
 
-/// <summary>A recently read row by which a rollback of the database is detected: as long as the database has this row, it has lost none of the earlier ones. While deliveries are pending, it is the newest row of a room instead of the newest row of any kind. The application's own persistent actors may delete their rows at any time, and the loss of such a row would look like a rollback and cancel the calls in progress.</summary>
+    /// <summary>
+    /// A recently read row by which a rollback of the database is detected: as long as the database has this row, it
+    /// has lost none of the earlier ones. While deliveries are pending, it is the newest row of a room instead of the
+    /// newest row of any kind. The application's own persistent actors may delete their rows at any time, and the loss
+    /// of such a row would look like a rollback and cancel the calls in progress.
+    /// </summary>
     private FeedRow RollbackCheckRow => Backlog.IsEmpty ? _newest : _newestRoomRow;
 
     public async Task LoadAsync()

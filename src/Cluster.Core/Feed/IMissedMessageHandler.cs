@@ -13,7 +13,9 @@ public interface IMissedMessageHandler
     /// Handles one message for one user, who is offline and has not read the message five seconds after it was sent.
     /// </summary>
     /// <param name="missed">The message and the user.</param>
-/// <param name="cancel">Cancelled when the call times out, when an operator skips the event, or when the feed moves to another node.</param>
+    /// <param name="cancel">
+    /// Cancelled when the call times out, when an operator skips the event, or when the feed moves to another node.
+    /// </param>
     Task HandleAsync(MissedMessage missed, CancellationToken cancel);
 }
 

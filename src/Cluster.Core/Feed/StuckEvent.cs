@@ -44,7 +44,11 @@ internal sealed record StuckEvent(
             OneLine.Sanitize($"{cause.GetType().Name}: {cause.Message}", MaxCauseLength)
         );
 
-/// <summary>Returns the node's warning about this event. Warnings are publicly visible, so it contains neither the room nor the exception's message. It also leaves out the number of attempts: a warning is logged whenever its text changes, so every attempt would cause a log line.</summary>
+    /// <summary>
+    /// Returns the node's warning about this event. Warnings are publicly visible, so it contains neither the room nor
+    /// the exception's message. It also leaves out the number of attempts: a warning is logged whenever its text
+    /// changes, so every attempt would cause a log line.
+    /// </summary>
     public string Warning(string handler) =>
         $"Feed handler {handler} fails with {Cause.Split(':')[0]} since {Since.UtcDateTime:u} "
         + $"at event {Id} (seq {Seq}), and later events of its room wait. "

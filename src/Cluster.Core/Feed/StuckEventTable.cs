@@ -81,7 +81,10 @@ internal sealed class StuckEventTable(StoreAddress store)
             .ConfigureAwait(false);
     }
 
-/// <summary>Updates a handler's rows from the stuck events that were saved last to the current ones. The row of a skipped event is kept, so that the node which serves the operator sees the reply.</summary>
+    /// <summary>
+    /// Updates a handler's rows from the stuck events that were saved last to the current ones. The row of a skipped
+    /// event is kept, so that the node which serves the operator sees the reply.
+    /// </summary>
     public Task SaveAsync(StoreSession db, string name, List<StuckEvent> before, List<StuckEvent> now) =>
         db.RunAllAsync([
             .. before

@@ -63,7 +63,9 @@ internal sealed class FileContents : IDisposable
         var checksums = new PieceChecksums();
         await using var hashed = new HashingStream(content, checksums);
 
-// FindReadOnlyReasonAsync probes the store, so a store that has never worked throws here, before an object row is inserted for it. Such a row would block a later erasure of the uploading user, because an erasure waits until each of the user's objects has been deleted from its store.
+        // FindReadOnlyReasonAsync probes the store, so a store that has never worked throws here, before an object row
+        // is inserted for it. Such a row would block a later erasure of the uploading user, because an erasure waits
+        // until each of the user's objects has been deleted from its store.
         if (
             Stores.Preferred is GuardedFileStore external
             && CanUseExternalStores()
@@ -280,7 +282,10 @@ internal sealed class FileContents : IDisposable
             .ConfigureAwait(false)
             is [_];
 
-/// <summary>Returns whether the file is completely uploaded, and no erasure has begun to remove it. Otherwise the file has no row, or its column <c>message</c> is negative.</summary>
+    /// <summary>
+    /// Returns whether the file is completely uploaded, and no erasure has begun to remove it. Otherwise the file has
+    /// no row, or its column <c>message</c> is negative.
+    /// </summary>
     public Task<bool> IsLiveAsync(string file) => ExistsAsync(file, "message >= 0");
 
     public void Dispose()

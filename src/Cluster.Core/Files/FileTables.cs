@@ -54,7 +54,10 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// </summary>
     public string Markers { get; } = store.Table(MarkersName);
 
-/// <summary>The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. A file has no row here if it was uploaded through a node of release 0.3.0 or older, which stored no hashes.</summary>
+    /// <summary>
+    /// The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. A file has no row
+    /// here if it was uploaded through a node of release 0.3.0 or older, which stored no hashes.
+    /// </summary>
     public string Hashes { get; } = store.Table(HashesName);
 
     /// <summary>The table of the files whose loss the operator has accepted.</summary>

@@ -51,7 +51,11 @@ internal sealed class FilesFeature(
     public override void Joining(NodeContext context, MembershipAgent membership) =>
         membership.StoreLostCommits += contents.Strays.ClearCache;
 
-/// <summary>Records this cluster as an owner of objects (see <see cref="FileOwners"/>) before the node becomes ready. The record includes a fingerprint of the cluster's secret. If the CLI is run without that secret, it uses the fingerprint that a node recorded last to recognize this cluster's objects.</summary>
+    /// <summary>
+    /// Records this cluster as an owner of objects (see <see cref="FileOwners"/>) before the node becomes ready. The
+    /// record includes a fingerprint of the cluster's secret. If the CLI is run without that secret, it uses the
+    /// fingerprint that a node recorded last to recognize this cluster's objects.
+    /// </summary>
     /// <remarks>
     /// A failure must not keep the chat from starting. <see cref="WatchAsync"/> retries the claim and reports failures.
     /// </remarks>
@@ -85,8 +89,11 @@ internal sealed class FilesFeature(
         );
     }
 
-/// <summary>Returns whether this is the node that searches the file stores for objects which the database does not know; see <see cref="StrayObjects"/>.</summary>
-private bool SearchesForStrays() => node.IsSelf(TaskPlacement.OldestWith(node, TaskPlacement.Capability));
+    /// <summary>
+    /// Returns whether this is the node that searches the file stores for objects which the database does not know; see
+    /// <see cref="StrayObjects"/>.
+    /// </summary>
+    private bool SearchesForStrays() => node.IsSelf(TaskPlacement.OldestWith(node, TaskPlacement.Capability));
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {

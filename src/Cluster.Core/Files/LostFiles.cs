@@ -14,7 +14,11 @@ internal sealed class LostFiles
     /// <summary>The maximum average rate at which damaged files are read to verify them again.</summary>
     private const double VerifiedBytesPerSecond = 10 << 20;
 
-/// <summary>Limits a burst of verifications. Each verification moves <see cref="_budgetUsedUntil"/> forward by the time that its bytes take at <see cref="VerifiedBytesPerSecond"/>. None is started while that time is more than this far in the future.</summary>
+    /// <summary>
+    /// Limits a burst of verifications. Each verification moves <see cref="_budgetUsedUntil"/> forward by the time that
+    /// its bytes take at <see cref="VerifiedBytesPerSecond"/>. None is started while that time is more than this far in
+    /// the future.
+    /// </summary>
     private static readonly TimeSpan s_maxBurst = TimeSpan.FromSeconds(30);
 
     private readonly ConcurrentDictionary<string, Entry> _files = new();

@@ -16,7 +16,11 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
 
     private IEnumerable<Checker> DrainingCheckers => checkers.Where(c => c.Options.Does == CheckerDeed.Drain);
 
-/// <summary>Runs the checks before the node joins. It waits until every checker whose action is <see cref="CheckerDeed.Leave"/> passes. It then runs each checker whose action is <see cref="CheckerDeed.Drain"/> once, so that a node that fails such a check is drained from the start.</summary>
+    /// <summary>
+    /// Runs the checks before the node joins. It waits until every checker whose action is
+    /// <see cref="CheckerDeed.Leave"/> passes. It then runs each checker whose action is
+    /// <see cref="CheckerDeed.Drain"/> once, so that a node that fails such a check is drained from the start.
+    /// </summary>
     public async Task CheckBeforeJoiningAsync(Action<string> reportWait, CancellationToken stop)
     {
         foreach (var checker in checkers.Where(c => c.Options.Does == CheckerDeed.Leave))

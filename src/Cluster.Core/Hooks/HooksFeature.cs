@@ -88,7 +88,10 @@ internal sealed class HooksFeature : NodeFeature, IController
     Task IController.RunAsync(ControllerTerm term, CancellationToken stop) =>
         _hooks!.RunControllerAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
 
-/// <summary>Returns true if this node's start was rejected because another node of the same name runs on this machine. The stop hook must then not run, because it would stop the services that the other node uses.</summary>
+    /// <summary>
+    /// Returns true if this node's start was rejected because another node of the same name runs on this machine. The
+    /// stop hook must then not run, because it would stop the services that the other node uses.
+    /// </summary>
     private bool IsDuplicateStart() =>
         _node.Membership is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Rejected } } membership
         && membership.Snapshot.Incarnations.Any(other =>

@@ -5,7 +5,11 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>Runs the start and stop hooks (programs that the operator has configured) of one node incarnation, and those of the node controller, the cluster singleton that runs the job schedules. Each start hook that was attempted is followed by its stop hook.</summary>
+/// <summary>
+/// Runs the start and stop hooks (programs that the operator has configured) of one node incarnation, and those of the
+/// node controller, the cluster singleton that runs the job schedules. Each start hook that was attempted is followed
+/// by its stop hook.
+/// </summary>
 internal sealed partial class NodeHooks(
     HookOptions options,
     ScriptRunner script,
@@ -32,7 +36,7 @@ internal sealed partial class NodeHooks(
     public string? Warning =>
         IsUnfit
             ? $"Cluster:Hooks:ControllerStart fails on {script.Node}, "
-+ $"so the controller is left to other nodes for {s_unfitDuration.TotalMinutes} minutes."
+                + $"so the controller is left to other nodes for {s_unfitDuration.TotalMinutes} minutes."
             : null;
 
     /// <summary>Runs the node's start hook.</summary>
@@ -69,7 +73,9 @@ internal sealed partial class NodeHooks(
         }
         finally
         {
-// A term is one run of the controller on this node. The node ends its process if this method is still running after the term is over. So wait for the stop hook only until the term is over, and then let it finish in the background.
+            // A term is one run of the controller on this node. The node ends its process if this method is still
+            // running after the term is over. So wait for the stop hook only until the term is over, and then let it
+            // finish in the background.
             _controllerStop = RunAndLogFailureAsync(nameof(options.ControllerStop), options.ControllerStop, term.Token);
             while (!_controllerStop.IsCompleted && !term.IsOver)
                 await Task.WhenAny(_controllerStop, Task.Delay(s_pollInterval, CancellationToken.None))

@@ -57,7 +57,7 @@ internal sealed class ScriptRunner(string node, TimeSpan timeout)
     /// </summary>
     public static string? Validate(string key, IReadOnlyList<string> commandLine) =>
         commandLine is [var program, ..] && !(Path.IsPathFullyQualified(program) && File.Exists(program))
-? $"{key} begins with '{OneLine.Sanitize(program.Split(' ')[0])}' and names no file; "
+            ? $"{key} begins with '{OneLine.Sanitize(program.Split(' ')[0])}' and names no file; "
                 + $"give the full path of a program as {key}:0, and its arguments as {key}:1 and so on."
             : null;
 
@@ -66,7 +66,10 @@ internal sealed class ScriptRunner(string node, TimeSpan timeout)
     /// keep writing there.
     /// </summary>
     /// <param name="commandLine">The program and its arguments. If it is empty, nothing is run.</param>
-/// <param name="term">For a controller hook, the fencing token of the controller's term (its current run on this node), which the program receives in <c>ACTORCLUSTER_TERM</c>; otherwise null.</param>
+    /// <param name="term">
+    /// For a controller hook, the fencing token of the controller's term (its current run on this node), which the
+    /// program receives in <c>ACTORCLUSTER_TERM</c>; otherwise null.
+    /// </param>
     /// <param name="stop">Kills the program.</param>
     /// <returns>The reason for a failure, or null on success.</returns>
     public async Task<string?> RunAsync(

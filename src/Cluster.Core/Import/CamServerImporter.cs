@@ -132,7 +132,8 @@ internal sealed class CamServerImporter(ImportResult result)
 
     private static List<ImportedHost> ParseHosts(ForeignEntry key)
     {
-// Reject what looks like a trailing comment that begins with a semicolon. Semicolons separate the hosts here, so the comment would be taken for another host.
+        // Reject what looks like a trailing comment that begins with a semicolon. Semicolons separate the hosts here,
+        // so the comment would be taken for another host.
         if (
             key.Value.Split(" ;") is [var before, .., var last]
             && before.Contains(':', StringComparison.Ordinal)

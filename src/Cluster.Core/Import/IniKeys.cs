@@ -3,7 +3,9 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 
-/// <summary>Parses lines of <c>key=value</c>. It accepts both hand-written INI files and properties files as Java writes them.</summary>
+/// <summary>
+/// Parses lines of <c>key=value</c>. It accepts both hand-written INI files and properties files as Java writes them.
+/// </summary>
 internal static partial class IniKeys
 {
     public static IEnumerable<ForeignEntry> Parse(ForeignFile file)

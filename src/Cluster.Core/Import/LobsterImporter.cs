@@ -151,9 +151,9 @@ internal sealed class LobsterImporter(ImportResult result)
         if (nodes.Count > ImportResult.HostsMax)
             throw nodes[^1].Key.Error($"occurs {nodes.Count} times; give {ImportResult.HostsMax} nodes at most");
         if (nodes.FindAll(n => n.IsMaster) is [var first, var second, ..])
-throw second.Key.Error(
-    $"makes {second.Name} MASTER, and {first.Name} is already MASTER; make one of them SLAVE"
-);
+            throw second.Key.Error(
+                $"makes {second.Name} MASTER, and {first.Name} is already MASTER; make one of them SLAVE"
+            );
         foreach (
             var same in nodes.GroupBy(n => n.Name, StringComparer.OrdinalIgnoreCase).Where(same => same.Count() > 1)
         )
@@ -231,14 +231,12 @@ throw second.Key.Error(
                         .. key.Values.Index().OrderBy(v => ArgumentIndex(key.Labels[v.Index])).Select(v => v.Item),
                     ],
                 };
-var argumentsByIsRole = key.Values.Skip(2).ToLookup(value => value.ToUpperInvariant() is "MASTER" or "SLAVE");
-var roles = argumentsByIsRole[true];
-var numbers = argumentsByIsRole[false].ToList();
-            if (
-                key.Values is not [var name, var host, ..]
-                || numbers.Count is not (0 or 4 or 5)
-|| roles.Count() > 1
-            )
+            var argumentsByIsRole = key
+                .Values.Skip(2)
+                .ToLookup(value => value.ToUpperInvariant() is "MASTER" or "SLAVE");
+            var roles = argumentsByIsRole[true];
+            var numbers = argumentsByIsRole[false].ToList();
+            if (key.Values is not [var name, var host, ..] || numbers.Count is not (0 or 4 or 5) || roles.Count() > 1)
                 throw key.Error($"is '{key.Value}'; {Usage}");
             if (!PlainName.IsValid(ToNodeName(name)))
                 throw key.Error($"has the name '{name}'; {PlainName.FixHint}");
@@ -251,7 +249,7 @@ var numbers = argumentsByIsRole[false].ToList();
                 numbers.Count == 0
                     ? [3, 300, 100, 2320]
                     : numbers.ConvertAll(number => key.ParseNumber(number, ushort.MaxValue));
-var isMaster = roles.Any(role => role.Equals("MASTER", StringComparison.OrdinalIgnoreCase));
+            var isMaster = roles.Any(role => role.Equals("MASTER", StringComparison.OrdinalIgnoreCase));
             return new(
                 key,
                 ToNodeName(name),
@@ -264,7 +262,11 @@ var isMaster = roles.Any(role => role.Equals("MASTER", StringComparison.OrdinalI
             );
         }
 
-/// <summary>Converts a Lobster name, which may have spaces and any letters, into a node name. The result is stored in the database and in settings. So if this method returns a valid node name for some input, later releases must return the same name for it.</summary>
+        /// <summary>
+        /// Converts a Lobster name, which may have spaces and any letters, into a node name. The result is stored in
+        /// the database and in settings. So if this method returns a valid node name for some input, later releases
+        /// must return the same name for it.
+        /// </summary>
         public static string ToNodeName(string name)
         {
             var plain = string.Concat(name.Select(c => c == ' ' || !char.IsAscii(c) ? '_' : c));

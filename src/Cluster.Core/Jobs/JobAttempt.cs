@@ -85,7 +85,7 @@ internal sealed class JobAttempt
             outcome = JobOutcome.Failed(DescribeFailure(isUnfinished, cause, options), Job.Failures, options);
 
         if (outcome.IsFailure)
-span?.Fail(cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for an unknown error type.
+            span?.Fail(cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for an unknown error type.
         return outcome;
     }
 
@@ -94,7 +94,7 @@ span?.Fail(cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for 
         if (isUnfinished)
             return $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout).";
         return cause is null
-? "An operation that the job awaited was cancelled."
+            ? "An operation that the job awaited was cancelled."
             : $"{cause.GetType().Name}: {cause.Message}";
     }
 }

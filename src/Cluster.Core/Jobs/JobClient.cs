@@ -58,7 +58,9 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     public Task<bool> RetryAsync(Guid id, CancellationToken cancel = default) =>
         CallAsync(writes: true, table => table.RetryAsync(id), cancel);
 
-/// <summary>Waits until this node has joined the cluster, for at most <c>askTimeout</c>, and returns its intake for jobs.</summary>
+    /// <summary>
+    /// Waits until this node has joined the cluster, for at most <c>askTimeout</c>, and returns its intake for jobs.
+    /// </summary>
     private async Task<JobIntake> WaitForIntakeAsync(CancellationToken cancel)
     {
         if (node.Membership?.StoreError is { } error)

@@ -99,7 +99,7 @@ internal sealed class JobIntake(
                 submission.SetException(
                     new ArgumentException(
                         $"No node has jobs of the kind '{submission.Job.Kind}'; "
-+ $"the known kinds are: {string.Join(", ", _kinds.DefaultIfEmpty("none"))}."
+                            + $"the known kinds are: {string.Join(", ", _kinds.DefaultIfEmpty("none"))}."
                     )
                 );
             else if (++_queueLength > limit && await table.FindAsync(submission.Job.Id).ConfigureAwait(false) is null)

@@ -9,7 +9,10 @@ internal sealed class JobKindTable(StoreAddress store, StoreSession db)
     private readonly string _kinds = store.Table(JobSchema.Kinds);
     private readonly string _hosts = store.Table(JobSchema.Hosts);
 
-/// <summary>Replaces the kinds that an incarnation can run, and deletes the rows of incarnations that are no longer members. A member's row in the membership table, <c>ac_life</c>, has the state <c>In</c>.</summary>
+    /// <summary>
+    /// Replaces the kinds that an incarnation can run, and deletes the rows of incarnations that are no longer members.
+    /// A member's row in the membership table, <c>ac_life</c>, has the state <c>In</c>.
+    /// </summary>
     public Task OfferAsync(long incarnationId, IEnumerable<string> kinds) =>
         db.RunAllAsync([
             new(
@@ -30,7 +33,10 @@ internal sealed class JobKindTable(StoreAddress store, StoreSession db)
                 ),
         ]);
 
-/// <summary>Reads all kinds, each with the members that can run it and accept work. Draining nodes and front ends accept none.</summary>
+    /// <summary>
+    /// Reads all kinds, each with the members that can run it and accept work. Draining nodes and front ends accept
+    /// none.
+    /// </summary>
     public async Task<List<JobKind>> ReadAsync(MembershipSnapshot snapshot)
     {
         var available = snapshot.Members.Where(entry => entry.FreeBy is null).Select(entry => entry.Id).ToHashSet();

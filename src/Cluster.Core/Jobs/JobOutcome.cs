@@ -10,7 +10,7 @@ namespace ActorCluster.Jobs;
 internal sealed record JobOutcome(JobState State, string Text, bool IsFailure = false, TimeSpan Pause = default)
 {
     /// <summary>The node has stopped the attempt. The job is queued again, and no failure is counted.</summary>
-public static readonly JobOutcome Requeued = new(JobState.Queued, "Its node returned it to the queue.");
+    public static readonly JobOutcome Requeued = new(JobState.Queued, "Its node returned it to the queue.");
 
     private const int MaxPauseSeconds = 600;
 

@@ -204,7 +204,11 @@ internal sealed class JobScheduler(
 
     private sealed record Schedule(string Name, ScheduleOptions Settings, Calendar Calendar)
     {
-/// <summary>The columns <c>name</c> and <c>calendar</c> of the schedule's row. <c>calendar</c> changes when the cron expression or the time zone is edited, and when the schedule is paused or resumed. The schedule then starts again at the current time.</summary>
+        /// <summary>
+        /// The columns <c>name</c> and <c>calendar</c> of the schedule's row. <c>calendar</c> changes when the cron
+        /// expression or the time zone is edited, and when the schedule is paused or resumed. The schedule then starts
+        /// again at the current time.
+        /// </summary>
         public (string Name, string Calendar) Key => (Name, Settings.Enabled ? $"{Settings.Cron} {Settings.Zone}" : "");
     }
 }

@@ -25,7 +25,9 @@ internal sealed record JobShare(JobOptions Options, long Controller, int OnContr
             return 0;
         if (!Options.EnableLoadbalance)
             return incarnationId == Controller ? Options.AtOnce : 0;
-// The controller's node gets the first jobs of a short kind, up to ControllerRequestSize running jobs. Other nodes take jobs of that kind only once it has that many. It takes more, or takes jobs of a long kind, only if no other node can run the kind.
+        // The controller's node gets the first jobs of a short kind, up to ControllerRequestSize running jobs. Other
+        // nodes take jobs of that kind only once it has that many. It takes more, or takes jobs of a long kind, only if
+        // no other node can run the kind.
         var isShort = Options.ControllerThreshold == 0 || kind.MeanMs < Options.ControllerThreshold;
         var reservedForController = isShort && kind.Takers.Contains(Controller) ? Options.ControllerRequestSize : 0;
         if (incarnationId != Controller)

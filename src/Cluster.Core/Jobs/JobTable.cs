@@ -44,8 +44,12 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     private const string IsAttempt = "id = @id AND attempt = @attempt AND life = @life AND state || '' = 'Running'";
 
     private readonly string _jobs = store.Table(JobSchema.Jobs);
-/// <summary>The SQL subquery for the ids of the incarnations that are cluster members. A job's column <c>life</c> is the id of the incarnation that runs it.</summary>
-private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
+
+    /// <summary>
+    /// The SQL subquery for the ids of the incarnations that are cluster members. A job's column <c>life</c> is the id
+    /// of the incarnation that runs it.
+    /// </summary>
+    private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
 
     private string FromDueJobs =>
         $"""
@@ -157,7 +161,11 @@ private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WH
             $"SELECT id, attempt, life, life IN {_members}, progress FROM {_jobs} WHERE state = 'Running'"
         );
 
-/// <summary>Returns the jobs of downed incarnations to their old place in the queue. From a job's third such loss on, the job instead waits for a random time. Jobs that were lost together then run at different times, so that a job that crashes its node does not keep interrupting the same other jobs.</summary>
+    /// <summary>
+    /// Returns the jobs of downed incarnations to their old place in the queue. From a job's third such loss on, the
+    /// job instead waits for a random time. Jobs that were lost together then run at different times, so that a job
+    /// that crashes its node does not keep interrupting the same other jobs.
+    /// </summary>
     public Task<int> RequeueLostAsync() =>
         db.RunAsync(
             $"""
@@ -206,7 +214,7 @@ private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WH
                 .ConfigureAwait(false)
         ).FirstOrDefault();
 
-/// <summary>Reads the newest jobs in a state. Their results and errors are truncated to 200 code points.</summary>
+    /// <summary>Reads the newest jobs in a state. Their results and errors are truncated to 200 code points.</summary>
     public Task<List<Job>> NewestAsync(JobState state, int limit) =>
         db.ReadAsync(
             Read,

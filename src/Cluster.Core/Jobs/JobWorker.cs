@@ -39,14 +39,21 @@ internal sealed partial class JobWorker(
 
     private readonly List<JobAttempt> _attempts = [];
     private readonly List<Task> _hung = [];
-/// <summary>The total duration and the number of the attempts that have ended since the last reconciliation, by kind.</summary>
+
+    /// <summary>
+    /// The total duration and the number of the attempts that have ended since the last reconciliation, by kind.
+    /// </summary>
     private readonly Dictionary<string, (double Ms, int Count)> _durations = [];
     private readonly SemaphoreSlim _wake = new(0);
     private List<JobKind> _kinds = [];
     private int _jobsOnController;
     private long _reconciledAt;
     private bool _areKindsPublished;
-/// <summary>The last seen <see cref="Incarnation.Ordinal"/> of this node. A change shows that the node has joined or rejoined.</summary>
+
+    /// <summary>
+    /// The last seen <see cref="Incarnation.Ordinal"/> of this node. A change shows that the node has joined or
+    /// rejoined.
+    /// </summary>
     private long _membershipOrdinal;
 
     /// <summary>The warning about hanging jobs for the diagnostics, or null if there are none.</summary>

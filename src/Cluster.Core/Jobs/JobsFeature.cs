@@ -59,8 +59,11 @@ internal sealed class JobsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-node.Meters.ObserveCount("jobs.queued", "job", "The number of queued jobs. Only the controller's node reports them.", () =>
-            _scheduler?.Queued ?? 0
+        node.Meters.ObserveCount(
+            "jobs.queued",
+            "job",
+            "The number of queued jobs. Only the controller's node reports them.",
+            () => _scheduler?.Queued ?? 0
         );
         if (Kinds.Count == 0)
             return;

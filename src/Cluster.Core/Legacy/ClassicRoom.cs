@@ -21,7 +21,10 @@ internal sealed class ClassicRoom(RoomRows rows) : IClassicEntity
 
     private readonly RoomMemory _memory = new(new ChatRoom());
 
-/// <summary>The member count in the classic engine's reply to the client, by the event's sequence number. It is collected only for the events that the initial snapshot covers, because those events are not replayed.</summary>
+    /// <summary>
+    /// The member count in the classic engine's reply to the client, by the event's sequence number. It is collected
+    /// only for the events that the initial snapshot covers, because those events are not replayed.
+    /// </summary>
     private readonly Dictionary<long, int> _repliedMemberCounts = [];
 
     /// <summary>
@@ -137,7 +140,10 @@ internal sealed class ClassicRoom(RoomRows rows) : IClassicEntity
         _initialSnapshot = null;
     }
 
-/// <summary>Returns a client's remembered commands, by which the room recognizes retries. Each command gets the member count from the classic engine's reply to it, if that reply is known.</summary>
+    /// <summary>
+    /// Returns a client's remembered commands, by which the room recognizes retries. Each command gets the member count
+    /// from the classic engine's reply to it, if that reply is known.
+    /// </summary>
     private ClientCommands WithRepliedCounts(ClientCommands client)
     {
         var commands = client.Commands.Select(command =>

@@ -6,12 +6,17 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Accesses the tables of the classic engine, which are in the same file or schema as the current engine's. Only <see cref="FenceNodesAsync"/> changes them.</summary>
+/// <summary>
+/// Accesses the tables of the classic engine, which are in the same file or schema as the current engine's. Only
+/// <see cref="FenceNodesAsync"/> changes them.
+/// </summary>
 internal abstract class ClassicStore(StoreAddress store, StoreSession db)
 {
     private static readonly TimeSpan DefaultLeaseDuration = TimeSpan.FromSeconds(8);
 
-/// <summary>The statements that an operator should run after dropping the classic tables, each with a leading space.</summary>
+    /// <summary>
+    /// The statements that an operator should run after dropping the classic tables, each with a leading space.
+    /// </summary>
     public abstract string CleanUpSql { get; }
 
     protected StoreAddress Store { get; } = store;
@@ -91,7 +96,7 @@ internal abstract class ClassicStore(StoreAddress store, StoreSession db)
     /// </summary>
     public abstract Task<bool?> HoldsLockAsync(ClassicMember member);
 
-/// <summary>Called after the migration by <see cref="TakeOver"/> has been committed.</summary>
+    /// <summary>Called after the migration by <see cref="TakeOver"/> has been committed.</summary>
     public abstract Task AfterTakeOverAsync();
 
     /// <summary>

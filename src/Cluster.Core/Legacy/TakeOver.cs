@@ -100,7 +100,7 @@ internal sealed class TakeOver(
             throw new ClusterStartException(
                 $"{StoreLocation.Describe(store)} holds rooms of the classic engine, "
                     + "and others that were written since. "
-+ "Give the classic engine's tables a database of their own, without any tables that begin with ac_."
+                    + "Give the classic engine's tables a database of their own, without any tables that begin with ac_."
             );
         var members = await classic.MembersAsync().ConfigureAwait(false);
         var leaseDuration = await classic.ReadLeaseDurationAsync().ConfigureAwait(false);
@@ -268,7 +268,7 @@ internal sealed class TakeOver(
                 CultureInfo.InvariantCulture,
                 $"The classic engine's database in {StoreLocation.Describe(store)} is damaged "
                     + $"at event {row.Seq} of {row.Entity}: {problem.TrimEnd('.')}. Nothing was migrated. "
-+ $"Restore a backup in which the classic engine's tool finds no damage (actorcluster check)."
+                    + $"Restore a backup in which the classic engine's tool finds no damage (actorcluster check)."
             ),
             cause
         );

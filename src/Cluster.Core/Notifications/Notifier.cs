@@ -117,7 +117,8 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
 
     private BackgroundTask CreateSendTask(IChannel channel)
     {
-// Events that were sent stay in this list until the database has recorded their delivery. If that write fails, the next run repeats only the write, and does not send the events again.
+        // Events that were sent stay in this list until the database has recorded their delivery. If that write fails,
+        // the next run repeats only the write, and does not send the events again.
         List<ClusterEvent> sent = [];
         return new(
             $"notify-{channel.Name.ToLowerInvariant()}",
@@ -127,7 +128,8 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
         )
         {
             FirstAfter = TimeSpan.Zero,
-// A run of this task keeps retrying for as long as the receiver is down. The failing channel already causes a warning, so the task must not also be reported as hanging.
+            // A run of this task keeps retrying for as long as the receiver is down. The failing channel already causes
+            // a warning, so the task must not also be reported as hanging.
             StepMax = TimeSpan.MaxValue,
         };
 

@@ -20,11 +20,14 @@ internal static class WebhookSignature
     public static string Compute(IReadOnlyList<string> secrets, string id, string time, string body)
     {
         var signed = Encoding.UTF8.GetBytes($"{id}.{time}.{body}");
-        var keys = secrets.Select(KeyOf).Concat(secrets.Select(IrregularKeyOf).OfType<byte[]>());
+        var keys = secrets.Select(KeyOf).Concat(secrets.Select(DecodeNonstandardKey).OfType<byte[]>());
         return string.Join(' ', keys.Select(key => $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, signed))}"));
     }
 
-/// <summary>Returns the key of a secret. A secret that is <c>whsec_</c> followed by standard, padded Base64 is decoded, and any other is used as UTF-8 bytes. Existing receivers depend on this rule, so it must not change.</summary>
+    /// <summary>
+    /// Returns the key of a secret. A secret that is <c>whsec_</c> followed by standard, padded Base64 is decoded, and
+    /// any other is used as UTF-8 bytes. Existing receivers depend on this rule, so it must not change.
+    /// </summary>
     private static byte[] KeyOf(string secret) =>
         WithoutPrefix(secret) is { } key && Base64.IsValid(key)
             ? Convert.FromBase64String(key)
@@ -33,14 +36,15 @@ internal static class WebhookSignature
     /// <summary>
     /// Decodes a secret whose Base64 lacks its padding or uses the URL-safe alphabet; null for any other secret.
     /// </summary>
-    private static byte[]? IrregularKeyOf(string secret)
+    private static byte[]? DecodeNonstandardKey(string secret)
     {
         if (WithoutPrefix(secret) is not { } key || Base64.IsValid(key))
             return null;
         var digits = key.Trim().TrimEnd('=').Replace('-', '+').Replace('_', '/');
         if (digits.Length == 0 || !digits.All(digit => char.IsAsciiLetterOrDigit(digit) || digit is '+' or '/'))
             return null;
-// Pad with 'A' (zero bits) instead of '=', and drop the extra bytes. In a random string, the last digit may have leftover bits that belong to no byte, and a strict decoder would reject them before '='.
+        // Pad with 'A' (zero bits) instead of '=', and drop the extra bytes. In a random string, the last digit may
+        // have leftover bits that belong to no byte, and a strict decoder would reject them before '='.
         return Convert.FromBase64String(digits.PadRight((digits.Length + 3) / 4 * 4, 'A'))[..(digits.Length * 3 / 4)];
     }
 

@@ -27,7 +27,9 @@ internal sealed class JournalStore : Setup
     public IStoreWriter Writer => _writer.Value;
 
     /// <summary>Queues a write. The task completes when the write is committed.</summary>
-    /// <remarks>The write first waits for <see cref="StoreAddress.BeforeAccess"/>, by which tests simulate an outage.</remarks>
+    /// <remarks>
+    /// The write first waits for <see cref="StoreAddress.BeforeAccess"/>, by which tests simulate an outage.
+    /// </remarks>
     public Task WriteAsync(StoreWork work) =>
         Address.BeforeAccess() is { IsCompletedSuccessfully: false } beforeAccess
             ? WriteLaterAsync(beforeAccess, work)
@@ -40,7 +42,8 @@ internal sealed class JournalStore : Setup
     /// <summary>Registers the writer and the connections for disposal when the actor system terminates.</summary>
     public JournalStore DisposeWith(ActorSystem system)
     {
-        // The first call creates the writer, by reading Writer below. So an existing writer is already registered, provided that this method is called before the first write.
+        // The first call creates the writer, by reading Writer below. So an existing writer is already registered,
+        // provided that this method is called before the first write.
         if (_writer.IsValueCreated)
             return this;
         system.RegisterOnTermination(Writer.Dispose);

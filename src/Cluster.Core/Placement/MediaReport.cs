@@ -16,7 +16,7 @@ internal sealed record MediaReport(
     /// The pinned conferences, which should not move. It is empty if the node is stopping, its media server is gone, or
     /// the deadline for draining it has passed.
     /// </summary>
-    public IReadOnlySet<string> Staying { get; init; } = new HashSet<string>();
+    public IReadOnlySet<string> PinnedConferences { get; init; } = new HashSet<string>();
 
     /// <summary>
     /// The number of streams that each conference receives from other servers; null if the server has no media relays.

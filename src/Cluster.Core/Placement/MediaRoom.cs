@@ -112,7 +112,9 @@ internal sealed record MediaRoom
         if (OpenedAt is not { } opened)
             return ReservedUnits * Decay(now - PlacedAt - FullReservationPeriod, AnnouncedHalfLife);
 
-        // Both factors fall from 1 to 0: confidence as the node's last report ages, and stillExpected as the missing participants become less likely to come. With a fresh report, only the fraction stillExpected of the unused reservation counts. With a very old report, all of it counts.
+        // Both factors fall from 1 to 0: confidence as the node's last report ages, and stillExpected as the missing
+        // participants become less likely to come. With a fresh report, only the fraction stillExpected of the unused
+        // reservation counts. With a very old report, all of it counts.
         var confidence = Decay(now - reportedAt, ReportHalfLife);
         var stillExpected = Decay(now - opened, IsAnnounced ? AnnouncedHalfLife : EstimateHalfLife);
         var unusedReservation = Math.Max(0, ReservedUnits - PresentUnits);

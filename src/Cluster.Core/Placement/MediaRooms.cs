@@ -124,7 +124,12 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                 }
                 var nodes = await table.NodesAsync().ConfigureAwait(false);
                 var view = new PlacementView(rules.Order(nodes), rooms, rules.Links, now);
-                return Rebalancer.SelectConferencesToMove(report.IncarnationId, view, rules.Policy, report.Staying);
+                return Rebalancer.SelectConferencesToMove(
+                    report.IncarnationId,
+                    view,
+                    rules.Policy,
+                    report.PinnedConferences
+                );
             }
         );
 

@@ -16,7 +16,7 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// The maximum number of videos that a participant receives: screens first, then the cameras of the most recent
     /// speakers.
     /// </summary>
-    public const int PicturesMax = 9;
+    public const int VideosMax = 9;
 
     /// <summary>
     /// The capacity, in units, of a node whose <c>Cluster:Node:Capacity</c> is 1: a machine with two cores.
@@ -27,7 +27,7 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
 
     // The bit rates of one audio stream and one video stream, in Mbit/s.
     private const double AudioMbit = 0.05;
-    private const double PictureMbit = 0.8; // 640x480 at 30 frames/s.
+    private const double VideoMbit = 0.8; // 640x480 at 30 frames/s.
 
     /// <summary>The number of a webinar's participants who are expected on stage.</summary>
     private const int ExpectedOnStage = 3;
@@ -71,7 +71,8 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// <summary>Returns this group's load on its server, as a part of the conference <paramref name="all"/>.</summary>
     public double UnitsIn(MediaUse all)
     {
-        // A participant has two connections, and a member of the audience one. A camera in its low resolution costs one unit less than in full resolution.
+        // A participant has two connections, and a member of the audience one. A camera in its low resolution costs one
+        // unit less than in full resolution.
         var received = ReceivedIn(all);
         return (UnitsPerConnection * ((2 * Participants) - Audience))
             + received.Units
@@ -86,7 +87,7 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
         new(
             Received(Audio, all.Audio, int.MaxValue),
             Received(Cameras, all.Cameras, all.CamerasShown),
-            Received(Screens, all.Screens, PicturesMax)
+            Received(Screens, all.Screens, VideosMax)
         );
 
     /// <summary>Returns the streams that this group's server relays to each other server of the conference.</summary>
@@ -99,11 +100,11 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
         new(
             Audio,
             all.Cameras == 0 ? 0 : Cameras * Math.Min(1, (all.CamerasShown + 1.0) / all.Cameras),
-            Math.Min(Screens, PicturesMax)
+            Math.Min(Screens, VideosMax)
         );
 
     /// <summary>The number of cameras that a participant can receive in addition to the shared screens.</summary>
-    private int CamerasShown => PicturesMax - Math.Min(Screens, PicturesMax);
+    private int CamerasShown => VideosMax - Math.Min(Screens, VideosMax);
 
     /// <summary>Returns how many streams of one kind this group receives, counted once for each receiver.</summary>
     /// <param name="sendersHere">The number of senders of that kind in this group.</param>
@@ -121,9 +122,11 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// <summary>A number of forwarded streams of each kind, counted once for each receiver.</summary>
     internal readonly record struct Flow(double Voices, double Cameras, double Screens)
     {
-        /// <summary>The load of these streams: one unit for an audio stream, two for a camera, three for a screen.</summary>
+        /// <summary>
+        /// The load of these streams: one unit for an audio stream, two for a camera, three for a screen.
+        /// </summary>
         public double Units => Voices + (2 * Cameras) + (3 * Screens);
 
-        public double Mbit => (Voices * AudioMbit) + ((Cameras + Screens) * PictureMbit);
+        public double Mbit => (Voices * AudioMbit) + ((Cameras + Screens) * VideoMbit);
     }
 }

@@ -52,7 +52,9 @@ internal sealed record PlacementView(
         };
 
     /// <summary>
-    /// Returns whether a move to a node is acceptable as far as zones are concerned. It is not if the target is in another zone, the conference has media relays, and its home server still accepts conferences. Such a move would be undone at once, because the participants would be assigned back to a server in their current zone.
+    /// Returns whether a move to a node is acceptable as far as zones are concerned. It is not if the target is in
+    /// another zone, the conference has media relays, and its home server still accepts conferences. Such a move would
+    /// be undone at once, because the participants would be assigned back to a server in their current zone.
     /// </summary>
     public bool KeepsZone(MediaRoom room, MediaNode to)
     {

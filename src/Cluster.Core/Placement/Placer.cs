@@ -37,7 +37,7 @@ internal static class Placer
         if (eligible.IsEmpty && CanSpread(conference, size, view))
             return Decide(
                 conference,
-                size.Spreading(),
+                size.ForSeveralServers(),
                 zones,
                 view.Excluding(node => node.HasRelays ? null : "has no relays"),
                 policy,
@@ -74,10 +74,12 @@ internal static class Placer
     }
 
     /// <summary>
-    /// Returns whether a conference that fits on no single node could be spread over several: the servers with media relays together must have enough free capacity for it. It returns false if spreading would not lower the capacity that the home server needs, which also ends the recursion in <see cref="Decide"/>.
+    /// Returns whether a conference that fits on no single node could be spread over several: the servers with media
+    /// relays together must have enough free capacity for it. It returns false if spreading would not lower the
+    /// capacity that the home server needs, which also ends the recursion in <see cref="Decide"/>.
     /// </summary>
     private static bool CanSpread(string conference, ExpectedSize size, PlacementView view) =>
-        size.RequiredUnits > size.Spreading().RequiredUnits
+        size.RequiredUnits > size.ForSeveralServers().RequiredUnits
         && view.Nodes.Where(node => node is { HasRelays: true, Obstacle: null })
             .Sum(node => Math.Max(0, view.FreeOn(node, conference))) >= size.RequiredUnits;
 

@@ -11,7 +11,7 @@ internal static class Rebalancer
     /// <summary>
     /// A node whose load is below this fraction of its capacity is not rebalanced, because a move would gain nothing.
     /// </summary>
-    public const double IdleBelow = 0.5;
+    public const double SourceLoadMin = 0.5;
 
     /// <summary>The minimum fraction by which each move must lower the highest load.</summary>
     public const double GainMin = 0.02;
@@ -30,17 +30,17 @@ internal static class Rebalancer
     /// <param name="policy">
     /// The placement policy. Only the default policy rebalances, because another may intend an uneven load.
     /// </param>
-    /// <param name="staying">The pinned conferences, which must not move; null for none.</param>
+    /// <param name="pinned">The pinned conferences, which must not move; null for none.</param>
     public static ImmutableArray<string> SelectConferencesToMove(
         long incarnationId,
         PlacementView view,
         IPlacementPolicy policy,
-        IReadOnlySet<string>? staying = null
+        IReadOnlySet<string>? pinned = null
     )
     {
         if (view.Nodes.FirstOrDefault(n => n.IncarnationId == incarnationId) is not { IsUp: true } node)
             return [];
-        var movable = view.Rooms.Where(r => r.Uses(incarnationId) && staying?.Contains(r.Conference) != true).ToList();
+        var movable = view.Rooms.Where(r => r.Uses(incarnationId) && pinned?.Contains(r.Conference) != true).ToList();
         if (node.Server != MediaServerState.Serves)
             return [.. movable.Select(room => room.Conference)];
         if (policy != WeightedParticipants.Instance)
@@ -57,7 +57,7 @@ internal static class Rebalancer
             .Select(n => (Node: n, Load: view.LoadOf(n)))
             .ToList();
         var leaving = ImmutableArray.CreateBuilder<string>();
-        while (load >= IdleBelow && others.TrueForAll(o => o.Load <= load))
+        while (load >= SourceLoadMin && others.TrueForAll(o => o.Load <= load))
         {
             var best = rooms
                 .SelectMany(_ => others, (room, target) => EvaluateMove(room, target, node, load))
@@ -97,7 +97,9 @@ internal static class Rebalancer
     }
 
     /// <summary>
-    /// Returns whether the links between zones can carry a conference on the target node. This class only selects the conferences that leave, and <see cref="Placer"/> then chooses their new nodes. If the links ruled out the intended target, the conference would be placed on a fuller node, and would soon be moved again.
+    /// Returns whether the links between zones can carry a conference on the target node. This class only selects the
+    /// conferences that leave, and <see cref="Placer"/> then chooses their new nodes. If the links ruled out the
+    /// intended target, the conference would be placed on a fuller node, and would soon be moved again.
     /// </summary>
     private static bool LinksCanCarry(MediaRoom room, MediaNode to, PlacementView view) =>
         view.OverloadedLink(to, room.Conference, ExpectedSize.FromRoom(room, view.Now).Participants, room.Zones)

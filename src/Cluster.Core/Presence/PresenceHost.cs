@@ -105,7 +105,7 @@ internal sealed class PresenceHost : IPresenceHost
                 RoomsChanged?.Invoke(notice.User);
                 return true;
             case ReadPositionsUpdate read:
-                foreach (var position in read.Marks)
+                foreach (var position in read.Positions)
                     MarkedRead?.Invoke(position);
                 return true;
             case PresenceReply reply:

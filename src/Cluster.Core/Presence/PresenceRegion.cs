@@ -29,7 +29,8 @@ internal static class PresenceRegion
     private const int Shards = 64;
 
     /// <summary>
-    /// How long a bucket's actor runs without messages before it is stopped. A bucket with connected users is never stopped, because their nodes repeat their announcements at a shorter interval.
+    /// How long a bucket's actor runs without messages before it is stopped. A bucket with connected users is never
+    /// stopped, because their nodes repeat their announcements at a shorter interval.
     /// </summary>
     private static readonly TimeSpan PassivateAfter = TimeSpan.FromMinutes(2);
 

@@ -60,7 +60,11 @@ internal static class PresenceWire
         WireType.Of<PresenceReply, Wire.PresenceReply>(
             "presence.answer.v1",
             Wire.PresenceReply.Parser,
-            message => new Wire.PresenceReply { Number = message.Number, Presences = { message.Presences.Select(ToWire) } },
+            message => new Wire.PresenceReply
+            {
+                Number = message.Number,
+                Presences = { message.Presences.Select(ToWire) },
+            },
             wire => new PresenceReply(wire.Number, [.. wire.Presences.Select(From)])
         ),
         WireType.Of<PresenceWatch, Wire.PresenceWatch>(
@@ -104,7 +108,7 @@ internal static class PresenceWire
             {
                 Positions =
                 {
-                    message.Marks.Select(position => new Wire.ReadPositionsUpdate.Types.Position
+                    message.Positions.Select(position => new Wire.ReadPositionsUpdate.Types.Position
                     {
                         User = position.User,
                         Room = position.Room,
@@ -113,7 +117,11 @@ internal static class PresenceWire
                 },
             },
             wire => new ReadPositionsUpdate([
-                .. wire.Positions.Select(position => new ReadPositionUpdate(position.User, position.Room, position.Seq)),
+                .. wire.Positions.Select(position => new ReadPositionUpdate(
+                    position.User,
+                    position.Room,
+                    position.Seq
+                )),
             ])
         ),
     ];

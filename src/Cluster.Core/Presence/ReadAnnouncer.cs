@@ -6,7 +6,7 @@ using Akka.Event;
 namespace ActorCluster.Presence;
 
 /// <summary>The read positions that one commit has stored, for the users' connections on another node.</summary>
-internal sealed record ReadPositionsUpdate(IReadOnlyList<ReadPositionUpdate> Marks) : IWire, IDeadLetterSuppression
+internal sealed record ReadPositionsUpdate(IReadOnlyList<ReadPositionUpdate> Positions) : IWire, IDeadLetterSuppression
 {
     /// <summary>The name by which a node announces that its release can deserialize this message.</summary>
     public const string Capability = "actorcluster:reads";

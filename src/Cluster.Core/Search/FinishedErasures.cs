@@ -3,7 +3,12 @@ using ActorCluster.Storage;
 namespace ActorCluster.Search;
 
 /// <summary>Finds the index segments that still list messages of a user whose erasure has finished.</summary>
-/// <remarks>This is needed for clusters with nodes of release 0.2.1, which has its own, older index. When such a node erases a user, it flags only segments of that older index for rebuilding, and it rewrites some messages without writing an event that the indexer would notice. If it continues an erasure that a node of a newer release began, it also does not release the segments that the other node has put on hold (see <see cref="IndexTables.OnHold"/>).</remarks>
+/// <remarks>
+/// This is needed for clusters with nodes of release 0.2.1, which has its own, older index. When such a node erases a
+/// user, it flags only segments of that older index for rebuilding, and it rewrites some messages without writing an
+/// event that the indexer would notice. If it continues an erasure that a node of a newer release began, it also does
+/// not release the segments that the other node has put on hold (see <see cref="IndexTables.OnHold"/>).
+/// </remarks>
 internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
 {
     private const int ErasuresPerStep = 16;

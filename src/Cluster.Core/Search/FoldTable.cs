@@ -30,7 +30,7 @@ internal sealed class FoldTable
         }
     }
 
-/// <summary>The only instance. It is loaded on first use. Most ASCII texts are folded without it.</summary>
+    /// <summary>The only instance. It is loaded on first use. Most ASCII texts are folded without it.</summary>
     public static FoldTable Shared { get; } = new();
 
     /// <summary>Returns the text that a code point folds to, or null if it is unchanged.</summary>

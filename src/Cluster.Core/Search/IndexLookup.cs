@@ -43,7 +43,10 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
     /// <exception cref="IndexChangedException">One of the segments was replaced.</exception>
     public async Task<List<long>> FindCandidatesAsync(List<Segment> segments)
     {
-// A concurrent rebuild of a segment first deletes its records of edited messages, and later its parts. So read the edits first. Either they belong to the parts that are read below, or those parts have been deleted and reading them throws; in neither case is an edit missed. The query also returns -1 if one of the segments has already been replaced.
+        // A concurrent rebuild of a segment first deletes its records of edited messages, and later its parts. So read
+        // the edits first. Either they belong to the parts that are read below, or those parts have been deleted and
+        // reading them throws; in neither case is an edit missed. The query also returns -1 if one of the segments has
+        // already been replaced.
         var segmentIds = string.Join(',', segments.Select(segment => segment.Id));
         var edited = await reader
             .ReadAsync(

@@ -18,7 +18,11 @@ internal sealed class IndexTables(StoreAddress store)
     /// </summary>
     public const int RebuildNow = 1;
 
-/// <summary>The <c>rebuild_at</c> value of a segment that is on hold. A user's erasure puts the segments with that user's messages on hold, and has them rebuilt only after it has processed the whole journal, so that each is rebuilt once.</summary>
+    /// <summary>
+    /// The <c>rebuild_at</c> value of a segment that is on hold. A user's erasure puts the segments with that user's
+    /// messages on hold, and has them rebuilt only after it has processed the whole journal, so that each is rebuilt
+    /// once.
+    /// </summary>
     /// <remarks>
     /// It is a string because a number would be formatted with the minus sign of the node's culture, which may not be
     /// valid SQL.
@@ -88,7 +92,11 @@ internal sealed class IndexTables(StoreAddress store)
     /// Returns the statements that put the segments of a range of journal positions on hold, in this index and in that
     /// of release 0.2.1. Segments that replace them inherit the hold.
     /// </summary>
-/// <remarks>If the range includes positions that an index does not cover yet, the indexer may be building a segment for them from rows that it read before the erasure changed them. That index's version is therefore raised, which makes the commit of such a segment fail.</remarks>
+    /// <remarks>
+    /// If the range includes positions that an index does not cover yet, the indexer may be building a segment for them
+    /// from rows that it read before the erasure changed them. That index's version is therefore raised, which makes
+    /// the commit of such a segment fail.
+    /// </remarks>
     public StoreStatement[] Hold(long first, long last) =>
         [.. CurrentAndPrevious.SelectMany(index => index.HoldStatements(first, last))];
 

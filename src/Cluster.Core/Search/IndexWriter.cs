@@ -86,7 +86,11 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     /// <summary>An id that no segment has ever had, because each write raises the version.</summary>
     public long NextId => _version + 1;
 
-/// <summary>Atomically makes written segments live in place of others. A new segment is put on hold if it overlaps one that is on hold. <paramref name="seen"/> is stored as the journal position up to which edits and deletions have been recorded.</summary>
+    /// <summary>
+    /// Atomically makes written segments live in place of others. A new segment is put on hold if it overlaps one that
+    /// is on hold. <paramref name="seen"/> is stored as the journal position up to which edits and deletions have been
+    /// recorded.
+    /// </summary>
     public Task ReplaceAsync(IEnumerable<Segment> replaced, IEnumerable<Segment> written, long seen) =>
         CommitAsync([
             .. replaced.SelectMany(old =>

@@ -27,7 +27,10 @@ internal sealed class PageCollector(MessageQuery query, Dictionary<string, long>
 
     public bool WantsMore => _found.Count < limit && _reads < maxReads;
 
-/// <summary>The journal position of the last checked message, or <see cref="long.MaxValue"/> if there is none. The search continues below it.</summary>
+    /// <summary>
+    /// The journal position of the last checked message, or <see cref="long.MaxValue"/> if there is none. The search
+    /// continues below it.
+    /// </summary>
     public long Reached => _reads > 0 ? _last.Position : long.MaxValue;
 
     public MessagePage Page => new(_found, IsLastPage ? 0 : Cursor);

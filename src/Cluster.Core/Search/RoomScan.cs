@@ -10,7 +10,10 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
     /// </summary>
     private const int MaxRooms = 100;
 
-/// <summary>The number of events that one statement reads. A search of all of a user's rooms covers only this many of each room's newest events.</summary>
+    /// <summary>
+    /// The number of events that one statement reads. A search of all of a user's rooms covers only this many of each
+    /// room's newest events.
+    /// </summary>
     private const int EventsPerQuery = 1_000;
 
     /// <summary>Searches one room backwards, and reads at most about <paramref name="maxEvents"/> events.</summary>

@@ -22,10 +22,15 @@ internal sealed class SearchFeature(
         new("search", 2, store => [.. new IndexTables(store).Statements, .. FinishedErasures.Statements(store)]),
     ];
 
-/// <summary>The entry in <see cref="NodeState.Capabilities"/> by which nodes of release 0.2.1 announce that they can build that release's own, older index. They use it to choose which of them builds that index.</summary>
+    /// <summary>
+    /// The entry in <see cref="NodeState.Capabilities"/> by which nodes of release 0.2.1 announce that they can build
+    /// that release's own, older index. They use it to choose which of them builds that index.
+    /// </summary>
     public const string PreviousIndexCapability = "actorcluster:index";
 
-/// <summary>The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it can build the current index.</summary>
+    /// <summary>
+    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it can build the current index.
+    /// </summary>
     private const string IndexCapability = "actorcluster:index2";
     private static readonly TimeSpan s_dropInterval = TimeSpan.FromSeconds(10);
 

@@ -80,8 +80,11 @@ internal static class SearchKeys
 
     private static uint OfReply(long seq) => Hash('q', $"{seq}");
 
-/// <summary>Hashes a text. <paramref name="kind"/> keeps the kinds of keys apart: 'r' for a room, 'a' for an author, 'q' for the message that is replied to, and 't' for an n-gram of the text.</summary>
-private static uint Hash(char kind, ReadOnlySpan<char> text)
+    /// <summary>
+    /// Hashes a text. <paramref name="kind"/> keeps the kinds of keys apart: 'r' for a room, 'a' for an author, 'q' for
+    /// the message that is replied to, and 't' for an n-gram of the text.
+    /// </summary>
+    private static uint Hash(char kind, ReadOnlySpan<char> text)
     {
         ulong hash = kind;
         foreach (var character in text)

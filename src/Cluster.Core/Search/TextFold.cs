@@ -10,7 +10,8 @@ namespace ActorCluster.Search;
 /// </remarks>
 internal static class TextFold
 {
-// The constants for decomposing a Hangul syllable into its leading consonant, vowel and trailing consonant, from section 3.12 of the Unicode Standard.
+    // The constants for decomposing a Hangul syllable into its leading consonant, vowel and trailing consonant, from
+    // section 3.12 of the Unicode Standard.
     private const int FirstSyllable = 0xac00;
     private const int LastSyllable = 0xd7a3;
     private const int FirstLead = 0x1100;

@@ -39,7 +39,11 @@ internal static class AkkaConflicts
         ];
     }
 
-/// <summary>Returns HOCON that restores ActorCluster's sharding settings wherever the configuration has Akka's default value instead. <c>WithClustering</c> and similar calls add Akka's reference settings. If such a call comes before the node is added, those defaults take precedence over ActorCluster's values.</summary>
+    /// <summary>
+    /// Returns HOCON that restores ActorCluster's sharding settings wherever the configuration has Akka's default value
+    /// instead. <c>WithClustering</c> and similar calls add Akka's reference settings. If such a call comes before the
+    /// node is added, those defaults take precedence over ActorCluster's values.
+    /// </summary>
     private static string HiddenShardingSettings(Config present)
     {
         if (!present.HasPath("akka.cluster.sharding.guardian-name"))

@@ -26,7 +26,7 @@ internal static class AkkaDefaults
         var heartbeatMs = (long)options.Downing.Heartbeat.TotalMilliseconds;
         var heartbeatPauseMs = (long)options.Downing.HeartbeatPause.TotalMilliseconds;
 
-// A longer heartbeat interval is taken as a sign that CPU is scarce, so the scheduler ticks less often too.
+        // A longer heartbeat interval is taken as a sign that CPU is scarce, so the scheduler ticks less often too.
         var tickMs = Math.Clamp(heartbeatMs / 50, 10, 50);
         var connectionTimeoutMs = 15_000 + 5 * (long)options.Downing.StableAfter.TotalMilliseconds;
         var unbindTimeoutMs = 5_000 + (long)options.Hooks.ControllerStopTimeout.TotalMilliseconds;

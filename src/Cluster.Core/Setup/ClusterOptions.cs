@@ -20,7 +20,12 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>The name, addresses and roles of this node.</summary>
     public NodeOptions Node { get; set; } = new();
 
-/// <summary>Node names, separated by commas, in the order in which clients fail over with the default <see cref="Affinity"/>; if empty, nodes are ordered by age. Nodes do not need this list to find each other, which they do through the database. If it is set, the <see cref="Downing"/> settings are validated against it as the list of all nodes.</summary>
+    /// <summary>
+    /// Node names, separated by commas, in the order in which clients fail over with the default
+    /// <see cref="Affinity"/>; if empty, nodes are ordered by age. Nodes do not need this list to find each other,
+    /// which they do through the database. If it is set, the <see cref="Downing"/> settings are validated against it as
+    /// the list of all nodes.
+    /// </summary>
     public string Hosts { get; set; } = "";
 
     /// <summary>How the host list that a client receives is ordered.</summary>
@@ -39,7 +44,9 @@ public sealed class ClusterOptions : ISettingsRoot
     public string Data { get; set; } = "data";
 
     /// <summary>
-/// The cluster's secret, the same on every node. It encrypts the links between nodes and the keys of <c>PersistKeysToCluster</c>, and signs tokens, such as those of sessions, file URLs and the command-line tool. During a rotation, give two values separated by a comma: the first is used, and both are accepted.
+    /// The cluster's secret, the same on every node. It encrypts the links between nodes and the keys of
+    /// <c>PersistKeysToCluster</c>, and signs tokens, such as those of sessions, file URLs and the command-line tool.
+    /// During a rotation, give two values separated by a comma: the first is used, and both are accepted.
     /// </summary>
     public string Secret { get; set; } = "";
 
@@ -87,7 +94,10 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>Configuration files of other products from which settings are imported.</summary>
     public ImportOptions Import { get; set; } = new();
 
-/// <summary>Human-readable descriptions of the nodes, by node name. Each node publishes its own description, truncated to about 200 UTF-16 code units.</summary>
+    /// <summary>
+    /// Human-readable descriptions of the nodes, by node name. Each node publishes its own description, truncated to
+    /// about 200 UTF-16 code units.
+    /// </summary>
     public Dictionary<string, string> Descriptions { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The limits of this node.</summary>
@@ -174,7 +184,9 @@ public sealed class LimitOptions
     public int Connections { get; set; } = 20_000;
 
     /// <summary>
-/// The rate limit for messages and other changes that one user sends through this node. It is both the burst size and the refill per minute: 1 to 1,000,000, or 0 (the default) for no limit. A client that reaches the limit is told to wait, and then sends its remaining messages.
+    /// The rate limit for messages and other changes that one user sends through this node. It is both the burst size
+    /// and the refill per minute: 1 to 1,000,000, or 0 (the default) for no limit. A client that reaches the limit is
+    /// told to wait, and then sends its remaining messages.
     /// </summary>
     public int UserMessages { get; set; }
 

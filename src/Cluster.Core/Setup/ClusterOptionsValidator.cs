@@ -31,7 +31,7 @@ internal static class ClusterOptionsValidator
             .. ValidateFeatures(options),
             .. OptionValues.Flatten(options.Import).SequenceEqual(OptionValues.Flatten(new ImportOptions()))
                 ? (string[])[]
-: ["Cluster:Import needs WithClusterNode, and cannot be used in an existing Akka cluster. Remove it."],
+                : ["Cluster:Import needs WithClusterNode, and cannot be used in an existing Akka cluster. Remove it."],
         ];
 
     private static IEnumerable<string> ValidateFeatures(ClusterOptions options) =>
@@ -77,7 +77,7 @@ internal static class ClusterOptionsValidator
             && (!NodeLink.TryParse(node.Bind, out var listening) || (listening.Port == 0 && link.Port > 0))
         )
             yield return $"Cluster:Node:Bind is '{node.Bind}'; "
-+ "give the local host and port that Cluster:Node:Link is forwarded to, for example 0.0.0.0:8091.";
+                + "give the local host and port that Cluster:Node:Link is forwarded to, for example 0.0.0.0:8091.";
     }
 
     private static IEnumerable<string> ValidateGeneralSettings(ClusterOptions options)

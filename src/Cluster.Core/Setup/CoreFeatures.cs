@@ -58,7 +58,7 @@ internal static class CoreFeatures
         var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge, state.Clock);
         var limits = RoomSettingsOf(options);
         var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters);
-        var rooms = new RoomServices(limits, host, host.Owners);
+        var rooms = new RoomServices(limits, host, host.ActorSetup);
         var chat = new ChatFeature(state, rooms);
         var presence = new PresenceFeature(state, host.Presence);
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
@@ -86,7 +86,8 @@ internal static class CoreFeatures
 
         roomJournal.IsUnavailable = () => state.Membership?.StoreError is not null || diagnostics.IsUnfenced;
 
-// Capabilities are strings that a node publishes in the membership table to announce what its release supports. Other nodes check them during a rolling update.
+        // Capabilities are strings that a node publishes in the membership table to announce what its release supports.
+        // Other nodes check them during a rolling update.
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
         state.Capabilities.UnionWith([
             ConferenceWire.GuestsCapability,

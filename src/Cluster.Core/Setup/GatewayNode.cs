@@ -89,7 +89,7 @@ internal sealed class GatewayNode(
     {
         var counts = diagnostics.Shards?.Latest();
 
-// The fields that are always 0 or empty below are kept so that existing readers of the status still find them.
+        // The fields that are always 0 or empty below are kept so that existing readers of the status still find them.
         return new ClusterStatus(
             Name,
             OrdinalOf(node.Membership?.Self.Id),

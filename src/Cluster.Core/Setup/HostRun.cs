@@ -31,8 +31,8 @@ internal sealed class HostRun
         }
     }
 
-/// <summary>True unless <c>Cluster:OnDown</c> asks the process to exit instead of rejoining.</summary>
-public bool MayRejoin => _node?.Get<OptionsFeature>().Options.OnDown != OnDown.Exit;
+    /// <summary>True unless <c>Cluster:OnDown</c> asks the process to exit instead of rejoining.</summary>
+    public bool MayRejoin => _node?.Get<OptionsFeature>().Options.OnDown != OnDown.Exit;
 
     /// <summary>Runs the host until it has stopped. Exceptions of the application pass through.</summary>
     /// <returns>The error if the start was rejected before the node could log it; otherwise null.</returns>

@@ -40,8 +40,8 @@ internal static class NodeImport
     {
         if (imported.HasSeveralMachines && options.Store.Postgres.Length == 0)
             yield return $"Cluster:Store:Postgres is missing: the imported hosts ({options.Hosts}) "
-+ "are several machines, which cannot share a file. "
-+ "Give the connection string of a PostgreSQL database that all nodes can reach.";
+                + "are several machines, which cannot share a file. "
+                + "Give the connection string of a PostgreSQL database that all nodes can reach.";
         if (imported.ValidateBackupFolder(options.Backup.Folder) is { } error)
             yield return error;
     }

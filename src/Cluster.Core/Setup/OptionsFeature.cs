@@ -22,11 +22,14 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
 {
     public ClusterOptions Options { get; } = options;
 
-/// <summary>The configured keys that only the classic engine (the one before Akka.NET) read, and that have no effect in the current engine.</summary>
+    /// <summary>
+    /// The configured keys that only the classic engine (the one before Akka.NET) read, and that have no effect in the
+    /// current engine.
+    /// </summary>
     public ImmutableArray<string> Ignored { get; init; } = [];
 
-/// <summary>The entries that were read from other products' configuration files (<c>Cluster:Import</c>).</summary>
-public IReadOnlyList<ImportedKey> Imported { get; init; } = [];
+    /// <summary>The entries that were read from other products' configuration files (<c>Cluster:Import</c>).</summary>
+    public IReadOnlyList<ImportedKey> Imported { get; init; } = [];
 
     public override void Configure(NodeContext context)
     {
@@ -47,7 +50,8 @@ public IReadOnlyList<ImportedKey> Imported { get; init; } = [];
         )
             return;
 
-// The node has a gateway but no client URL. Publish the web server's address among the node's capabilities, the strings that other nodes read from the membership table.
+        // The node has a gateway but no client URL. Publish the web server's address among the node's capabilities, the
+        // strings that other nodes read from the membership table.
         var linkHost = node.OwnsCluster && NodeLink.TryParse(Options.Node.Link, out var link) ? link.Host : null;
         if (ListenUrl.Derive(configuration["urls"], linkHost) is { Length: > 0 } url)
             node.Capabilities.Add(ChatNode.ListensAt + url);

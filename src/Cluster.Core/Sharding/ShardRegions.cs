@@ -71,7 +71,7 @@ internal static class ShardRegions
         Func<string, Props> props,
         IMessageExtractor extractor,
         TimeSpan passivateAfter,
-        object stop,
+        object stopMessage,
         IShardAllocationStrategy? placement
     )
     {
@@ -86,7 +86,9 @@ internal static class ShardRegions
         if (plan.Role is not null)
             settings = settings.WithRole(plan.Role);
         placement ??= new PlacedShards(() => MembershipSnapshot.Empty, TimeProvider.System);
-        return await sharding.StartAsync(plan.Name, props, settings, extractor, placement, stop).ConfigureAwait(false);
+        return await sharding
+            .StartAsync(plan.Name, props, settings, extractor, placement, stopMessage)
+            .ConfigureAwait(false);
     }
 
     /// <summary>

@@ -8,7 +8,8 @@ namespace ActorCluster.Sharding;
 /// <param name="Shards">The shards, in the order in which they were allocated.</param>
 /// <param name="Capacity">The node's capacity, relative to that of the other nodes.</param>
 /// <param name="DrainDeadline">
-/// The time by which a draining node should have no shards; null if the node takes its share of shards. A front end, which should never host shards, counts as draining with a deadline in the past.
+/// The time by which a draining node should have no shards; null if the node takes its share of shards. A front end,
+/// which should never host shards, counts as draining with a deadline in the past.
 /// </param>
 internal sealed record ShardShare(
     IActorRef Region,

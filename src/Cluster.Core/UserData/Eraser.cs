@@ -31,7 +31,7 @@ internal sealed class Eraser(
 {
     private const int MaxParallelRooms = 64;
 
-/// <summary>The most times that a command is sent to a room that fails transiently.</summary>
+    /// <summary>The most times that a command is sent to a room that fails transiently.</summary>
     private const int MaxAttempts = 3;
     private const int RowsPerCommit = 200;
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
@@ -69,7 +69,8 @@ internal sealed class Eraser(
                 row.Stored.Event is SaidEvent { IsDeleted: false } posted && posted.User == _user
             );
 
-// The search index still lists these messages. Put its segments that cover them on hold (see IndexTables.OnHold), so that each segment is rebuilt only once, after the whole journal is processed.
+            // The search index still lists these messages. Put its segments that cover them on hold (see
+            // IndexTables.OnHold), so that each segment is rebuilt only once, after the whole journal is processed.
             var changed = found.FindAll(row => row.Stored.Event is SaidEvent posted && posted.User == _user);
             StoreStatement[] holdStatements =
                 changed.Count > 0 ? _index.Hold(changed[0].Position, changed[^1].Position) : [];
@@ -91,9 +92,13 @@ internal sealed class Eraser(
         return string.Join(" | ", remains.Where(text => text.Length > 0));
     }
 
-/// <summary>Runs the second phase, which removes the user id's memberships and rights in all rooms, and records the erasure as done. All cluster members must run a release that knows <see cref="EraseCommand"/>, which they announce with <see cref="EraseCodec.Capability"/>.</summary>
-/// <param name="remains">The result of <see cref="EraseContentAsync"/>, which is stored with the erasure.</param>
-/// <param name="stop">Stops the work.</param>
+    /// <summary>
+    /// Runs the second phase, which removes the user id's memberships and rights in all rooms, and records the erasure
+    /// as done. All cluster members must run a release that knows <see cref="EraseCommand"/>, which they announce with
+    /// <see cref="EraseCodec.Capability"/>.
+    /// </summary>
+    /// <param name="remains">The result of <see cref="EraseContentAsync"/>, which is stored with the erasure.</param>
+    /// <param name="stop">Stops the work.</param>
     public async Task RemoveRightsAsync(string remains, CancellationToken stop)
     {
         await InEachRoomAsync(room => TrySendAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
@@ -167,7 +172,10 @@ internal sealed class Eraser(
             await WriteAsync(batch, stop).ConfigureAwait(false);
     }
 
-/// <summary>If this event set the room's topic and the room still has that topic, sends the room a command to clear it. The room does this itself, so that its clients and the feed are notified.</summary>
+    /// <summary>
+    /// If this event set the room's topic and the room still has that topic, sends the room a command to clear it. The
+    /// room does this itself, so that its clients and the feed are notified.
+    /// </summary>
     private async Task ClearTopicAsync(UserRow row, CancellationToken stop)
     {
         if (ErasureRules.TopicOf(row.Stored.Event) is not { Length: > 0 } topic)

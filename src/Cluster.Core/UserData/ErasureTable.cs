@@ -16,7 +16,9 @@ internal sealed class ErasureTable(StoreAddress store)
     public const string Requests = "ac_erasure";
     public const string Completions = "ac_erased";
 
-/// <summary>The number of newest requests that are kept after completion. It also limits one read of incomplete erasures.</summary>
+    /// <summary>
+    /// The number of newest requests that are kept after completion. It also limits one read of incomplete erasures.
+    /// </summary>
     private const int MaxKept = 1_000;
     private const string IsComplete = "coalesce(c.complete, 0) = 1";
 

@@ -45,7 +45,12 @@ internal static class ExportJson
         json.WriteString(field, kind == RoomKind.Direct ? RoomKey.OtherOf(room, user) : RoomKey.NameOf(room));
     }
 
-/// <summary>Writes one event. The format differs from that of the client protocol: the value of the field <c>act</c> begins with a capital letter, the field <c>of</c> also holds the message that a reply refers to, and the field <c>files</c> lists paths in the export. <paramref name="suffixes"/> gives the suffix of each missing file, by file id.</summary>
+    /// <summary>
+    /// Writes one event. The format differs from that of the client protocol: the value of the field <c>act</c> begins
+    /// with a capital letter, the field <c>of</c> also holds the message that a reply refers to, and the field
+    /// <c>files</c> lists paths in the export. <paramref name="suffixes"/> gives the suffix of each missing file, by
+    /// file id.
+    /// </summary>
     public static void WriteEvent(
         Utf8JsonWriter json,
         string room,

@@ -24,8 +24,8 @@ public interface IUserData
     /// <summary>
     /// Permanently deletes the user's messages, reactions, files, status and display name, and removes all memberships
     /// and rights from the id, so that a later user with the same id inherits nothing. Lock the account first, because
-/// anything that the user writes later is kept. The request is stored, so another node continues it if a node fails.
-    /// During a rolling update, it finishes only once all nodes are updated.
+    /// anything that the user writes later is kept. The request is stored, so another node continues it if a node
+    /// fails. During a rolling update, it finishes only once all nodes are updated.
     /// </summary>
     /// <param name="user">The user's id, exactly as it is stored.</param>
     /// <param name="cancel">Stops the wait; the erasure itself continues.</param>

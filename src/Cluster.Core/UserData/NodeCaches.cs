@@ -14,7 +14,10 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
     private const string ActorName = "actorcluster-erasure";
     private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(5);
 
-/// <summary>Starts the actor that drops a user's data from this node's caches when <see cref="DropAsync"/> on any node asks it to. The request message is the user's id as a string.</summary>
+    /// <summary>
+    /// Starts the actor that drops a user's data from this node's caches when <see cref="DropAsync"/> on any node asks
+    /// it to. The request message is the user's id as a string.
+    /// </summary>
     public static void Serve(ActorSystem system, ChatHost host) =>
         system.ActorOf(Props.Create(() => new CacheDropActor(host)), ActorName);
 

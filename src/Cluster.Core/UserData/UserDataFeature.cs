@@ -103,7 +103,8 @@ internal sealed class UserDataFeature(
         {
             try
             {
-await EraseAsync(erasure, context, allNodesSupportSecondPhase: outdatedNode is null, stop).ConfigureAwait(false);
+                await EraseAsync(erasure, context, allNodesSupportSecondPhase: outdatedNode is null, stop)
+                    .ConfigureAwait(false);
 
                 // An incomplete erasure whose content is already erased was left by release 0.2.1, which did not remove
                 // rights. Finish only one of those in each step, so that a backlog of them does not delay new requests.
@@ -125,7 +126,12 @@ await EraseAsync(erasure, context, allNodesSupportSecondPhase: outdatedNode is n
         return NextStep.AfterPeriod;
     }
 
-private async Task EraseAsync(UserErasure erasure, NodeContext context, bool allNodesSupportSecondPhase, CancellationToken stop)
+    private async Task EraseAsync(
+        UserErasure erasure,
+        NodeContext context,
+        bool allNodesSupportSecondPhase,
+        CancellationToken stop
+    )
     {
         var key = (erasure.User, erasure.RequestedAt);
         var eraser = new Eraser(
@@ -137,13 +143,13 @@ private async Task EraseAsync(UserErasure erasure, NodeContext context, bool all
         );
         if (erasure.IsContentErased)
         {
-if (allNodesSupportSecondPhase)
+            if (allNodesSupportSecondPhase)
                 await eraser.RemoveRightsOfLegacyErasureAsync(stop).ConfigureAwait(false);
         }
         else if (!_waiting.Contains(key))
         {
             var notErased = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
-if (allNodesSupportSecondPhase)
+            if (allNodesSupportSecondPhase)
                 await eraser.RemoveRightsAsync(notErased, stop).ConfigureAwait(false);
             else
                 _waiting.Add(key);

@@ -16,7 +16,12 @@ namespace ActorCluster.UserData;
 /// </summary>
 internal sealed class UserExport(string user, RoomJournal journal)
 {
-/// <summary>A file up to this size is verified before its ZIP entry is started, because a started entry cannot be removed. Nothing is sent during a verification, so for a larger file a proxy might close the idle response. A larger file is therefore verified first only if a move between file stores has left a previous copy of it, which could be exported instead; see <see cref="SpareCopies"/>.</summary>
+    /// <summary>
+    /// A file up to this size is verified before its ZIP entry is started, because a started entry cannot be removed.
+    /// Nothing is sent during a verification, so for a larger file a proxy might close the idle response. A larger file
+    /// is therefore verified first only if a move between file stores has left a previous copy of it, which could be
+    /// exported instead; see <see cref="SpareCopies"/>.
+    /// </summary>
     private const long MaxBytesVerifiedFirst = 16 << 20;
 
     private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(1);
@@ -151,8 +156,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
                 json.WriteStartObject();
                 ExportJson.WriteRoom(json, room.Room, user);
                 json.WriteString("title", room.Title);
-// Since is the sequence number of the user's join, and 0 if they are only invited.
-json.WriteString("role", room.Since > 0 ? $"{room.Role}" : "Invited");
+                // Since is the sequence number of the user's join, and 0 if they are only invited.
+                json.WriteString("role", room.Since > 0 ? $"{room.Role}" : "Invited");
                 json.WriteEndObject();
             }
         }

@@ -52,7 +52,11 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     /// <summary>
     /// Yields, in batches, the keys of the rooms that refer to the id. A room may occur more than once.
     /// </summary>
-/// <remarks>When the retention deletes a room's old events from the journal, the members and rights that they created remain only in the room's snapshot. The journal is searched before the snapshots, so that a room whose events are deleted during the search is still found by its snapshot.</remarks>
+    /// <remarks>
+    /// When the retention deletes a room's old events from the journal, the members and rights that they created remain
+    /// only in the room's snapshot. The journal is searched before the snapshots, so that a room whose events are
+    /// deleted during the search is still found by its snapshot.
+    /// </remarks>
     public async IAsyncEnumerable<List<string>> RoomsAsync(
         bool skipsMessages,
         [EnumeratorCancellation] CancellationToken cancel

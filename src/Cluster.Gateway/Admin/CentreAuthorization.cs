@@ -7,7 +7,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Authorizes requests to the control centre (the operators' web page and its API), and limits how many run concurrently. It admits users who satisfy the authorization policy that was passed to <c>MapClusterCentre</c>, and the command-line tool with a valid <see cref="ToolToken"/>.</summary>
+/// <summary>
+/// Authorizes requests to the control centre (the operators' web page and its API), and limits how many run
+/// concurrently. It admits users who satisfy the authorization policy that was passed to <c>MapClusterCentre</c>, and
+/// the command-line tool with a valid <see cref="ToolToken"/>.
+/// </summary>
 internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens, Func<IOperator> cluster)
 {
     private const int ConcurrentMax = 64;
@@ -87,7 +91,7 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
             return (
                 null,
                 StatusCodes.Status403Forbidden,
-"Pages of another origin may not send this request. A proxy must forward the Host header."
+                "Pages of another origin may not send this request. A proxy must forward the Host header."
             );
         if (request.Headers.Authorization.ToString().Split(' ') is [ToolToken.Scheme, var token])
         {
@@ -99,7 +103,7 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
                 );
             return (user is null ? null : $"tool of {user}", StatusCodes.Status401Unauthorized, reason);
         }
-        var adminPolicy = await services
+        var operatorPolicy = await services
             .GetRequiredService<IAuthorizationPolicyProvider>()
             .GetPolicyAsync(policy)
             .ConfigureAwait(false)
@@ -107,15 +111,17 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
                 $"MapClusterCentre names the policy '{policy}', which the application does not have."
             );
         var evaluator = services.GetRequiredService<IPolicyEvaluator>();
-        var signedIn = await evaluator.AuthenticateAsync(adminPolicy, context).ConfigureAwait(false);
-        if ((await evaluator.AuthorizeAsync(adminPolicy, signedIn, context, context).ConfigureAwait(false)).Succeeded)
+        var signedIn = await evaluator.AuthenticateAsync(operatorPolicy, context).ConfigureAwait(false);
+        if (
+            (await evaluator.AuthorizeAsync(operatorPolicy, signedIn, context, context).ConfigureAwait(false)).Succeeded
+        )
             return (OperatorRoute.UserOf(context), 0, "");
         return signedIn.Succeeded
-? (null, StatusCodes.Status403Forbidden, "Only the cluster's operators may use the control centre.")
+            ? (null, StatusCodes.Status403Forbidden, "Only the cluster's operators may use the control centre.")
             : (
                 null,
                 StatusCodes.Status401Unauthorized,
-"Sign in as an operator, or use the command-line tool with the cluster's secret."
+                "Sign in as an operator, or use the command-line tool with the cluster's secret."
             );
     }
 }

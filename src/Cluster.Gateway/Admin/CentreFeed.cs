@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Pushes the cluster overview to the control centre (the operators' web page) as server-sent events. This node reads the overview at most once a second, however many pages are open. An unchanged overview is sent as <c>null</c>.</summary>
+/// <summary>
+/// Pushes the cluster overview to the control centre (the operators' web page) as server-sent events. This node reads
+/// the overview at most once a second, however many pages are open. An unchanged overview is sent as <c>null</c>.
+/// </summary>
 internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stopping)
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);

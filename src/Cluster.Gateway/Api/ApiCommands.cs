@@ -13,8 +13,12 @@ internal sealed class ApiCommands
     private readonly RoomChanges _changes = new();
 
     /// <summary>Creates the route handler for a command.</summary>
-/// <param name="name">The command's name in the client protocol. For a conference, <c>create</c> is executed as <c>schedule</c>.</param>
-/// <param name="fromPath">Adds the fields that the route's method and path imply, such as a message's sequence number.</param>
+    /// <param name="name">
+    /// The command's name in the client protocol. For a conference, <c>create</c> is executed as <c>schedule</c>.
+    /// </param>
+    /// <param name="fromPath">
+    /// Adds the fields that the route's method and path imply, such as a message's sequence number.
+    /// </param>
     public Func<ApiCall, Task> HandlerFor(
         string name,
         Func<ApiInput, ClientFrame.Command, ClientFrame.Command>? fromPath = null

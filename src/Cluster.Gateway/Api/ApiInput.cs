@@ -55,7 +55,7 @@ internal sealed class ApiInput(HttpRequest request)
                 return "";
             var text = Base64Url.IsValid(cursor) ? Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)) : null;
             if (text is null || text.Contains('\0', StringComparison.Ordinal))
-throw ApiProblem.Invalid("cursor is not valid; pass the value of next from the previous page.");
+                throw ApiProblem.Invalid("cursor is not valid; pass the value of next from the previous page.");
             return text;
         }
     }

@@ -21,7 +21,7 @@ internal static class ApiQueries
     {
         var cursor = call.Input.Cursor;
         var limit = LimitOf(call);
-        if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid)
+        if (Rejections.ValidatePageSize(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid)
             throw new ApiProblem(invalid);
         List<OwnRoom> ownRooms = [];
         for (var skip = 0L; skip < OwnRooms.SearchedMax; )
@@ -245,7 +245,10 @@ internal static class ApiQueries
     private static void WriteNext(Utf8JsonWriter json, string position) =>
         json.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 
-/// <summary>Writes a room's address. For a direct conversation it lists both users, because the caller may be a room admin who is not one of those users.</summary>
+    /// <summary>
+    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be a room admin
+    /// who is not one of those users.
+    /// </summary>
     private static void WriteAddressForAdmin(Utf8JsonWriter json, string room)
     {
         if (RoomKey.KindOf(room) != RoomKind.Direct)

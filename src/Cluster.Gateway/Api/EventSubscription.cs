@@ -22,7 +22,11 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
-/// <summary>Opens a subscription and yields its events. The sequence ends after a <c>left</c> event, which reports the end of the subscription. It also ends when the database has reverted to an earlier state; the client must then open a new stream from its cursor.</summary>
+    /// <summary>
+    /// Opens a subscription and yields its events. The sequence ends after a <c>left</c> event, which reports the end
+    /// of the subscription. It also ends when the database has reverted to an earlier state; the client must then open
+    /// a new stream from its cursor.
+    /// </summary>
     /// <exception cref="ApiProblem">
     /// The user may not read the room, or the node cannot serve. It is thrown before the first event.
     /// </exception>
@@ -106,7 +110,8 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
         if (_endReason is { } reason)
         {
-// The cursor has passed the events of a pending digest, but the client has not received that digest. So report the position before the digest's first event.
+            // The cursor has passed the events of a pending digest, but the client has not received that digest. So
+            // report the position before the digest's first event.
             var lastSentSeq = PendingDigest?.From - 1 ?? After;
             yield return StreamEvent.Control(StreamEvent.Left, lastSentSeq, _lastItemAt, reason);
         }

@@ -9,7 +9,10 @@ using Google.Protobuf;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Sends room commands for callers without a WebSocket session: the HTTP API and the SignalR hub. If a caller supplies an idempotency key, the room recognizes a retry of the command. Thread-safe.</summary>
+/// <summary>
+/// Sends room commands for callers without a WebSocket session: the HTTP API and the SignalR hub. If a caller supplies
+/// an idempotency key, the room recognizes a retry of the command. Thread-safe.
+/// </summary>
 internal sealed class RoomChanges
 {
     /// <summary>The maximum length of an idempotency key, in UTF-16 code units.</summary>
@@ -17,13 +20,13 @@ internal sealed class RoomChanges
 
     private readonly CommandIds _ids = new();
 
-/// <summary>Sends a command to a room, and returns the room's reply.</summary>
-/// <param name="call">The user's call.</param>
-/// <param name="room">The room's key.</param>
-/// <param name="address">The room as the client names it, for error messages.</param>
-/// <param name="command">The command.</param>
-/// <param name="idempotencyKey">The caller's idempotency key; null if none was given.</param>
-/// <exception cref="ApiProblem">The command was rejected.</exception>
+    /// <summary>Sends a command to a room, and returns the room's reply.</summary>
+    /// <param name="call">The user's call.</param>
+    /// <param name="room">The room's key.</param>
+    /// <param name="address">The room as the client names it, for error messages.</param>
+    /// <param name="command">The command.</param>
+    /// <param name="idempotencyKey">The caller's idempotency key; null if none was given.</param>
+    /// <exception cref="ApiProblem">The command was rejected.</exception>
     public async Task<RoomReply> ExecuteAsync(
         UserCall call,
         string room,

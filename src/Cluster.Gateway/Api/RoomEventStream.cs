@@ -5,7 +5,10 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Streams a room's items (its events as clients receive them) as server-sent events. An event's id is the item's sequence number and time, so a client that reconnects to any node can continue after that event.</summary>
+/// <summary>
+/// Streams a room's items (its events as clients receive them) as server-sent events. An event's id is the item's
+/// sequence number and time, so a client that reconnects to any node can continue after that event.
+/// </summary>
 internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, string room, CancellationToken stop)
 {
     private readonly HttpResponse _response = call.Context.Response;

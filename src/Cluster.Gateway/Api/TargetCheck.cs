@@ -44,7 +44,7 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
     {
         if (DotSegmentOf(request.HttpContext.Features.Get<IHttpRequestFeature>()?.RawTarget ?? "") is { } dots)
             throw ApiProblem.Invalid(
-$"The path has the segment '{dots}', which web servers remove, so it cannot be used as a name."
+                $"The path has the segment '{dots}', which web servers remove, so it cannot be used as a name."
             );
         if (parameters.Length == 0)
             return;
@@ -85,7 +85,7 @@ $"The path has the segment '{dots}', which web servers remove, so it cannot be u
         }
 
         if (s_filters.Contains(name))
-return $"This route would ignore {name}, so its results would not be filtered as requested.";
+            return $"This route would ignore {name}, so its results would not be filtered as requested.";
         if (!hasRoom && FieldCheck.Addresses.Contains(name))
             return $"This route would ignore {name}; a room is named in the path.";
         return null;

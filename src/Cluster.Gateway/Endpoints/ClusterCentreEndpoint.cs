@@ -8,12 +8,19 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Maps the control centre (the operators' web page) and its API, which the command-line tool also uses. These routes exist only if the application calls <see cref="MapClusterCentre"/>.</summary>
+/// <summary>
+/// Maps the control centre (the operators' web page) and its API, which the command-line tool also uses. These routes
+/// exist only if the application calls <see cref="MapClusterCentre"/>.
+/// </summary>
 public static class ClusterCentreEndpoint
 {
-/// <summary>Maps the page <c>/cluster</c> and <c>/cluster/api/*</c> for callers who satisfy the policy or present a token of the command-line tool. Only the page's static assets and <c>/cluster/api/id</c>, which returns the cluster's id, need no authorization.</summary>
+    /// <summary>
+    /// Maps the page <c>/cluster</c> and <c>/cluster/api/*</c> for callers who satisfy the policy or present a token of
+    /// the command-line tool. Only the page's static assets and <c>/cluster/api/id</c>, which returns the cluster's id,
+    /// need no authorization.
+    /// </summary>
     /// <param name="endpoints">The application.</param>
-/// <param name="policy">The name of the authorization policy that operators must satisfy.</param>
+    /// <param name="policy">The name of the authorization policy that operators must satisfy.</param>
     /// <returns>The group of routes, for further conventions such as a required host or rate limits.</returns>
     /// <exception cref="InvalidOperationException">The application has no authorization.</exception>
     public static IEndpointConventionBuilder MapClusterCentre(this IEndpointRouteBuilder endpoints, string policy)

@@ -19,7 +19,10 @@ public static class ClusterDataProtection
     /// over.
     /// </summary>
     /// <remarks>
-/// Data that was protected before the application began to call this method can no longer be read, so users must sign in again. JSON Web Tokens do not use Data Protection, and do not need this method. When <see cref="IKeyManager"/> creates or revokes a key, the call either stores the change or throws. Other nodes see the change in about a second.
+    /// Data that was protected before the application began to call this method can no longer be read, so users must
+    /// sign in again. JSON Web Tokens do not use Data Protection, and do not need this method. When
+    /// <see cref="IKeyManager"/> creates or revokes a key, the call either stores the change or throws. Other nodes see
+    /// the change in about a second.
     /// </remarks>
     public static IDataProtectionBuilder PersistKeysToCluster(this IDataProtectionBuilder builder)
     {

@@ -45,7 +45,11 @@ public static class ClusterEndpoints
     /// <see cref="ClusterGatewayOptions"/> reads it.
     /// </summary>
     /// <remarks>
-/// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>. A request that is not a WebSocket gets 400, and one beyond <c>Cluster:Limits:Connections</c> gets 503, each with a one-line reason. A web page cannot read the HTTP response to a WebSocket request, so its connection is accepted, and then closed with a <c>bye</c> frame that gives the reason. A page of a foreign origin also gets a <c>bye</c> frame. Such a page must be rejected because the browser sends the user's cookies with its requests.
+    /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>. A request
+    /// that is not a WebSocket gets 400, and one beyond <c>Cluster:Limits:Connections</c> gets 503, each with a
+    /// one-line reason. A web page cannot read the HTTP response to a WebSocket request, so its connection is accepted,
+    /// and then closed with a <c>bye</c> frame that gives the reason. A page of a foreign origin also gets a <c>bye</c>
+    /// frame. Such a page must be rejected because the browser sends the user's cookies with its requests.
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterGateway(this IEndpointRouteBuilder endpoints, string pattern)
     {
@@ -61,7 +65,7 @@ public static class ClusterEndpoints
             )
             .AllowAnonymous();
 
-// WithOrder(1) gives precedence to an application's own route with this path.
+        // WithOrder(1) gives precedence to an application's own route with this path.
         MapSocket($"{pattern.TrimEnd('/')}/guest", isForGuests: true).AllowAnonymous().WithOrder(1);
         return MapSocket(pattern, isForGuests: false).WithMetadata(HandshakeFilter.Marker);
 

@@ -49,7 +49,11 @@ public static class ClusterHubEndpoint
     /// </summary>
     public static void AddClusterPresence(this HubOptions options) => options.AddFilter(new PresenceFilter());
 
-/// <summary>Checks a new connection, and rejects it with an HTTP error if it must not be served. The hub repeats these checks, but by then it can only close the connection. That is not enough: a client backs off after an HTTP error, but counts a connection that opens and is closed immediately as a successful attempt.</summary>
+    /// <summary>
+    /// Checks a new connection, and rejects it with an HTTP error if it must not be served. The hub repeats these
+    /// checks, but by then it can only close the connection. That is not enough: a client backs off after an HTTP
+    /// error, but counts a connection that opens and is closed immediately as a successful attempt.
+    /// </summary>
     private static async Task AdmitAsync(HttpContext context, ClusterGateway gateway, RequestDelegate serve)
     {
         try

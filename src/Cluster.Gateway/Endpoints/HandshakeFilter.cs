@@ -5,7 +5,12 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Wraps the application's whole pipeline for WebSocket requests. A browser sends its access token as a WebSocket subprotocol, so this filter moves the token to the <c>Authorization</c> header before authentication runs. If the application rejects the request, the filter sends the reason in a WebSocket frame, because a page cannot read the status code of a WebSocket request.</summary>
+/// <summary>
+/// Wraps the application's whole pipeline for WebSocket requests. A browser sends its access token as a WebSocket
+/// subprotocol, so this filter moves the token to the <c>Authorization</c> header before authentication runs. If the
+/// application rejects the request, the filter sends the reason in a WebSocket frame, because a page cannot read the
+/// status code of a WebSocket request.
+/// </summary>
 internal sealed class HandshakeFilter : IStartupFilter
 {
     /// <summary>The metadata that identifies the gateway's endpoint.</summary>

@@ -101,7 +101,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             if (FileCondition.StatusOf(headers, tag) is { } status)
             {
                 if (status != StatusCodes.Status304NotModified)
-return new FileRejection(status, "PreconditionFailed", "The file's ETag does not match If-Match.");
+                    return new FileRejection(status, "PreconditionFailed", "The file's ETag does not match If-Match.");
                 response.StatusCode = status;
                 response.Headers.ETag = tag;
                 return null;

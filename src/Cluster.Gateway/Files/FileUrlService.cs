@@ -8,7 +8,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Issues and serves the URLs of uploads and downloads. The token in a URL identifies the user. Cookies are ignored, so a page of another origin cannot act with the user's cookies.</summary>
+/// <summary>
+/// Issues and serves the URLs of uploads and downloads. The token in a URL identifies the user. Cookies are ignored, so
+/// a page of another origin cannot act with the user's cookies.
+/// </summary>
 internal sealed class FileUrlService(
     IChatHost host,
     IRoomFiles files,
@@ -23,7 +26,7 @@ internal sealed class FileUrlService(
     public long BytesMax => files.BytesMax;
 
     /// <summary>Returns the token that forms the last segment of a file's URL.</summary>
-    public string Issue(FileUrlGrant pass) => pass.Issue(_seal, time.GetUtcNow());
+    public string Issue(FileUrlGrant grant) => grant.Issue(_seal, time.GetUtcNow());
 
     public void Dispose() => Transfers.Dispose();
 
@@ -72,8 +75,8 @@ internal sealed class FileUrlService(
         if (Transfers.IsStopping)
             return new(503, "Unavailable", "This node is stopping; try again.", Retry: true);
         if (
-            FileUrlGrant.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass
-            || (pass.Bytes > 0) != isUpload
+            FileUrlGrant.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } grant
+            || (grant.Bytes > 0) != isUpload
         )
             return new(403, "BadToken", reason, Retry: true);
         if (host.State != HostState.Serving)
@@ -84,22 +87,22 @@ internal sealed class FileUrlService(
 
         try
         {
-            var membership = await host.MembershipAsync(pass.Room, pass.User).ConfigureAwait(false);
+            var membership = await host.MembershipAsync(grant.Room, grant.User).ConfigureAwait(false);
             if (isUpload)
             {
-                return RoomAccess.MayUpload(pass.Room, pass.User, membership)
+                return RoomAccess.MayUpload(grant.Room, grant.User, membership)
                     ? await Transfers
-                        .UploadAsync(context, new FileUpload(pass.Room, pass.User, pass.File, pass.Bytes))
+                        .UploadAsync(context, new FileUpload(grant.Room, grant.User, grant.File, grant.Bytes))
                         .ConfigureAwait(false)
                     : new(
                         403,
                         nameof(RoomRefusal.NotInRoom),
-                        $"You are not in {RoomKey.Describe(pass.Room)} any more."
+                        $"You are not in {RoomKey.Describe(grant.Room)} any more."
                     );
             }
 
-            return await FindAsync(RoomAccess.Of(membership), pass.Room, pass.File).ConfigureAwait(false) is { } file
-                ? await Transfers.DownloadAsync(context, pass.User, file).ConfigureAwait(false)
+            return await FindAsync(RoomAccess.Of(membership), grant.Room, grant.File).ConfigureAwait(false) is { } file
+                ? await Transfers.DownloadAsync(context, grant.User, file).ConfigureAwait(false)
                 : FileTransfers.NoSuchFile;
         }
         catch (CallFailedException cause)

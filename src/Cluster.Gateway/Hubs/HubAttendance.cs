@@ -2,9 +2,14 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Keeps a hub client's user in the conferences that the client has joined, even if the client has not called the hub method <c>Listen</c> to receive their events. Thread-safe.</summary>
+/// <summary>
+/// Keeps a hub client's user in the conferences that the client has joined, even if the client has not called the hub
+/// method <c>Listen</c> to receive their events. Thread-safe.
+/// </summary>
 /// <remarks>
-/// A conference removes a participant who has no subscription to it. So this class opens a subscription for each joined conference, and discards its events. Like any other subscription, it ends when the user is signed out, or when the application's policy is asked again and denies access.
+/// A conference removes a participant who has no subscription to it. So this class opens a subscription for each joined
+/// conference, and discards its events. Like any other subscription, it ends when the user is signed out, or when the
+/// application's policy is asked again and denies access.
 /// </remarks>
 /// <param name="subscriber">The owner of the connection's subscriptions.</param>
 /// <param name="ended">Cancelled when the connection ends.</param>

@@ -43,7 +43,9 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         }
     }
 
-/// <summary>Returns the session that <see cref="OpenAsync"/> has stored, or throws if the connection was not admitted.</summary>
+    /// <summary>
+    /// Returns the session that <see cref="OpenAsync"/> has stored, or throws if the connection was not admitted.
+    /// </summary>
     public static HubSession Of(HubCallerContext context) =>
         context.Items.TryGetValue(typeof(HubSession), out var session)
             ? (HubSession)session!

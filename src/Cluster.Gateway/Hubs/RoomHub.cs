@@ -16,7 +16,9 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
             return true;
         });
 
-/// <summary>Executes the client protocol's command with the given name and fields, and returns the fields of its reply.</summary>
+    /// <summary>
+    /// Executes the client protocol's command with the given name and fields, and returns the fields of its reply.
+    /// </summary>
     public Task<object?> Command(string? name, object? fields) =>
         WithHubErrorsAsync(async () =>
             HubValues.ToPlainValue(
@@ -26,7 +28,9 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
             )
         );
 
-/// <summary>Streams the events of the room that the fields name. Each element carries one <see cref="StreamEvent"/>.</summary>
+    /// <summary>
+    /// Streams the events of the room that the fields name. Each element carries one <see cref="StreamEvent"/>.
+    /// </summary>
     public async IAsyncEnumerable<object> Listen(object? fields, [EnumeratorCancellation] CancellationToken cancel)
     {
         await using var events = ReadAsync(Context, fields, cancel).GetAsyncEnumerator(cancel);

@@ -84,7 +84,7 @@ internal abstract record ClientFrame
         catch (JsonException)
         {
             return RejectIfTooDeep(frame.Span)
-?? (ClientFrame)new Malformed("The frame is not JSON; send one JSON object per frame.");
+                ?? (ClientFrame)new Malformed("The frame is not JSON; send one JSON object per frame.");
         }
         using (document)
         {
@@ -116,7 +116,11 @@ internal abstract record ClientFrame
     public static ClientFrame Parse(JsonElement fields, string name, string? address) =>
         ParseFields(fields, long.MaxValue, name, address);
 
-/// <summary>Returns the rejection for a frame that is valid JSON but nested too deeply. Call it only after normal parsing has failed. Returns null if the JSON is invalid, or if neither the frame nor <paramref name="id"/> supplies a command id. The HTTP API and the hub, whose commands have no id, pass 1.</summary>
+    /// <summary>
+    /// Returns the rejection for a frame that is valid JSON but nested too deeply. Call it only after normal parsing
+    /// has failed. Returns null if the JSON is invalid, or if neither the frame nor <paramref name="id"/> supplies a
+    /// command id. The HTTP API and the hub, whose commands have no id, pass 1.
+    /// </summary>
     /// <remarks>It scans with <see cref="Utf8JsonReader"/>, which takes linear time at any depth.</remarks>
     public static BadCommand? RejectIfTooDeep(ReadOnlySpan<byte> frame, long id = 0)
     {
@@ -168,8 +172,8 @@ internal abstract record ClientFrame
                     || NumberOf(entry, "newest", -1) is not (>= -1 and var newest)
                 )
                     return new Malformed(
-"hello: each entry of rooms needs a room, and a field 'after' of 0 or more; "
-+ "newest, if given, must be 0 or more."
+                        "hello: each entry of rooms needs a room, and a field 'after' of 0 or more; "
+                            + "newest, if given, must be 0 or more."
                     );
                 rooms.Add(new ResumedRoom(room, after, newest, NumberOf(entry, "at", 0) is > 0 and var at ? at : 0));
             }

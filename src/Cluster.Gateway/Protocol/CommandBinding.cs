@@ -49,7 +49,10 @@ internal class CommandBinding(AddressRequirement address, Func<ClientFrame.Comma
     }
 }
 
-/// <summary>Binds a command that changes a room. The room executes a connection's commands in the order in which the client sent them, and each at most once.</summary>
+/// <summary>
+/// Binds a command that changes a room. The room executes a connection's commands in the order in which the client sent
+/// them, and each at most once.
+/// </summary>
 internal sealed class RoomBinding(
     AddressRequirement address,
     Func<string, ClientFrame.Command, RoomCommand> command,

@@ -34,7 +34,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
 
     private static ConferenceFields? ParsePlan(JsonElement root, MediaKinds media, out string error)
     {
-// Each of the three early returns below reports this error.
+        // Each of the three early returns below reports this error.
         error =
             "starts is a time in ms since 1970, expected and peopleMax are numbers, "
             + "lobby and webinar are true or false.";

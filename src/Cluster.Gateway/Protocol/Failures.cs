@@ -22,7 +22,9 @@ internal static class Failures
     /// </summary>
     /// <param name="cause">The exception that a request has thrown.</param>
     /// <param name="isDatabaseUnavailable">
-/// True if the database is unavailable. A retryable failure then gets the delay of <see cref="Rejections.DatabaseUnavailable"/>, so that clients do not all retry at the same moment, but still return within a second of the database's recovery.
+    /// True if the database is unavailable. A retryable failure then gets the delay of
+    /// <see cref="Rejections.DatabaseUnavailable"/>, so that clients do not all retry at the same moment, but still
+    /// return within a second of the database's recovery.
     /// </param>
     public static Rejection? ToRejection(Exception cause, bool isDatabaseUnavailable = false) =>
         cause switch

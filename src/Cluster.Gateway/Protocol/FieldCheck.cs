@@ -68,10 +68,12 @@ internal sealed class FieldCheck
     private readonly ClientFrame.Command _command;
     private readonly string[] _commandFields;
 
-/// <summary>The fields that the client sent. For a duplicate field, the last value is kept.</summary>
+    /// <summary>The fields that the client sent. For a duplicate field, the last value is kept.</summary>
     private readonly Dictionary<string, JsonElement> _sentFields = new(StringComparer.Ordinal);
 
-/// <summary>A field that the command reads and that was sent twice with different values; null if there is none.</summary>
+    /// <summary>
+    /// A field that the command reads and that was sent twice with different values; null if there is none.
+    /// </summary>
     private readonly string? _duplicateField;
 
     private FieldCheck(JsonElement root, ClientFrame.Command command, string[] commandFields)
@@ -173,9 +175,9 @@ internal sealed class FieldCheck
             return $"there is no field {InputMistakes.Quoted(name)}; it is called {intended}.";
         if (EssentialField() is { } essential && !_sentFields.ContainsKey(essential))
             return $"{essential} is missing, and {InputMistakes.Quoted(name)} would be ignored. "
-+ $"If that is intended, give {essential} as null.";
+                + $"If that is intended, give {essential} as null.";
 
-// For a paged command, s_fields lists first the field that says where the page starts.
+        // For a paged command, s_fields lists first the field that says where the page starts.
         if (
             _commandFields is [("after" or "before" or "behind") and var position, ..]
             && InputMistakes.IsPosition(name, ValueOf(name))
@@ -197,7 +199,10 @@ internal sealed class FieldCheck
         };
     }
 
-/// <summary>Returns the field whose accidental omission would be harmful, because the command would then clear a stored value, or act on the caller instead of another participant; null if the command has no such field.</summary>
+    /// <summary>
+    /// Returns the field whose accidental omission would be harmful, because the command would then clear a stored
+    /// value, or act on the caller instead of another participant; null if the command has no such field.
+    /// </summary>
     private string? EssentialField() =>
         _command switch
         {

@@ -43,7 +43,10 @@ internal static class GatewayLimits
     /// <summary>While more bytes than this are queued for a client, the server stops reading from it.</summary>
     public const int UnsentBytes = 1024 * 1024;
 
-/// <summary>In a room with more members than this, consecutive joins and leaves are sent as one digest: an item that gives only their counts.</summary>
+    /// <summary>
+    /// In a room with more members than this, consecutive joins and leaves are sent as one digest: an item that gives
+    /// only their counts.
+    /// </summary>
     public const int DigestMemberThreshold = 50;
 
     /// <summary>
@@ -51,8 +54,8 @@ internal static class GatewayLimits
     /// </summary>
     public const int Uploads = 32;
 
-/// <summary>The maximum number of concurrent uploads of one user on a node.</summary>
-public const int UploadsPerUser = 3;
+    /// <summary>The maximum number of concurrent uploads of one user on a node.</summary>
+    public const int UploadsPerUser = 3;
 
     /// <summary>
     /// The maximum number of concurrent downloads on a node. It is higher than <see cref="Uploads"/> because a page may
@@ -60,8 +63,8 @@ public const int UploadsPerUser = 3;
     /// </summary>
     public const int Downloads = 128;
 
-/// <summary>The maximum number of concurrent downloads of one user on a node.</summary>
-public const int DownloadsPerUser = 16;
+    /// <summary>The maximum number of concurrent downloads of one user on a node.</summary>
+    public const int DownloadsPerUser = 16;
 
     /// <summary>How long a new WebSocket may take to send its hello frame.</summary>
     public static readonly TimeSpan HelloTimeout = TimeSpan.FromSeconds(10);
@@ -71,11 +74,11 @@ public const int DownloadsPerUser = 16;
     /// </summary>
     public static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(30);
 
-/// <summary>The interval of keep-alive pings on a WebSocket, and on an idle stream of server-sent events.</summary>
-public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
+    /// <summary>The interval of keep-alive pings on a WebSocket, and on an idle stream of server-sent events.</summary>
+    public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
 
-/// <summary>How long a WebSocket client may take to reply to a ping before its connection is aborted.</summary>
-public static readonly TimeSpan PongTimeout = TimeSpan.FromSeconds(30);
+    /// <summary>How long a WebSocket client may take to reply to a ping before its connection is aborted.</summary>
+    public static readonly TimeSpan PongTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>How long joins and leaves in a large room are collected before they are sent as one digest.</summary>
     public static readonly TimeSpan DigestEvery = TimeSpan.FromSeconds(1);

@@ -37,7 +37,10 @@ internal static class InputMistakes
         ["q"] = "text",
     };
 
-/// <summary>Real words that differ from a field's name by one letter, but must not be reported as typos. For example, some applications read a <c>user</c> parameter for their sign-in, and it is not a misspelling of <c>users</c>.</summary>
+    /// <summary>
+    /// Real words that differ from a field's name by one letter, but must not be reported as typos. For example, some
+    /// applications read a <c>user</c> parameter for their sign-in, and it is not a misspelling of <c>users</c>.
+    /// </summary>
     private static readonly string[] s_realWords = ["date", "next", "test", "user", "of"];
 
     /// <summary>

@@ -21,12 +21,12 @@ internal static class MediaFields
             case "publish" when ReadText(root, "sdp") is { } offer && ReadList(root, "kinds", ReadKind) is { } kinds:
                 return new MediaRequest.Publish(offer, kinds);
             case "subscribe" when ReadList(root, "streams", ReadStream) is { } streams:
-                if (streams.Count(s => s.Kind != MediaKind.Audio) <= MediaUse.PicturesMax)
+                if (streams.Count(s => s.Kind != MediaKind.Audio) <= MediaUse.VideosMax)
                     return new MediaRequest.Subscribe(streams)
                     {
                         Small = UsersWithSmallVideo(root.GetProperty("streams")),
                     };
-                error = $"a participant receives at most {MediaUse.PicturesMax} video streams; choose among them.";
+                error = $"a participant receives at most {MediaUse.VideosMax} video streams; choose among them.";
                 return null;
             case "answer" when ReadText(root, "sdp") is { } answer:
                 return new MediaRequest.Answer(answer);

@@ -151,7 +151,7 @@ internal static class ServerFrames
             json.WriteNumber("head", entry.Head);
         });
 
-/// <summary>Encodes a notice that the profiles of these users have changed.</summary>
+    /// <summary>Encodes a notice that the profiles of these users have changed.</summary>
     public static byte[] Profiles(IEnumerable<string> users) =>
         Write(json =>
         {
@@ -172,7 +172,10 @@ internal static class ServerFrames
 
     public static byte[] Ok(long id) => Ok(id, static _ => { });
 
-/// <summary>Adds <c>"cut":true</c> to the encoded <c>ok</c> reply to a leave. The flag tells the client that some of the room's items before the leave were not sent.</summary>
+    /// <summary>
+    /// Adds <c>"cut":true</c> to the encoded <c>ok</c> reply to a leave. The flag tells the client that some of the
+    /// room's items before the leave were not sent.
+    /// </summary>
     public static byte[] WithCutFlag(byte[] ok) => [.. ok.AsSpan(0, ok.Length - 1), .. ",\"cut\":true}"u8];
 
     public static byte[] Error(
@@ -206,7 +209,7 @@ internal static class ServerFrames
             rejection.Starts
         );
 
-/// <summary>Encodes a notice that the server has ended the client's subscription to a room.</summary>
+    /// <summary>Encodes a notice that the server has ended the client's subscription to a room.</summary>
     public static byte[] Left(string room, Rejection reason) =>
         Write(json =>
         {
@@ -216,7 +219,7 @@ internal static class ServerFrames
             json.WriteString("message", reason.Message);
         });
 
-/// <summary>Encodes the last frame of a connection that is closed because of an error or a sign-out.</summary>
+    /// <summary>Encodes the last frame of a connection that is closed because of an error or a sign-out.</summary>
     public static byte[] Bye(string code, string message) =>
         Write(json =>
         {
@@ -225,7 +228,7 @@ internal static class ServerFrames
             json.WriteString("message", message);
         });
 
-/// <summary>Encodes the last frame of a connection whose client must reconnect to one of the given nodes.</summary>
+    /// <summary>Encodes the last frame of a connection whose client must reconnect to one of the given nodes.</summary>
     public static byte[] GoAway(string reason, IEnumerable<ChatNode> hosts) =>
         Write(json =>
         {
@@ -261,7 +264,8 @@ internal static class ServerFrames
             json.WriteString("kind", item.Event.Kind);
             json.WriteString("user", item.Event.User);
             item.Event.Describe().Write(json);
-// An item that removes or bans a user carries the new member count. The client cannot compute that count, because it does not change if the user was only invited.
+            // An item that removes or bans a user carries the new member count. The client cannot compute that count,
+            // because it does not change if the user was only invited.
             var removes =
                 item.Event
                 is ManagedEvent { Act: RoomAct.Remove or RoomAct.Ban }

@@ -21,8 +21,8 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
 
     private const string BearerPrefix = "actorcluster.bearer.";
 
-/// <summary>The maximum length of an access token, which consists of ASCII characters only.</summary>
-private const int CharactersMax = 32 * 1024;
+    /// <summary>The maximum length of an access token, which consists of ASCII characters only.</summary>
+    private const int CharactersMax = 32 * 1024;
 
     private readonly Lazy<RequestDelegate> _signInPipeline = new(() => BuildSignInPipeline(services, options));
 

@@ -20,7 +20,9 @@ internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repositor
             var last = repository.LastNumber();
             if (KeyRules.FindEquivalent(manager.GetAllKeys(), activationDate) is { } existing)
                 return existing;
-// A revocation of all keys applies to every key that is created before the revocation's date. If that date is still in the future, a key created now would be revoked at once, and every node would keep creating new ones.
+            // A revocation of all keys applies to every key that is created before the revocation's date. If that date
+            // is still in the future, a key created now would be revoked at once, and every node would keep creating
+            // new ones.
             if (repository.GetAllElements().Max(KeyRules.RevokesAllBefore) is { } date && date > DateTimeOffset.UtcNow)
                 throw new InvalidOperationException(
                     $"All keys are revoked until {date:u}, which this node's clock has not reached."

@@ -28,7 +28,10 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// </summary>
     private ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
 
-/// <summary>The ids of cached partners whose data was erased. Their accounts are probably about to be deleted. If the application then gave such an id to a new user, messages for the old partner would reach that new user.</summary>
+    /// <summary>
+    /// The ids of cached partners whose data was erased. Their accounts are probably about to be deleted. If the
+    /// application then gave such an id to a new user, messages for the old partner would reach that new user.
+    /// </summary>
     private ImmutableHashSet<string> _erased = [];
 
     /// <summary>
@@ -61,7 +64,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// Resolves and caches the other user of a direct conversation. Returns false if there is no such user.
     /// </summary>
     /// <remarks>
-/// The name may be both the id of a deleted account and the name of another, existing user. If the caller already has a conversation with the deleted account, the name must keep referring to that conversation. So this method ignores the directory's result and returns false, as for any deleted user.
+    /// The name may be both the id of a deleted account and the name of another, existing user. If the caller already
+    /// has a conversation with the deleted account, the name must keep referring to that conversation. So this method
+    /// ignores the directory's result and returns false, as for any deleted user.
     /// </remarks>
     public async ValueTask<bool> ResolvePartnerAsync(Caller caller, string room)
     {

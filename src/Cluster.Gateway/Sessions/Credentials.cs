@@ -72,7 +72,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     public static string DescribeRejection(HttpRequest request) =>
         request.Headers.Authorization.Count > 0
             ? "The access token was not accepted: it has expired, or is not for this server. Get a new one."
-: "The request is not signed in with a user id of 1 to 64 characters; sign in first.";
+            : "The request is not signed in with a user id of 1 to 64 characters; sign in first.";
 
     private static string DescribeMissingUser(HttpContext context, ClusterGatewayOptions options) =>
         context.User.Identity?.IsAuthenticated == true

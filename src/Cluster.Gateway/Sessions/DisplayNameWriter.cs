@@ -11,8 +11,8 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
     private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromMilliseconds(500);
 
-/// <summary>The name that was last stored for each user, with the monotonic timestamp of that write.</summary>
-private readonly ConcurrentDictionary<string, (string Name, long At)> _written = new(StringComparer.Ordinal);
+    /// <summary>The name that was last stored for each user, with the monotonic timestamp of that write.</summary>
+    private readonly ConcurrentDictionary<string, (string Name, long At)> _written = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Stores the user's display name unless it was stored recently. It waits briefly, so that the name is available

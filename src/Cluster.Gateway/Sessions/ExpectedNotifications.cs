@@ -5,7 +5,9 @@ namespace ActorCluster.Gateway;
 /// back to it. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A notification does not say which change caused it. So a notification about a change from elsewhere, such as another connection, may be dropped in place of the expected one. That is harmless: the connection's own notification then arrives unexpected and is sent, which makes the client reload its whole list.
+/// A notification does not say which change caused it. So a notification about a change from elsewhere, such as another
+/// connection, may be dropped in place of the expected one. That is harmless: the connection's own notification then
+/// arrives unexpected and is sent, which makes the client reload its whole list.
 /// </remarks>
 internal sealed class ExpectedNotifications
 {

@@ -19,8 +19,8 @@ internal static class Guests
     /// <summary>The maximum length of a guest's name, in UTF-16 code units.</summary>
     private const int NameCharactersMax = 40;
 
-/// <summary>The minimum length of the secret that a guest's client chooses, in UTF-16 code units.</summary>
-private const int SecretCharactersMin = 16;
+    /// <summary>The minimum length of the secret that a guest's client chooses, in UTF-16 code units.</summary>
+    private const int SecretCharactersMin = 16;
 
     /// <summary>The length of the hash in a guest's user id, which distinguishes guests with the same name.</summary>
     private const int TagBytes = 8;

@@ -37,7 +37,11 @@ public interface IRoomPolicy
     ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel) =>
         wish is RoomWish.Create or RoomWish.Join or RoomWish.Speak ? WhyNotAsync(user, wish, room) : default;
 
-/// <summary>Decides whether a user is a room admin, who has an owner's permissions in a room without being its owner. By default, users with the role <c>admin</c> are admins of every room. <see cref="AuthorizeAsync"/> applies to admins too.</summary>
+    /// <summary>
+    /// Decides whether a user is a room admin, who has an owner's permissions in a room without being its owner. By
+    /// default, users with the role <c>admin</c> are admins of every room. <see cref="AuthorizeAsync"/> applies to
+    /// admins too.
+    /// </summary>
     /// <param name="user">The signed-in user.</param>
     /// <param name="room">
     /// The room or conference. Null asks whether the user may list the rooms that they administer.

@@ -47,7 +47,10 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
             async (db, tableName) =>
             {
                 var elements = new List<XElement>();
-// Rows that were encrypted with an older secret are re-encrypted below, newest first. A key's revocation is newer than the key, so it is re-encrypted first. Otherwise an interrupted pass could leave a key that the new secret can read with a revocation that it cannot, and the key would be valid again once the old secret is removed.
+                // Rows that were encrypted with an older secret are re-encrypted below, newest first. A key's
+                // revocation is newer than the key, so it is re-encrypted first. Otherwise an interrupted pass could
+                // leave a key that the new secret can read with a revocation that it cannot, and the key would be valid
+                // again once the old secret is removed.
                 var rows = await db.ReadAsync(
                         row => (row.GetInt64(0), row.GetString(1)),
                         $"SELECT number, data FROM {tableName} ORDER BY number DESC"

@@ -10,7 +10,11 @@ namespace ActorCluster.Gateway;
 /// </param>
 internal sealed record OpenStream(Credentials Credentials, Subscriber Subscriber, Action? SignOut = null);
 
-/// <summary>Tracks the server-sent event streams and hub connections. The gateway uses it to treat them like WebSocket sessions: it ends them on expiry, sign-out and shutdown, and asks the application's policy about their subscriptions again. Thread-safe.</summary>
+/// <summary>
+/// Tracks the server-sent event streams and hub connections. The gateway uses it to treat them like WebSocket sessions:
+/// it ends them on expiry, sign-out and shutdown, and asks the application's policy about their subscriptions again.
+/// Thread-safe.
+/// </summary>
 internal sealed class OpenStreams
 {
     private readonly ConcurrentDictionary<CancellationTokenSource, OpenStream> _open = new();

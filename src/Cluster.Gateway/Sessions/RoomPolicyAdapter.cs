@@ -50,6 +50,6 @@ internal sealed class RoomPolicyAdapter(IRoomPolicy policy) : IApplicationPolicy
             RoomEffects.Search => RoomWish.Search,
             RoomEffects.List => RoomWish.List,
             RoomEffects.Read => RoomWish.Read,
-_ => throw new UnreachableException($"Expected a single effect, but got {effect}."),
+            _ => throw new UnreachableException($"Expected a single effect, but got {effect}."),
         };
 }

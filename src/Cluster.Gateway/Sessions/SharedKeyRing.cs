@@ -11,7 +11,9 @@ namespace ActorCluster.Gateway;
 /// Caches the Data Protection keys, and picks up the keys that any node creates or revokes. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The framework's own cache notices another node's change only after a day, and returns revoked keys while it reloads. This cache polls the database every second, and makes callers wait for a reload once it knows that its key ring is outdated. While the database is unavailable, changes cannot be detected, so the last ring stays in use.
+/// The framework's own cache notices another node's change only after a day, and returns revoked keys while it reloads.
+/// This cache polls the database every second, and makes callers wait for a reload once it knows that its key ring is
+/// outdated. While the database is unavailable, changes cannot be detected, so the last ring stays in use.
 /// </remarks>
 /// <param name="repository">The repository that stores the keys.</param>
 /// <param name="manager">Signals the changes that this node makes.</param>
@@ -21,7 +23,10 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         IDisposable,
         IAsyncDisposable
 {
-/// <summary>The maximum number of reloads in one call. A single reload may not be enough, because it may have started before the keys changed. The second reload may itself create a key, which is another change and so requires a third.</summary>
+    /// <summary>
+    /// The maximum number of reloads in one call. A single reload may not be enough, because it may have started before
+    /// the keys changed. The second reload may itself create a key, which is another change and so requires a third.
+    /// </summary>
     private const int LoadsMax = 3;
 
     private static readonly TimeSpan s_checkEvery = TimeSpan.FromSeconds(1);

@@ -26,7 +26,10 @@ internal sealed record AudienceDigest(long From, TimeSpan Since)
 
     private int Members { get; init; }
 
-/// <summary>The monotonic time at which to send the digest. The delay grows with the audience, because a single join matters less in a large one. So a client's traffic hardly depends on the audience's size.</summary>
+    /// <summary>
+    /// The monotonic time at which to send the digest. The delay grows with the audience, because a single join matters
+    /// less in a large one. So a client's traffic hardly depends on the audience's size.
+    /// </summary>
     public TimeSpan DueAt =>
         Since + TimeSpan.FromTicks(Math.Clamp(Members * s_delayPerMember.Ticks, s_delayMin.Ticks, s_delayMax.Ticks));
 

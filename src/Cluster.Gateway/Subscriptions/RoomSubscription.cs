@@ -45,7 +45,7 @@ internal enum ReadOutcome
 internal abstract class RoomSubscription(Subscriber subscriber, string key, string room, StreamStart start)
     : IRoomSubscriber
 {
-/// <summary>The delay before reading again after <see cref="ReadOutcome.Unavailable"/>.</summary>
+    /// <summary>The delay before reading again after <see cref="ReadOutcome.Unavailable"/>.</summary>
     public static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
     private readonly int _rechecksAtStart = start.Rechecks;
@@ -88,7 +88,11 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// </summary>
     public RoomFanout? Fanout => _pendingRechecks == 0 && !_isClosed ? _fanout : null;
 
-/// <summary>Like <see cref="Fanout"/>, but also null unless the cached events after the cursor show that the user is still a member. This check is needed because the membership may have ended at an event that the cursor has not reached yet.</summary>
+    /// <summary>
+    /// Like <see cref="Fanout"/>, but also null unless the cached events after the cursor show that the user is still a
+    /// member. This check is needed because the membership may have ended at an event that the cursor has not reached
+    /// yet.
+    /// </summary>
     public RoomFanout? FanoutIfMember =>
         Fanout is { } fanout && fanout.HasNoneFrom(After, EndsMembership) ? fanout : null;
 
@@ -108,7 +112,8 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
 
         Interlocked.Exchange(ref _fanout, subscriber.Fanouts.SubscribeToRoom(key, this));
 
-// Close may have run on another thread before _fanout was assigned, and so could not unsubscribe. Call it again in that case, or the fanout would notify this subscription forever.
+        // Close may have run on another thread before _fanout was assigned, and so could not unsubscribe. Call it again
+        // in that case, or the fanout would notify this subscription forever.
         if (_isClosed)
             Close();
         else
@@ -142,7 +147,10 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         return false;
     }
 
-/// <summary>Ends the subscription with the policy's rejection. In a conference the user is also made to leave, because ending the subscription alone would not stop their audio and video.</summary>
+    /// <summary>
+    /// Ends the subscription with the policy's rejection. In a conference the user is also made to leave, because
+    /// ending the subscription alone would not stop their audio and video.
+    /// </summary>
     public Task RevokeAsync(Rejection reason)
     {
         End(reason);
@@ -176,7 +184,8 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         if (_draftProgress is not null && Fanout is { Drafts.IsEmpty: true })
             _draftProgress = null;
 
-// Report the user's own move to another media server as a "placed" item, which tells a client where its media server is. Clients of older releases also understand that item, and reconnect their media after it.
+        // Report the user's own move to another media server as a "placed" item, which tells a client where its media
+        // server is. Clients of older releases also understand that item, and reconnect their media after it.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
             ? item with
             {

@@ -36,7 +36,11 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <inheritdoc cref="IRoomSubscriber.OnlyWatches" />
     public bool OnlyWatches { get; init; }
 
-/// <summary>The number of rechecks that have started. Read it before sending a request whose reply opens a subscription, and pass it in <see cref="StreamStart.Rechecks"/>. The new subscription can then detect a recheck that it has missed.</summary>
+    /// <summary>
+    /// The number of rechecks that have started. Read it before sending a request whose reply opens a subscription, and
+    /// pass it in <see cref="StreamStart.Rechecks"/>. The new subscription can then detect a recheck that it has
+    /// missed.
+    /// </summary>
     public int RecheckCount => _rechecks;
 
     public RoomFanouts Fanouts => services.Fanouts;
@@ -198,7 +202,11 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         }
     }
 
-/// <summary>Starts a recheck, and returns the subscriptions to check; none if the application has no policy. A subscription that is still opening is not included: it sees in <see cref="Add"/> that the count has changed, and rechecks itself.</summary>
+    /// <summary>
+    /// Starts a recheck, and returns the subscriptions to check; none if the application has no policy. A subscription
+    /// that is still opening is not included: it sees in <see cref="Add"/> that the count has changed, and rechecks
+    /// itself.
+    /// </summary>
     private RoomSubscription[] BeginRecheck()
     {
         if (services.Dispatcher.Authorizer is null)

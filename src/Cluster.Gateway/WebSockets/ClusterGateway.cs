@@ -65,7 +65,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Files = new FileUrlService(host, files, () => node.Secrets, _time);
         _fanouts = new RoomFanouts(host, log.RoomsUnreadable);
 
-// The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events. Add this handler after theirs, so that reconnecting clients do not find an outdated cache.
+        // The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events.
+        // Add this handler after theirs, so that reconnecting clients do not find an outdated cache.
         host.CommitsLost += ReconnectAllClients;
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
@@ -245,7 +246,10 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         _clients.TryRemove(KeyValuePair.Create(client, session));
     }
 
-/// <summary>Returns the nodes that a client may connect to, in failover order. Nodes of equal rank are ordered by age. This node is included only if <paramref name="withSelf"/> is true.</summary>
+    /// <summary>
+    /// Returns the nodes that a client may connect to, in failover order. Nodes of equal rank are ordered by age. This
+    /// node is included only if <paramref name="withSelf"/> is true.
+    /// </summary>
     public ImmutableArray<ChatNode> Hosts(GatewaySession session, bool withSelf) =>
         [
             .. _host
@@ -359,7 +363,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             : null;
         var utcNow = UtcNow;
 
-// Read SpreadMs only once per tick, because counting the sessions takes all locks of the dictionary.
+        // Read SpreadMs only once per tick, because counting the sessions takes all locks of the dictionary.
         var spreadMs = SpreadMs;
         Streams.End(open => unavailableReason is not null || open.ExpiresAt <= utcNow);
         foreach (var (session, _) in _sessions)

@@ -20,8 +20,8 @@ internal static partial class GatewayLog
     [LoggerMessage(
         3005,
         LogLevel.Warning,
-"Clients are not given the addresses of the other nodes, so they cannot fail over. "
-+ "Set Cluster:Node:Clients on every node to the URL at which clients reach that node."
+        "Clients are not given the addresses of the other nodes, so they cannot fail over. "
+            + "Set Cluster:Node:Clients on every node to the URL at which clients reach that node."
     )]
     public static partial void NoFailOver(this ILogger log);
 

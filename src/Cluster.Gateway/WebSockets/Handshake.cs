@@ -7,7 +7,10 @@ namespace ActorCluster.Gateway;
 /// <param name="Credentials">The credentials that the request was authenticated with.</param>
 internal readonly record struct Handshake(HttpContext Context, Credentials Credentials)
 {
-/// <summary>The prefix of file URLs, relative to the gateway's URL. Resolving a relative URL replaces the last segment of the base URL, so the prefix repeats that segment: for a gateway at <c>/api/chat</c> it is <c>chat/files/</c>.</summary>
+    /// <summary>
+    /// The prefix of file URLs, relative to the gateway's URL. Resolving a relative URL replaces the last segment of
+    /// the base URL, so the prefix repeats that segment: for a gateway at <c>/api/chat</c> it is <c>chat/files/</c>.
+    /// </summary>
     public string FileUrlPrefix =>
         Context.Request.Path.Value!.Split('/')[^1] is { Length: > 0 } last
             ? $"{Uri.EscapeDataString(last)}/files/"

@@ -76,7 +76,10 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             ? new HistoryRange(access, command.Fields.Before, IsBackwards: true, (int)command.Limit)
             : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
 
-/// <summary>Reads the page in parts of up to 100 items, because messages may be long. Reading stops once the items read so far exceed the frame's size limit.</summary>
+    /// <summary>
+    /// Reads the page in parts of up to 100 items, because messages may be long. Reading stops once the items read so
+    /// far exceed the frame's size limit.
+    /// </summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
         if (command.Fields.OnlyMessages)
@@ -121,7 +124,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         )
             return null;
 
-// The head is the newest cached sequence number. Check the membership after reading it, so that the check covers all events of the page.
+        // The head is the newest cached sequence number. Check the membership after reading it, so that the check
+        // covers all events of the page.
         if (session.Subscriptions.FanoutIfMember(cursor) is not { } fanout)
             return null;
         var range = RangeOf(cursor.Access with { Head = head });

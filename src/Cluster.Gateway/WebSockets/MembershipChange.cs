@@ -29,9 +29,11 @@ internal sealed class MembershipChange
         _pending = Subscriptions.MembershipReplies.Begin(Room, isLeave);
         _rechecks = session.Subscriber.RecheckCount;
 
-// If the room's stream is still being resumed after a reconnect, the client may have missed items before this leave. Ask for the membership now, because after the leave the room no longer reports what the user was allowed to read.
+        // If the room's stream is still being resumed after a reconnect, the client may have missed items before this
+        // leave. Ask for the membership now, because after the leave the room no longer reports what the user was
+        // allowed to read.
         if (isLeave && Subscriptions.Resumes.Has(Room))
-            _beforeLeave = TryMembershipAsync();
+            _beforeLeave = TryGetMembershipAsync();
     }
 
     /// <summary>
@@ -90,7 +92,9 @@ internal sealed class MembershipChange
                 ? null
                 : access.Clamp(reply.Head - _command.Fields.Newest);
         var at =
-            newestAfter == reply.Head ? (await TryMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
+            newestAfter == reply.Head
+                ? (await TryGetMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0
+                : 0;
         _streamStart = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
         return ServerFrames.Ok(_command.Id, json =>
         {
@@ -108,7 +112,7 @@ internal sealed class MembershipChange
     /// Returns the user's membership status; null if the room does not reply or the policy does not let the user read
     /// it.
     /// </summary>
-    private async Task<MembershipStatus?> TryMembershipAsync()
+    private async Task<MembershipStatus?> TryGetMembershipAsync()
     {
         try
         {

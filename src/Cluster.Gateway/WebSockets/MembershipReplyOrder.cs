@@ -1,6 +1,10 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Sends the replies to a connection's creates, joins and leaves of each room in the order of the commands. If the reply to a leave arrived after the reply to a later join, the client would drop a room of which its user is a member.</summary>
+/// <summary>
+/// Sends the replies to a connection's creates, joins and leaves of each room in the order of the commands. If the
+/// reply to a leave arrived after the reply to a later join, the client would drop a room of which its user is a
+/// member.
+/// </summary>
 /// <remarks>
 /// The commands can complete in another order. For example, a client retries a leave and then sends a join. The reply
 /// to the retried leave takes longer, so the join completes first.

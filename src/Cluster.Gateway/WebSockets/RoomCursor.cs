@@ -38,14 +38,22 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     /// </summary>
     public Queue<Transition> Transitions { get; } = [];
 
-/// <summary>True while the subscription is in the writer's queue. It is set under the session's lock. A thread that reads true, even without the lock, need not queue the subscription again: the writer has yet to process it, and will then see that thread's changes.</summary>
+    /// <summary>
+    /// True while the subscription is in the writer's queue. It is set under the session's lock. A thread that reads
+    /// true, even without the lock, need not queue the subscription again: the writer has yet to process it, and will
+    /// then see that thread's changes.
+    /// </summary>
     public bool IsDirty
     {
         get => _isDirty;
         set => _isDirty = value;
     }
 
-/// <summary>True if nothing holds back or ends the stream's items, so the writer may use its fast path, which sends a frame that another session has already encoded. The writer reads this without a lock. That is safe because every change of this state wakes the writer again.</summary>
+    /// <summary>
+    /// True if nothing holds back or ends the stream's items, so the writer may use its fast path, which sends a frame
+    /// that another session has already encoded. The writer reads this without a lock. That is safe because every
+    /// change of this state wakes the writer again.
+    /// </summary>
     public bool CanUseFastPath => Fanout is { Drafts.IsEmpty: true } && !HasEnded && !HasLeft && !HasTimedWork;
 
     /// <summary>

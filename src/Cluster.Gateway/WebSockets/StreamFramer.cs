@@ -3,7 +3,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Builds the next <c>items</c> frame of a room subscription. In a large room, it replaces each run of joins and leaves with a digest: one item that gives only their counts.</summary>
+/// <summary>
+/// Builds the next <c>items</c> frame of a room subscription. In a large room, it replaces each run of joins and leaves
+/// with a digest: one item that gives only their counts.
+/// </summary>
 /// <remarks>Only the send loop of <see cref="SessionWriter"/> uses it.</remarks>
 internal sealed class StreamFramer(GatewaySession session)
 {

@@ -37,7 +37,9 @@ internal sealed record BackgroundTask(
     /// <summary>The pause before the first step; null for the period.</summary>
     public TimeSpan? FirstAfter { get; init; }
 
-/// <summary>The longest pause after a failure. The pause doubles with each failure in a row, up to this limit.</summary>
+    /// <summary>
+    /// The longest pause after a failure. The pause doubles with each failure in a row, up to this limit.
+    /// </summary>
     public TimeSpan RetryMax { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A step that takes longer than this is reported as hanging, but is not cancelled.</summary>

@@ -19,7 +19,7 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
 {
     private static readonly TimeSpan s_logInterval = TimeSpan.FromMinutes(1);
 
-/// <summary>Once a step has run for this long, <see cref="Status"/> reports when it began.</summary>
+    /// <summary>Once a step has run for this long, <see cref="Status"/> reports when it began.</summary>
     private static readonly TimeSpan s_longStep = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
@@ -153,7 +153,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     }
 
     /// <summary>
-/// Describes a failure without leaking data. Findings and the node's status can be read without signing in, and the message of an unexpected exception may quote what users wrote.
+    /// Describes a failure without leaking data. Findings and the node's status can be read without signing in, and the
+    /// message of an unexpected exception may quote what users wrote.
     /// </summary>
     private static string ReasonOf(Exception cause) =>
         StoreErrors.DriverErrorIn(cause) switch
@@ -166,11 +167,11 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
             _ => $"{cause.GetType().Name}. The node's log has the details.",
         };
 
-[LoggerMessage(
-    1070,
-    LogLevel.Warning,
-    "{Failure} The task is retried, and further failures are logged once a minute."
-)]
+    [LoggerMessage(
+        1070,
+        LogLevel.Warning,
+        "{Failure} The task is retried, and further failures are logged once a minute."
+    )]
     private static partial void Fails(ILogger log, Exception cause, string failure);
 
     [LoggerMessage(1071, LogLevel.Information, "The background task {Name} works again.")]

@@ -20,7 +20,10 @@ internal static class TaskPacing
     public static TimeSpan AfterSuccess(BackgroundTask task, NextStep next, TimeSpan duration) =>
         next.Pause ?? (next.HasMore ? Min(duration, s_busyPauseMax) : Aligned(task, task.Period));
 
-/// <summary>Returns the pause after a failed step. It doubles with each failure, and is at least as long as the failed step took, but never exceeds <see cref="BackgroundTask.RetryMax"/>.</summary>
+    /// <summary>
+    /// Returns the pause after a failed step. It doubles with each failure, and is at least as long as the failed step
+    /// took, but never exceeds <see cref="BackgroundTask.RetryMax"/>.
+    /// </summary>
     /// <param name="task">The task that has failed.</param>
     /// <param name="failures">The number of failures in a row, at least 1.</param>
     /// <param name="duration">The duration of the last step.</param>

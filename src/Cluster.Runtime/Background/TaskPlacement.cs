@@ -3,12 +3,14 @@ using ActorCluster.Membership;
 namespace ActorCluster.Background;
 
 /// <summary>
-/// Decides which nodes run a background task. Every node applies these rules to its own copy of the membership table. In this class, "draining" also covers a node in front-end mode; see <see cref="Incarnation.FreeBy"/>.
+/// Decides which nodes run a background task. Every node applies these rules to its own copy of the membership table.
+/// In this class, "draining" also covers a node in front-end mode; see <see cref="Incarnation.FreeBy"/>.
 /// </summary>
 internal static class TaskPlacement
 {
     /// <summary>
-/// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it skips draining members when it chooses a node for a task.
+    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it skips draining members when
+    /// it chooses a node for a task.
     /// </summary>
     public const string Capability = "actorcluster:tasks";
 
@@ -17,7 +19,9 @@ internal static class TaskPlacement
     /// </summary>
     /// <param name="candidates">The candidates, in order of preference.</param>
     /// <param name="allSkipDrainingMembers">
-/// Whether all nodes announce <see cref="Capability"/>. Release 0.3.0 and older always choose the first candidate, even if it is draining. While a node of such a release runs, newer nodes must choose the same way, so that all nodes agree on which one runs the task.
+    /// Whether all nodes announce <see cref="Capability"/>. Release 0.3.0 and older always choose the first candidate,
+    /// even if it is draining. While a node of such a release runs, newer nodes must choose the same way, so that all
+    /// nodes agree on which one runs the task.
     /// </param>
     public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allSkipDrainingMembers)
     {
@@ -35,7 +39,8 @@ internal static class TaskPlacement
     }
 
     /// <summary>
-/// Returns the oldest member that announces a capability (see <see cref="NodeState.Capabilities"/>), preferring members that are not draining; null if no member announces it.
+    /// Returns the oldest member that announces a capability (see <see cref="NodeState.Capabilities"/>), preferring
+    /// members that are not draining; null if no member announces it.
     /// </summary>
     public static Incarnation? OldestWith(NodeState node, string capability) =>
         ChooseAmong(node, node.Snapshot.Members.Where(member => member.Has(capability)));

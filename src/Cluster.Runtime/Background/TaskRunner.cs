@@ -30,7 +30,8 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         node.StoreError is null ? LocalTasks.Select(task => task.Finding).OfType<Finding>() : [];
 
     /// <summary>
-/// Runs the task's steps until <paramref name="stop"/> is cancelled. If the task belongs to a controller (work that runs on one node at a time), the controller calls this method each time it starts on this node.
+    /// Runs the task's steps until <paramref name="stop"/> is cancelled. If the task belongs to a controller (work that
+    /// runs on one node at a time), the controller calls this method each time it starts on this node.
     /// </summary>
     /// <exception cref="OperationCanceledException">The task was stopped.</exception>
     public Task RunAsync(BackgroundTask task, CancellationToken stop) =>
@@ -68,7 +69,7 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         if (task.IsUrgent is not null)
             pause -= task.Clock.GetElapsedTime(since);
 
-// Even without a pause, the step moves to the thread pool, so that it never blocks the caller's thread.
+        // Even without a pause, the step moves to the thread pool, so that it never blocks the caller's thread.
         await Task.Delay(pause > TimeSpan.Zero ? pause : TimeSpan.Zero, task.Clock, stop)
             .ConfigureAwait(pause > TimeSpan.Zero ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding);
     }

@@ -22,7 +22,7 @@ internal static class FaultPoints
     /// </summary>
     public static void Inject(Func<FaultPoint, Exception?> injector) => s_injector.Value = injector;
 
-/// <summary>Marks a point at which an operation can fail. Throws the injected failure, if there is one.</summary>
+    /// <summary>Marks a point at which an operation can fail. Throws the injected failure, if there is one.</summary>
     public static void Pass(string action, string subject)
     {
         if (FailureOf(action, subject) is { } failure)

@@ -4,12 +4,14 @@ namespace ActorCluster.Settings;
 public enum NodeMode
 {
     /// <summary>
-/// The node serves clients, and runs rooms, conferences and jobs. It also runs controllers (work that runs on one node at a time) while no node is in <see cref="Controller"/> mode.
+    /// The node serves clients, and runs rooms, conferences and jobs. It also runs controllers (work that runs on one
+    /// node at a time) while no node is in <see cref="Controller"/> mode.
     /// </summary>
     Worker,
 
     /// <summary>
-/// Like <see cref="Worker"/>, but controllers move to this node as soon as it is up, unless their setting <c>Hosts</c> names the nodes that may run them.
+    /// Like <see cref="Worker"/>, but controllers move to this node as soon as it is up, unless their setting
+    /// <c>Hosts</c> names the nodes that may run them.
     /// </summary>
     Controller,
 

@@ -11,14 +11,16 @@ namespace ActorCluster.Common;
 /// </remarks>
 internal static class ThreadPoolGuard
 {
-/// <summary>The guard never raises the pool's minimum above this number of threads.</summary>
+    /// <summary>The guard never raises the pool's minimum above this number of threads.</summary>
     public const int ThreadsMax = 1_000;
 
-/// <summary>One check may double the number of busy threads, or add this many if that is more.</summary>
-private const int GrowthMin = 8;
+    /// <summary>One check may double the number of busy threads, or add this many if that is more.</summary>
+    private const int GrowthMin = 8;
 
     /// <summary>
-/// A pool with fewer busy threads than this grows even if the process looks CPU-bound. With so few pool threads, a few runnable threads outside the pool are enough to make the process look CPU-bound, although the pool's own threads are blocked.
+    /// A pool with fewer busy threads than this grows even if the process looks CPU-bound. With so few pool threads, a
+    /// few runnable threads outside the pool are enough to make the process look CPU-bound, although the pool's own
+    /// threads are blocked.
     /// </summary>
     private const int SmallPoolSize = 8;
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
@@ -86,7 +88,8 @@ private const int GrowthMin = 8;
     }
 
     /// <summary>
-/// Whether the probe, a trivial work item that an earlier check has queued, has still not run. If no probe is waiting, this method queues one, except to an idle pool, which the probe would wake needlessly.
+    /// Whether the probe, a trivial work item that an earlier check has queued, has still not run. If no probe is
+    /// waiting, this method queues one, except to an idle pool, which the probe would wake needlessly.
     /// </summary>
     private static bool IsStarved()
     {

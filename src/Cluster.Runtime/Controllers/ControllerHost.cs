@@ -18,7 +18,9 @@ namespace ActorCluster.Controllers;
 internal sealed class ControllerHost : IAsyncDisposable
 {
     /// <summary>
-/// In a cluster with more members than this, nodes that run no controller poll half as often. The doubled interval is still shorter than <see cref="ControllerTimes.SuccessionDelay"/>, so the preferred node still sees a free row before the next node in the order of succession may take it.
+    /// In a cluster with more members than this, nodes that run no controller poll half as often. The doubled interval
+    /// is still shorter than <see cref="ControllerTimes.SuccessionDelay"/>, so the preferred node still sees a free row
+    /// before the next node in the order of succession may take it.
     /// </summary>
     private const int LargeClusterThreshold = 10;
 
@@ -77,7 +79,8 @@ internal sealed class ControllerHost : IAsyncDisposable
     public ImmutableArray<ControllerRow> Rows { get; private set; } = [];
 
     /// <summary>
-/// How long a switch (an operator's request to move a controller) waits for its result. It is 20 % longer than <see cref="ControllerTimes.SwitchTimeout"/>, the time that the controller's work is given to stop.
+    /// How long a switch (an operator's request to move a controller) waits for its result. It is 20 % longer than
+    /// <see cref="ControllerTimes.SwitchTimeout"/>, the time that the controller's work is given to stop.
     /// </summary>
     public TimeSpan SwitchTimeout => _times.SwitchTimeout * 1.2;
 
@@ -99,9 +102,9 @@ internal sealed class ControllerHost : IAsyncDisposable
         where
             runner.Plan.WaitsForItsNode(row, _membership.Snapshot)
             && !_membership.Snapshot.Members.Any(entry => entry.Name == row.Node)
-select $"The controller {row.Name} is not running on any node: "
-    + $"because of Cluster:Failover, it waits for {row.Node}. "
-    + "Start that node, or switch the controller to another one.";
+        select $"The controller {row.Name} is not running on any node: "
+            + $"because of Cluster:Failover, it waits for {row.Node}. "
+            + "Start that node, or switch the controller to another one.";
 
     /// <summary>Returns the holder, fencing token and order of succession of each controller, for operators.</summary>
     public ImmutableArray<SingletonStatus> Status()

@@ -17,8 +17,8 @@ internal static partial class ControllerLog
     [LoggerMessage(
         1103,
         LogLevel.Warning,
-"Controller {Name} loses term {Token} and stops here: the term could not be renewed in the database, "
-    + "or another node has taken the controller over",
+        "Controller {Name} loses term {Token} and stops here: the term could not be renewed in the database, "
+            + "or another node has taken the controller over",
         EventName = "Loses"
     )]
     public static partial void TermLost(this ILogger log, string name, long token);
@@ -46,8 +46,8 @@ internal static partial class ControllerLog
     [LoggerMessage(
         1108,
         LogLevel.Warning,
-"Controller {Name} is not running on any node: its hosts are {Hosts}, and none of them is a member. "
-    + "Start one, or correct Cluster:Controllers:{Name}:Hosts",
+        "Controller {Name} is not running on any node: its hosts are {Hosts}, and none of them is a member. "
+            + "Start one, or correct Cluster:Controllers:{Name}:Hosts",
         EventName = "NobodyMay"
     )]
     public static partial void NoEligibleHost(this ILogger log, string name, string hosts);

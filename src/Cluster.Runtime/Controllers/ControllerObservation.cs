@@ -11,7 +11,8 @@ internal sealed record ControllerObservation
     public required ControllerRow Row { get; init; }
 
     /// <summary>
-/// Whether the database has failed over since a term last began or was renewed in the row. The promoted standby may have missed the last writes, so some node may be running a term that the row does not show.
+    /// Whether the database has failed over since a term last began or was renewed in the row. The promoted standby may
+    /// have missed the last writes, so some node may be running a term that the row does not show.
     /// </summary>
     public bool MayBeStale { get; init; }
 
@@ -46,7 +47,9 @@ internal sealed record ControllerObservation
 /// <param name="HasEnded">Whether the work has ended.</param>
 /// <param name="IsStopRequested">Whether the work was asked to stop.</param>
 /// <param name="MayRestart">False during the pause before work that ended by itself is restarted.</param>
-/// <param name="SinceRenewal">The time since the term was last renewed, counted from just before the database call.</param>
+/// <param name="SinceRenewal">
+/// The time since the term was last renewed, counted from just before the database call.
+/// </param>
 /// <param name="HeldFor">The time since this node took the controller over.</param>
 internal sealed record OwnTerm(
     long Token,

@@ -7,7 +7,9 @@ namespace ActorCluster.Controller;
 public sealed class ControllerOptions
 {
     /// <summary>
-/// The names of the nodes that may run the controller, separated by commas, the preferred one first. Empty, the default, allows all nodes. The preference then follows the nodes' modes, <see cref="FailoverOptions.Prefer"/>, and finally the nodes' age, the oldest first.
+    /// The names of the nodes that may run the controller, separated by commas, the preferred one first. Empty, the
+    /// default, allows all nodes. The preference then follows the nodes' modes, <see cref="FailoverOptions.Prefer"/>,
+    /// and finally the nodes' age, the oldest first.
     /// </summary>
     public string Hosts { get; set; } = "";
 

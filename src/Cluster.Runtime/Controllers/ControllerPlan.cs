@@ -22,13 +22,17 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
     public bool AlwaysFailsOver { get; init; }
 
     /// <summary>
-/// Returns the effective mode. A controller that names no hosts and has the default mode uses the cluster's <see cref="FailoverOptions.Mode"/>.
+    /// Returns the effective mode. A controller that names no hosts and has the default mode uses the cluster's
+    /// <see cref="FailoverOptions.Mode"/>.
     /// </summary>
     public SingletonMode EffectiveMode(MembershipSnapshot snapshot) =>
         Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
 
     /// <summary>
-/// Returns a host's priority tier, of which 0 is the most preferred. A node that drains or is a front end is in tier 2. Any other node is in tier 0 if its mode is <see cref="NodeMode.Controller"/>, and otherwise in tier 1. If <see cref="Hosts"/> is not empty, all hosts are in tier 0. The controller moves to a host of a more preferred tier whatever its <see cref="SingletonMode"/>.
+    /// Returns a host's priority tier, of which 0 is the most preferred. A node that drains or is a front end is in
+    /// tier 2. Any other node is in tier 0 if its mode is <see cref="NodeMode.Controller"/>, and otherwise in tier 1.
+    /// If <see cref="Hosts"/> is not empty, all hosts are in tier 0. The controller moves to a host of a more preferred
+    /// tier whatever its <see cref="SingletonMode"/>.
     /// </summary>
     public int TierOf(Incarnation incarnation)
     {
@@ -97,7 +101,7 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
         {
             return Hosts.IsEmpty && newHolder.Mode == NodeMode.Controller
                 ? "it is in controller mode"
-: "it was switched by an operator, moved back to a preferred node, or left a draining node";
+                : "it was switched by an operator, moved back to a preferred node, or left a draining node";
         }
         if (row.IncarnationId == 0)
             return "its previous node had stopped, or could not start it";

@@ -7,7 +7,8 @@ using Microsoft.Extensions.Configuration;
 namespace ActorCluster.Controllers;
 
 /// <summary>
-/// The controllers that the application has added to this node, and the <see cref="ControllerHost"/> that runs them once the node is a member. A controller is work that runs on one node at a time.
+/// The controllers that the application has added to this node, and the <see cref="ControllerHost"/> that runs them
+/// once the node is a member. A controller is work that runs on one node at a time.
 /// </summary>
 /// <param name="settings">
 /// The node's configuration section. Its <c>Controllers:NAME</c> overrides the options set in code.

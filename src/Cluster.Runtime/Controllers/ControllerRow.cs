@@ -36,7 +36,8 @@ internal sealed record ControllerRow(
     public ImmutableArray<long> Hosts { get; init; } = [];
 
     /// <summary>
-/// How far the fencing token jumps after a database failover. A promoted standby may have missed the last few terms. Far fewer terms than this can begin in that time, so the new token is higher than all of theirs.
+    /// How far the fencing token jumps after a database failover. A promoted standby may have missed the last few
+    /// terms. Far fewer terms than this can begin in that time, so the new token is higher than all of theirs.
     /// </summary>
     private const int TokenJumpAfterFailover = 1_000;
 

@@ -4,7 +4,9 @@ using ActorCluster.Membership;
 namespace ActorCluster.Controllers;
 
 /// <summary>
-/// The pure rules that decide what a node does about a controller, which is work that runs on one node at a time. A term is one such run. All nodes apply the same rules, and the database lets only one of them take the controller's row.
+/// The pure rules that decide what a node does about a controller, which is work that runs on one node at a time. A
+/// term is one such run. All nodes apply the same rules, and the database lets only one of them take the controller's
+/// row.
 /// </summary>
 internal static class ControllerRule
 {
@@ -24,7 +26,8 @@ internal static class ControllerRule
         }
         if (!observed.MayHost)
             return rowNamesSelf ? ControllerStep.Release : ControllerStep.Wait;
-// The row names this node although nothing runs here: this node has taken the row, but the database's reply was lost. So it takes the row again, without waiting for its turn.
+        // The row names this node although nothing runs here: this node has taken the row, but the database's reply was
+        // lost. So it takes the row again, without waiting for its turn.
         if (rowNamesSelf && !observed.MayBeStale)
             return ControllerStep.Take;
         var isThisNodesTurn = RankOf(observed) is { } rank && observed.FreeFor >= rank * times.SuccessionDelay;
@@ -79,7 +82,8 @@ internal static class ControllerRule
                 observed
                     .Succession.TakeWhile(host => host.IncarnationId != observed.Self)
                     .FirstOrDefault(host => host.UpFor >= times.SettledAfter),
-// Only a host that came up after this node took the controller over counts. Any other host was already passed over at that takeover, for example by an operator's switch.
+            // Only a host that came up after this node took the controller over counts. Any other host was already
+            // passed over at that takeover, for example by an operator's switch.
             SingletonMode.LastOnline
                 when observed.Succession[0] is var last
                     && last.IncarnationId != observed.Self
@@ -119,7 +123,8 @@ internal static class ControllerRule
         {
             return ControllerStep.Take; // Restarts the work in a new term, with a new fencing token.
         }
-// The term is also renewed while the work is stopping, so that no other node starts the controller before the work has ended here.
+        // The term is also renewed while the work is stopping, so that no other node starts the controller before the
+        // work has ended here.
         return ownTerm.SinceRenewal >= times.RenewInterval ? ControllerStep.Renew : ControllerStep.Wait;
     }
 

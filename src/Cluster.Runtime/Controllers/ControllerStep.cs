@@ -1,6 +1,9 @@
 namespace ActorCluster.Controllers;
 
-/// <summary>What a node does next about a controller, as <see cref="ControllerRule"/> decides it. A term is one run of the controller on one node, and the controller's row in the database says which node holds it.</summary>
+/// <summary>
+/// What a node does next about a controller, as <see cref="ControllerRule"/> decides it. A term is one run of the
+/// controller on one node, and the controller's row in the database says which node holds it.
+/// </summary>
 internal enum ControllerStep
 {
     /// <summary>Do nothing until the next poll.</summary>

@@ -9,7 +9,9 @@ namespace ActorCluster.Controllers;
 /// the first wins.
 /// </summary>
 /// <remarks>
-/// Thread-safe. It has a connection of its own, because a call on the membership table's connection may take seconds and would delay renewals. In the SQL, <c>life</c> is an incarnation's id, <c>wanted</c> is the target node of a move request, and the state <c>'In'</c> means that an incarnation is up.
+/// Thread-safe. It has a connection of its own, because a call on the membership table's connection may take seconds
+/// and would delay renewals. In the SQL, <c>life</c> is an incarnation's id, <c>wanted</c> is the target node of a move
+/// request, and the state <c>'In'</c> means that an incarnation is up.
 /// </remarks>
 internal sealed class ControllerStore : IAsyncDisposable
 {

@@ -10,7 +10,9 @@ public sealed class ControllerTerm(string name, long token, Func<bool> isOver)
     public string Name { get; } = name;
 
     /// <summary>
-/// The fencing token, which is higher than that of every earlier term. Pass it with each call to an external system, such as a database or a device. If that system rejects tokens lower than the highest it has seen, a process that was paused and resumes after its term has ended can do no harm there.
+    /// The fencing token, which is higher than that of every earlier term. Pass it with each call to an external
+    /// system, such as a database or a device. If that system rejects tokens lower than the highest it has seen, a
+    /// process that was paused and resumes after its term has ended can do no harm there.
     /// </summary>
     public long Token { get; } = token;
 

@@ -16,7 +16,10 @@ internal sealed record ControllerTimes
     public static readonly ControllerTimes Default = new();
 
     /// <summary>
-/// The timing on PostgreSQL. There, a running holder is mistaken for crashed if it loses its database session and its links to other nodes at the same time. So <see cref="RenewInterval"/> is shorter than <see cref="FreeAfterCrash"/>: a holder that was wrongly downed learns that from its next renewal, and ends its term before another node takes the row.
+    /// The timing on PostgreSQL. There, a running holder is mistaken for crashed if it loses its database session and
+    /// its links to other nodes at the same time. So <see cref="RenewInterval"/> is shorter than
+    /// <see cref="FreeAfterCrash"/>: a holder that was wrongly downed learns that from its next renewal, and ends its
+    /// term before another node takes the row.
     /// </summary>
     public static readonly ControllerTimes Postgres = new()
     {

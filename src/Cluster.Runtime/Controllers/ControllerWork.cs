@@ -108,9 +108,9 @@ internal sealed class ControllerWork
             _endProcess(
                 $"Controller {Term.Name}: its work goes on {_times.StopTimeout.TotalSeconds:0.#} s after term "
                     + $"{Term.Token} was over, and another node may begin. "
-+ "This process is terminated, so that the controller cannot run twice. "
-+ "RunAsync must return when its CancellationToken is cancelled, "
-+ "and a singleton actor must not block."
+                    + "This process is terminated, so that the controller cannot run twice. "
+                    + "RunAsync must return when its CancellationToken is cancelled, "
+                    + "and a singleton actor must not block."
             );
             return;
         }

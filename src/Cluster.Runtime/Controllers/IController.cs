@@ -7,10 +7,12 @@ namespace ActorCluster.Controller;
 public interface IController
 {
     /// <summary>
-/// Runs the work. If it returns or throws, it is restarted after a pause. So a controller that has nothing to do should wait for <paramref name="stop"/> instead of returning.
+    /// Runs the work. If it returns or throws, it is restarted after a pause. So a controller that has nothing to do
+    /// should wait for <paramref name="stop"/> instead of returning.
     /// </summary>
     /// <param name="term">
-/// The current term. Check <see cref="ControllerTerm.IsOver"/> right before each side effect, and pass the fencing token <see cref="ControllerTerm.Token"/> to external systems that can reject an older token.
+    /// The current term. Check <see cref="ControllerTerm.IsOver"/> right before each side effect, and pass the fencing
+    /// token <see cref="ControllerTerm.Token"/> to external systems that can reject an older token.
     /// </param>
     /// <param name="stop">
     /// Cancelled when the work must stop. No other node starts the controller before the work has stopped here. If the

@@ -2,7 +2,10 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Controller;
 
-/// <summary>Provides access to this application's controllers (work that runs on one node at a time), on whichever node they run. Thread-safe.</summary>
+/// <summary>
+/// Provides access to this application's controllers (work that runs on one node at a time), on whichever node they
+/// run. Thread-safe.
+/// </summary>
 public interface IControllers
 {
     /// <summary>

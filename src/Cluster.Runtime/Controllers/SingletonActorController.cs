@@ -15,7 +15,8 @@ internal sealed class SingletonActorController(Task<IActorRef> proxy, Func<Contr
         var run = new SingletonProxy.Run(term, props(term), new(TaskCreationOptions.RunContinuationsAsynchronously));
         parent.Tell(run);
 
-// The proxy is watched too. If the actor system stops the proxy before it has received the Run message, run.Ended never completes.
+        // The proxy is watched too. If the actor system stops the proxy before it has received the Run message,
+        // run.Ended never completes.
         using var watching = new CancellationTokenSource();
         using var stopping = stop.Register(() => parent.Tell(new SingletonProxy.Terminate()));
         await Task.WhenAny(run.Ended.Task, parent.WatchAsync(watching.Token)).ConfigureAwait(false);

@@ -18,13 +18,15 @@ public sealed class SingletonActorOptions
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
     /// <summary>
-/// How many messages each node's proxy buffers while the actor is not running on any node, 0 to 100,000; 1,000 by default. Beyond that, the oldest messages go to dead letters.
+    /// How many messages each node's proxy buffers while the actor is not running on any node, 0 to 100,000; 1,000 by
+    /// default. Beyond that, the oldest messages go to dead letters.
     /// </summary>
     public int BufferSize { get; set; } = 1_000;
 
     /// <summary>
     /// The message that the actor receives in a graceful hand-over, after all other messages that were delivered to it.
-/// The actor must then stop. The default is <see cref="PoisonPill"/>. A node must keep renewing, in the database, its right to run the actor. If that fails, the actor is stopped without this message.
+    /// The actor must then stop. The default is <see cref="PoisonPill"/>. A node must keep renewing, in the database,
+    /// its right to run the actor. If that fails, the actor is stopped without this message.
     /// </summary>
     public object TerminationMessage { get; set; } = PoisonPill.Instance;
 }

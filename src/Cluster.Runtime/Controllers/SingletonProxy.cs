@@ -9,11 +9,13 @@ namespace ActorCluster.Controllers;
 /// is not running. On the hosting node, it is also the singleton's parent.
 /// </summary>
 /// <remarks>
-/// A message that reaches the singleton's previous node is buffered by the proxy there and forwarded to the new node, so a graceful hand-over loses no message.
+/// A message that reaches the singleton's previous node is buffered by the proxy there and forwarded to the new node,
+/// so a graceful hand-over loses no message.
 /// </remarks>
 /// <param name="options">Validated options.</param>
 /// <param name="findHolder">
-/// Returns the singleton's current term (one run on one node) according to the database; null while there is none, or its node is unreachable.
+/// Returns the singleton's current term (one run on one node) according to the database; null while there is none, or
+/// its node is unreachable.
 /// </param>
 internal sealed class SingletonProxy(SingletonActorOptions options, Func<SingletonProxy.Holder?> findHolder)
     : UntypedActor,
@@ -163,7 +165,7 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
                 Context
                     .GetLogger()
                     .Warning(
-"The singleton is not running and {0} messages wait for it; the oldest are dropped.",
+                        "The singleton is not running and {0} messages wait for it; the oldest are dropped.",
                         options.BufferSize
                     );
             _hasOverflowed = true;

@@ -27,7 +27,7 @@ internal static class SwitchRule
         Func<Incarnation, bool> isReachable
     )
     {
-var holder = row.IncarnationId == 0 ? "no node" : row.Node;
+        var holder = row.IncarnationId == 0 ? "no node" : row.Node;
         var hosts = plan.Succession(snapshot, row);
         if (row.IncarnationId != 0 && row.Node == to && (row.Token == term || row.Token == term + 1))
             return new SwitchResult(true, row.Token, "");
@@ -36,7 +36,7 @@ var holder = row.IncarnationId == 0 ? "no node" : row.Node;
         if (snapshot.Members.FirstOrDefault(member => member.Name == to) is not { } incarnation)
             return Reject($"{to} is no live member; members are {Names(snapshot.Members)}.");
         if (!hosts.Contains(incarnation))
-return Reject($"{to} may not run {plan.Name} now; {(hosts.IsEmpty ? "no node" : Names(hosts))} may.");
+            return Reject($"{to} may not run {plan.Name} now; {(hosts.IsEmpty ? "no node" : Names(hosts))} may.");
         if (plan.TierOf(incarnation) > plan.TierOf(hosts[0]))
         {
             var obstacle = incarnation.FreeBy is null

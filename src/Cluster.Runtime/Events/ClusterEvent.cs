@@ -35,7 +35,7 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
     /// <summary>A scheduled run was missed.</summary>
     public const string Schedule = "schedule";
 
-/// <summary>A background task has begun to fail, or works again.</summary>
+    /// <summary>A background task has begun to fail, or works again.</summary>
     public const string Task = "task";
 
     /// <summary>

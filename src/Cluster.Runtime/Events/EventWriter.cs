@@ -29,7 +29,8 @@ internal sealed class EventWriter(StoreAddress store, StoreConnection connection
     public void Enqueue(Func<StoreSession, Task> write) => _writes.Writer.TryWrite(write);
 
     /// <summary>
-/// Runs the queued writes. After <paramref name="stop"/> is cancelled, it still runs those that remain in the queue, but gives up at the first failure.
+    /// Runs the queued writes. After <paramref name="stop"/> is cancelled, it still runs those that remain in the
+    /// queue, but gives up at the first failure.
     /// </summary>
     public async Task RunAsync(CancellationToken stop)
     {

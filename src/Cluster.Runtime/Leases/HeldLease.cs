@@ -10,7 +10,9 @@ namespace ActorCluster.Leases;
 /// The <see cref="Stopwatch"/> timestamp from just before the last renewal was sent. The database counts the lease's
 /// duration from a later moment, so the lease expires here first.
 /// </param>
-/// <param name="Lock">The liveness lock that this process held at that renewal. It shows other processes that this one is running.</param>
+/// <param name="Lock">
+/// The liveness lock that this process held at that renewal. It shows other processes that this one is running.
+/// </param>
 /// <param name="OnLost">Called once if the lease ends without having been released.</param>
 internal sealed record HeldLease(
     LeaseSettings Lease,

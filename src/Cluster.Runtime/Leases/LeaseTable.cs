@@ -55,7 +55,10 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
 
     /// <summary>
     /// Returns the statements that create the table. <c>life</c> is the id of the holder's incarnation (one run of its
-/// process), and <c>until</c> the expiry. From the time in the column <c>doubted</c> on, the holder counts as crashed if its <see cref="LivenessLock"/> is free and the database server has not restarted since the lock was taken (see the column <c>server</c>). Times are milliseconds since 1970. Rows are never deleted, so that fencing tokens keep growing.
+    /// process), and <c>until</c> the expiry. From the time in the column <c>doubted</c> on, the holder counts as
+    /// crashed if its <see cref="LivenessLock"/> is free and the database server has not restarted since the lock was
+    /// taken (see the column <c>server</c>). Times are milliseconds since 1970. Rows are never deleted, so that fencing
+    /// tokens keep growing.
     /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
@@ -160,7 +163,8 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     protected abstract Task<LivenessLock> TakeLockAsync(long incarnationId);
 
     /// <summary>
-/// Returns the further SQL conditions, each beginning with AND, under which a row proves that its holder has crashed. Returns an empty string if the crash is already proved, and null if the holder is known to be running.
+    /// Returns the further SQL conditions, each beginning with AND, under which a row proves that its holder has
+    /// crashed. Returns an empty string if the crash is already proved, and null if the holder is known to be running.
     /// </summary>
     protected abstract string? CrashCondition(long incarnationId);
 

@@ -1,7 +1,8 @@
 namespace ActorCluster.Leases;
 
 /// <summary>
-/// A file lock or PostgreSQL advisory lock that a process keeps while it holds leases. It is released when the process ends, so other processes can detect a crash without waiting for the leases to expire.
+/// A file lock or PostgreSQL advisory lock that a process keeps while it holds leases. It is released when the process
+/// ends, so other processes can detect a crash without waiting for the leases to expire.
 /// </summary>
 /// <param name="server">The value of <see cref="Server"/>.</param>
 internal sealed class LivenessLock(long server) : IDisposable

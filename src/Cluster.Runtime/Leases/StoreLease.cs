@@ -26,7 +26,8 @@ public sealed class StoreLease : Lease
         """;
 
     /// <summary>
-/// The maximum length of a name in UTF-16 code units. It keeps a lease's name, which is a primary key, below PostgreSQL's limit of about 2,700 bytes for an index entry.
+    /// The maximum length of a name in UTF-16 code units. It keeps a lease's name, which is a primary key, below
+    /// PostgreSQL's limit of about 2,700 bytes for an index entry.
     /// </summary>
     private const int NameMax = 500;
 
@@ -43,8 +44,8 @@ public sealed class StoreLease : Lease
         {
             if (name is not { Length: > 0 and <= NameMax } || name.EnumerateRunes().Any(c => c.Value is 0 or 0xFFFD))
                 throw new ArgumentException(
-$"The names of a lease and of its owner must be valid Unicode text of 1 to {NameMax} "
-    + "UTF-16 code units, without NUL or U+FFFD.",
+                    $"The names of a lease and of its owner must be valid Unicode text of 1 to {NameMax} "
+                        + "UTF-16 code units, without NUL or U+FFFD.",
                     nameof(settings)
                 );
         }

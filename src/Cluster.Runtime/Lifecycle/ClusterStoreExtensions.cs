@@ -16,7 +16,8 @@ namespace ActorCluster.Hosting;
 public static class ClusterStoreExtensions
 {
     /// <summary>
-/// Sets the database for ActorCluster's tables, and ActorCluster's other settings. Without this call, or if the section names no database, the tables go into the database of the application's SQL journal.
+    /// Sets the database for ActorCluster's tables, and ActorCluster's other settings. Without this call, or if the
+    /// section names no database, the tables go into the database of the application's SQL journal.
     /// </summary>
     /// <param name="akka">
     /// The builder inside <c>AddAkka</c>: after <c>WithClustering</c>, before <c>WithChatRooms</c> and the like.
@@ -67,7 +68,8 @@ public static class ClusterStoreExtensions
     }
 
     /// <summary>
-/// Adds <see cref="IControllers"/> and <see cref="IDrains"/> to the services. <c>AddClusterServices</c> of ActorCluster.Core already calls this method.
+    /// Adds <see cref="IControllers"/> and <see cref="IDrains"/> to the services. <c>AddClusterServices</c> of
+    /// ActorCluster.Core already calls this method.
     /// </summary>
     public static IServiceCollection AddClusterRuntime(this IServiceCollection services)
     {

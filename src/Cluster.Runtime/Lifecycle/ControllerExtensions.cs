@@ -17,7 +17,8 @@ public static class ControllerExtensions
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="configure">Sets where the controller runs. <c>Cluster:Controllers:NAME</c> overrides it.</param>
     /// <param name="name">
-/// The controller's name: 1 to 64 ASCII letters, digits, '-', '_' or '.', the first a letter or digit. Null derives the name from the type: <c>NightlyReport</c> becomes <c>nightly-report</c>.
+    /// The controller's name: 1 to 64 ASCII letters, digits, '-', '_' or '.', the first a letter or digit. Null derives
+    /// the name from the type: <c>NightlyReport</c> becomes <c>nightly-report</c>.
     /// </param>
     /// <exception cref="InvalidOperationException">
     /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.

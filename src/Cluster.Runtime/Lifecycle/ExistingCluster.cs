@@ -11,7 +11,8 @@ using Microsoft.Extensions.Configuration;
 namespace ActorCluster.Lifecycle;
 
 /// <summary>
-/// Adds a node to an actor system whose Akka.NET cluster the application configures and runs itself. It leaves the application's own <c>akka</c> settings unchanged.
+/// Adds a node to an actor system whose Akka.NET cluster the application configures and runs itself. It leaves the
+/// application's own <c>akka</c> settings unchanged.
 /// </summary>
 internal static class ExistingCluster
 {
@@ -75,7 +76,8 @@ internal static class ExistingCluster
     }
 
     /// <summary>
-/// Derives a node name from the actor system's host and port, so that it is unique in the cluster and survives a restart. Without a fixed port, a random suffix takes the port's place, and the name changes with each start.
+    /// Derives a node name from the actor system's host and port, so that it is unique in the cluster and survives a
+    /// restart. Without a fixed port, a random suffix takes the port's place, and the name changes with each start.
     /// </summary>
     internal static string DefaultName(Config config)
     {

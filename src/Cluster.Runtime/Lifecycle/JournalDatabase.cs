@@ -7,7 +7,8 @@ using Akka.Configuration;
 namespace ActorCluster.Lifecycle;
 
 /// <summary>
-/// Finds the database of the application's default Akka.Persistence SQL journal. No error message quotes a connection string, because it may contain a password.
+/// Finds the database of the application's default Akka.Persistence SQL journal. No error message quotes a connection
+/// string, because it may contain a password.
 /// </summary>
 internal static class JournalDatabase
 {
@@ -50,7 +51,9 @@ internal static class JournalDatabase
     }
 
     /// <summary>
-/// Uses the journal's database, but a separate schema for ActorCluster's tables. That schema's name includes the name of the journal's schema, so that two applications with their own schemas in one database do not share ActorCluster's tables.
+    /// Uses the journal's database, but a separate schema for ActorCluster's tables. That schema's name includes the
+    /// name of the journal's schema, so that two applications with their own schemas in one database do not share
+    /// ActorCluster's tables.
     /// </summary>
     private static StoreOptions OnPostgres(string connection, string schema)
     {

@@ -84,7 +84,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
             }
             catch (StoreUnavailableException)
             {
-// The membership agent logs the outage, and this loop retries.
+                // The membership agent logs the outage, and this loop retries.
             }
             membership.Wake();
             await Task.Delay(RetryAfter, context.Stopping).ConfigureAwait(false);

@@ -51,7 +51,7 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     /// <summary>Runs a background task while the node serves.</summary>
     public void Run(BackgroundTask task) => WhileServing.Start(stop => Tasks.RunAsync(task, stop), Log);
 
-/// <summary>Shows in the health check what the starting node is waiting for, and logs the first reason.</summary>
+    /// <summary>Shows in the health check what the starting node is waiting for, and logs the first reason.</summary>
     public void ReportWait(string reason)
     {
         if (node.WaitsFor is null)

@@ -54,7 +54,7 @@ internal sealed class NodeStages
 
     private bool IsApplicationStopping => _host?.ApplicationStopping.IsCancellationRequested == true;
 
-/// <summary>Runs the first stage, <see cref="NodeFeature.Configure"/>, which is synchronous.</summary>
+    /// <summary>Runs the first stage, <see cref="NodeFeature.Configure"/>, which is synchronous.</summary>
     /// <exception cref="ClusterStartException">The node must not start.</exception>
     public void Configure(ActorSystem system)
     {
@@ -92,7 +92,8 @@ internal sealed class NodeStages
     /// Returns when the node is ready, or when its incarnation has ended and the host was told to stop.
     /// </summary>
     /// <remarks>
-/// A rejected start is logged and not thrown. The operator should see one line with the reason, and Akka.Hosting would surround an exception with text of its own.
+    /// A rejected start is logged and not thrown. The operator should see one line with the reason, and Akka.Hosting
+    /// would surround an exception with text of its own.
     /// </remarks>
     /// <exception cref="ClusterStartException">The start is rejected in a <see cref="TestHost"/>.</exception>
     public async Task StartAsync(ActorSystem system)
@@ -177,7 +178,8 @@ internal sealed class NodeStages
         await RunStageAsync(feature => feature.StartRegionsAsync(context)).ConfigureAwait(false);
         await RunStageAsync(feature => feature.RegionsStartedAsync(context, membership)).ConfigureAwait(false);
 
-// In a cluster that the application runs, the readiness probe may wait a long time for other members. Controllers and jobs need no rooms, so they start before the probe.
+        // In a cluster that the application runs, the readiness probe may wait a long time for other members.
+        // Controllers and jobs need no rooms, so they start before the probe.
         if (!_node.OwnsCluster)
             ServeOnceStarted(context, membership);
         if (!await ProbeAsync(context, membership).ConfigureAwait(false))
@@ -233,7 +235,7 @@ internal sealed class NodeStages
                 {
                     var end = new NodeEnd(
                         ExitCodes.Invariant,
-$"{failure.Reason} (the node has not become ready within {ProbeTimeout.TotalSeconds} s)",
+                        $"{failure.Reason} (the node has not become ready within {ProbeTimeout.TotalSeconds} s)",
                         Restarts: true
                     );
                     context.Log.IncarnationEnding(end.Reason);

@@ -64,8 +64,8 @@ internal sealed class OwnClusterFeature : MembershipFeature
         if (Routes.Transport is null || config.GetStringList("akka.remote.enabled-transports").Count > 1)
         {
             throw new ClusterStartException(
-"akka.remote names a transport of its own, which would accept nodes that do not know Cluster:Secret. "
-    + "Remove transport-class and enabled-transports."
+                "akka.remote names a transport of its own, which would accept nodes that do not know Cluster:Secret. "
+                    + "Remove transport-class and enabled-transports."
             );
         }
     }

@@ -24,7 +24,10 @@ public static class SingletonActorExtensions
     /// <param name="akka">
     /// The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.
     /// </param>
-/// <param name="name">The singleton's name: 1 to 64 ASCII letters, digits, '-', '_' or '.', the first a letter or digit. Operators see it among the controllers.</param>
+    /// <param name="name">
+    /// The singleton's name: 1 to 64 ASCII letters, digits, '-', '_' or '.', the first a letter or digit. Operators see
+    /// it among the controllers.
+    /// </param>
     /// <param name="props">
     /// Returns the actor's props for each term. Pass <see cref="ControllerTerm.Token"/> on as a fencing token.
     /// </param>

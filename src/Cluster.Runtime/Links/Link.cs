@@ -16,14 +16,14 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     /// </summary>
     public const int UnsentBytesMax = 8 << 20;
 
-/// <summary>Queued frames are collected into one write until they reach this size.</summary>
-private const int BatchBytes = 64 * 1024;
+    /// <summary>Queued frames are collected into one write until they reach this size.</summary>
+    private const int BatchBytes = 64 * 1024;
 
-/// <summary>How long a closing link may take to send or receive its last frames.</summary>
-private static readonly TimeSpan LastFramesTimeout = TimeSpan.FromSeconds(1);
+    /// <summary>How long a closing link may take to send or receive its last frames.</summary>
+    private static readonly TimeSpan LastFramesTimeout = TimeSpan.FromSeconds(1);
 
-/// <summary>The link is closed if Akka.Remote has not registered a listener for its frames by then.</summary>
-private static readonly TimeSpan ListenerTimeout = TimeSpan.FromSeconds(30);
+    /// <summary>The link is closed if Akka.Remote has not registered a listener for its frames by then.</summary>
+    private static readonly TimeSpan ListenerTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Channel<ByteString> _unsent = Channel.CreateUnbounded<ByteString>(new() { SingleReader = true });
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);

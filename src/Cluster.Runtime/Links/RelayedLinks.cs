@@ -24,7 +24,8 @@ internal sealed partial class RelayedLinks(
 )
 {
     /// <summary>
-/// Switching from a relayed link back to the direct one interrupts traffic, so the direct link must first pass this many checks in a row.
+    /// Switching from a relayed link back to the direct one interrupts traffic, so the direct link must first pass this
+    /// many checks in a row.
     /// </summary>
     private const int ChecksUntilRepaired = 10;
 
@@ -170,8 +171,8 @@ internal sealed partial class RelayedLinks(
 
     private string Describe(RelayedLink relayed) =>
         $"{membership.Self.Name} reaches {relayed.To.Name} only through {relayed.Through.Name}. "
-+ $"Fix the network between {membership.Self.Name} and {relayed.To.Name} "
-+ $"before you stop {relayed.Through.Name}.";
+        + $"Fix the network between {membership.Self.Name} and {relayed.To.Name} "
+        + $"before you stop {relayed.Through.Name}.";
 
     private static bool IsLinkTo(Link link, Incarnation to) =>
         LinkRoutes.KeyOf(link.RemoteAddress) == LinkRoutes.KeyOf(AddressOf(to));
@@ -186,10 +187,10 @@ internal sealed partial class RelayedLinks(
     [LoggerMessage(1302, LogLevel.Information, "{Node} is reached directly again", EventName = "Ends")]
     private static partial void LogDirectAgain(ILogger log, string node);
 
-/// <summary>A link that is currently relayed.</summary>
-/// <param name="To">The member that this node cannot reach directly.</param>
-/// <param name="Through">The intermediate node.</param>
-/// <param name="Since">The <see cref="Stopwatch"/> timestamp at which relaying began.</param>
-/// <param name="PassedChecks">How many checks in a row the direct link has passed.</param>
-private sealed record RelayedLink(Incarnation To, Incarnation Through, long Since, int PassedChecks = 0);
+    /// <summary>A link that is currently relayed.</summary>
+    /// <param name="To">The member that this node cannot reach directly.</param>
+    /// <param name="Through">The intermediate node.</param>
+    /// <param name="Since">The <see cref="Stopwatch"/> timestamp at which relaying began.</param>
+    /// <param name="PassedChecks">How many checks in a row the direct link has passed.</param>
+    private sealed record RelayedLink(Incarnation To, Incarnation Through, long Since, int PassedChecks = 0);
 }

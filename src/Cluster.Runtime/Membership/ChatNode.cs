@@ -7,7 +7,9 @@ namespace ActorCluster.Membership;
 internal sealed record ChatNode(string Name, string Url, string Description = "")
 {
     /// <summary>
-/// The prefix of the entry in <see cref="NodeState.Capabilities"/> that carries <see cref="ListenUrl"/> to the other nodes; the URL follows the prefix. These entries are strings in the node's row of the membership table, and older releases ignore those that they do not know.
+    /// The prefix of the entry in <see cref="NodeState.Capabilities"/> that carries <see cref="ListenUrl"/> to the
+    /// other nodes; the URL follows the prefix. These entries are strings in the node's row of the membership table,
+    /// and older releases ignore those that they do not know.
     /// </summary>
     public const string ListensAt = "actorcluster:listens-at=";
 

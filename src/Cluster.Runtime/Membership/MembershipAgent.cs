@@ -19,11 +19,11 @@ internal sealed class MembershipAgent : IAsyncDisposable
 {
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
 
-/// <summary>The pause between steps while this node joins, or while the database is unavailable.</summary>
-private static readonly TimeSpan JoiningInterval = TimeSpan.FromMilliseconds(200);
+    /// <summary>The pause between steps while this node joins, or while the database is unavailable.</summary>
+    private static readonly TimeSpan JoiningInterval = TimeSpan.FromMilliseconds(200);
 
-/// <summary>The shortest pause between steps, used for example while another node may have crashed.</summary>
-private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(50);
+    /// <summary>The shortest pause between steps, used for example while another node may have crashed.</summary>
+    private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(50);
 
     private const int DecisionsKept = 20;
 
@@ -156,7 +156,9 @@ private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(5
     public void ExpectRecovery(Incarnation incarnation) => _expectedViaRelay[incarnation.Id] = true;
 
     /// <summary>
-/// Called when a member has quarantined this node. While the database is available, the call is ignored, because this node's row says whether it is down. Without the database, the quarantine is the only sign that this node was downed, so the incarnation ends.
+    /// Called when a member has quarantined this node. While the database is available, the call is ignored, because
+    /// this node's row says whether it is down. Without the database, the quarantine is the only sign that this node
+    /// was downed, so the incarnation ends.
     /// </summary>
     public void QuarantinedBy(Address quarantiningNode)
     {
@@ -175,7 +177,8 @@ private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(5
     }
 
     /// <summary>
-/// Records that this node is leaving. From now on, it downs only crashed and unresponsive nodes: its own links are about to close, which it could mistake for a network partition.
+    /// Records that this node is leaving. From now on, it downs only crashed and unresponsive nodes: its own links are
+    /// about to close, which it could mistake for a network partition.
     /// </summary>
     public void BeginLeaving() => _isLeaving = true;
 
@@ -198,7 +201,7 @@ private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(5
         }
         catch (StoreUnavailableException)
         {
-// The other nodes detect the end anyway, because this incarnation's lock is released below.
+            // The other nodes detect the end anyway, because this incarnation's lock is released below.
         }
         await Table.DisposeAsync().ConfigureAwait(false);
     }
@@ -310,10 +313,12 @@ private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(5
     /// </summary>
     private TimeSpan NextInterval(MembershipSnapshot snapshot, bool isAnyInGracePeriod)
     {
-// All nodes check a suspect by locking the same database row, so in a larger cluster each checks less often.
+        // All nodes check a suspect by locking the same database row, so in a larger cluster each checks less often.
         if (_suspects.AnyIn(snapshot))
             return SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5);
-// The sides of a network partition wait for times that differ by only a second, and the first to down the other survives. With one step a second, chance would decide which side is first, so the steps are more frequent while any member is failing.
+        // The sides of a network partition wait for times that differ by only a second, and the first to down the other
+        // survives. With one step a second, chance would decide which side is first, so the steps are more frequent
+        // while any member is failing.
         var isAnyFailing = snapshot.Members.Any(row =>
             _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval
         );
@@ -389,7 +394,9 @@ private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(5
     }
 
     /// <summary>
-/// Tries to mark each candidate as down, trying its reasons in order until the database confirms one. Candidates whose only remaining reason is the partition are marked together, in one transaction. Returns whether any row has changed.
+    /// Tries to mark each candidate as down, trying its reasons in order until the database confirms one. Candidates
+    /// whose only remaining reason is the partition are marked together, in one transaction. Returns whether any row
+    /// has changed.
     /// </summary>
     private async Task<bool> DownInTableAsync(
         MembershipSnapshot snapshot,

@@ -76,7 +76,7 @@ internal static partial class NodeLog
         1015,
         LogLevel.Warning,
         "{Key} is '{Here}' here, but '{Cluster}' in the cluster, which takes precedence. "
-+ "To change the cluster's value, run: actorcluster settings set",
+            + "To change the cluster's value, run: actorcluster settings set",
         EventName = "Differs"
     )]
     public static partial void SettingDiffers(this ILogger log, string key, string here, string cluster);

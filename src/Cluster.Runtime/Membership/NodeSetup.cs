@@ -11,7 +11,9 @@ internal sealed class NodeSetup(NodeState node) : Setup
     public NodeState Node { get; } = node;
 
     /// <summary>
-/// Completed by <c>StoreDowningProvider</c>, if the application uses it, with the provider's membership agent and the identity of its database. If the node uses the same database, it shares that agent, so that the actor system has only one row in the membership table.
+    /// Completed by <c>StoreDowningProvider</c>, if the application uses it, with the provider's membership agent and
+    /// the identity of its database. If the node uses the same database, it shares that agent, so that the actor system
+    /// has only one row in the membership table.
     /// </summary>
     public TaskCompletionSource<(MembershipAgent Membership, string Database)> DowningProviderMembership { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);

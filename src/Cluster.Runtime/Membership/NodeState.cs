@@ -15,7 +15,9 @@ namespace ActorCluster.Membership;
 internal sealed class NodeState : INodeView
 {
     /// <summary>
-/// The entry in <see cref="Capabilities"/> that marks a node with rooms or presence, which can therefore deserialize the messages of those features. It matters only in a cluster that the application runs, where some nodes may lack these features.
+    /// The entry in <see cref="Capabilities"/> that marks a node with rooms or presence, which can therefore
+    /// deserialize the messages of those features. It matters only in a cluster that the application runs, where some
+    /// nodes may lack these features.
     /// </summary>
     public const string Participant = "actorcluster:node";
 
@@ -68,7 +70,8 @@ internal sealed class NodeState : INodeView
     public NodeTimes Times { get; set; }
 
     /// <summary>
-/// The node's capabilities: strings that it writes into its row of the membership table, mostly to tell other nodes that it supports a feature, which an older release may lack. Entries can be added until the actor system starts.
+    /// The node's capabilities: strings that it writes into its row of the membership table, mostly to tell other nodes
+    /// that it supports a feature, which an older release may lack. Entries can be added until the actor system starts.
     /// </summary>
     public HashSet<string> Capabilities { get; } = [];
 

@@ -16,7 +16,8 @@ internal sealed record NodeTimes
     public static readonly NodeTimes Default = FromOptions(new DowningOptions(), isPostgres: false);
 
     /// <summary>
-/// After a restart of PostgreSQL, all running nodes retake their locks within this time. Until then, a free lock does not prove a crash.
+    /// After a restart of PostgreSQL, all running nodes retake their locks within this time. Until then, a free lock
+    /// does not prove a crash.
     /// </summary>
     public TimeSpan LocksRetakenWithin { get; init; } = TimeSpan.FromSeconds(5);
 
@@ -42,7 +43,8 @@ internal sealed record NodeTimes
     public required TimeSpan StableAfter { get; init; }
 
     /// <summary>
-/// A node that is unreachable and has had no heartbeat for this time is downed without the split-brain resolver's wait. It has evidently lost the database, so it cannot down the other side itself.
+    /// A node that is unreachable and has had no heartbeat for this time is downed without the split-brain resolver's
+    /// wait. It has evidently lost the database, so it cannot down the other side itself.
     /// </summary>
     public required TimeSpan UnresponsiveAfter { get; init; }
 
@@ -52,7 +54,9 @@ internal sealed record NodeTimes
     /// <summary>The time between two runs of the diagnostics.</summary>
     public TimeSpan DiagnosticsInterval { get; init; } = TimeSpan.FromSeconds(10);
 
-/// <summary>How often a node checks its file stores, and checks again the files that it has found missing.</summary>
+    /// <summary>
+    /// How often a node checks its file stores, and checks again the files that it has found missing.
+    /// </summary>
     public TimeSpan FileStoreInterval { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>A background task that has been failing for this time is reported by the diagnostics.</summary>

@@ -88,15 +88,17 @@ internal sealed class PeerMonitor
             ? _lastObservedAt - since
             : null;
 
-/// <summary>What this node has observed of one incarnation.</summary>
-/// <param name="Heartbeat">The last value of its database heartbeat.</param>
-/// <param name="State">Its last state.</param>
-/// <param name="HeartbeatAt">When that heartbeat value was first seen.</param>
-/// <param name="StateAt">When that state was first seen.</param>
-/// <param name="UnreachableAt">When it became unreachable; null while it is reachable.</param>
-/// <param name="IsExpected">Whether <see cref="ExpectRecovery"/> has been applied since it became unreachable.</param>
-/// <param name="HasHeartbeat">Whether its heartbeat has changed while it was observed.</param>
-private readonly record struct Observation(
+    /// <summary>What this node has observed of one incarnation.</summary>
+    /// <param name="Heartbeat">The last value of its database heartbeat.</param>
+    /// <param name="State">Its last state.</param>
+    /// <param name="HeartbeatAt">When that heartbeat value was first seen.</param>
+    /// <param name="StateAt">When that state was first seen.</param>
+    /// <param name="UnreachableAt">When it became unreachable; null while it is reachable.</param>
+    /// <param name="IsExpected">
+    /// Whether <see cref="ExpectRecovery"/> has been applied since it became unreachable.
+    /// </param>
+    /// <param name="HasHeartbeat">Whether its heartbeat has changed while it was observed.</param>
+    private readonly record struct Observation(
         long Heartbeat,
         IncarnationState State,
         TimeSpan HeartbeatAt,

@@ -3,7 +3,9 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// A database's identity (see <see cref="StoreEngine.IdentityAsync"/>) as the nodes that run on it know it. On SQLite the identity is the file's path, so this process may see another identity than the nodes do. For example, the command-line tool may open the file from outside their container.
+/// A database's identity (see <see cref="StoreEngine.IdentityAsync"/>) as the nodes that run on it know it. On SQLite
+/// the identity is the file's path, so this process may see another identity than the nodes do. For example, the
+/// command-line tool may open the file from outside their container.
 /// </summary>
 /// <param name="Identity">The identity that the running nodes use, or else the one that this process sees.</param>
 /// <param name="IsCertain">

@@ -10,7 +10,8 @@ namespace ActorCluster.Standalone;
 /// Lets a database decide which members are downed, in any Akka.NET cluster and with any discovery method.
 /// </summary>
 /// <remarks>
-/// Name this type in <c>akka.cluster.downing-provider-class</c>, and the database in <c>actorcluster.store.sqlite</c> or <c>actorcluster.store.postgres</c>.
+/// Name this type in <c>akka.cluster.downing-provider-class</c>, and the database in <c>actorcluster.store.sqlite</c>
+/// or <c>actorcluster.store.postgres</c>.
 /// </remarks>
 public sealed class StoreDowningProvider : IDowningProvider
 {
@@ -38,7 +39,8 @@ public sealed class StoreDowningProvider : IDowningProvider
     /// <c>actorcluster.down-removal-margin</c>.
     /// </summary>
     /// <remarks>
-/// It is 3 s by default. If Akka's failure detector is configured to tolerate longer pauses, the default grows by the same amount.
+    /// It is 3 s by default. If Akka's failure detector is configured to tolerate longer pauses, the default grows by
+    /// the same amount.
     /// </remarks>
     public TimeSpan DownRemovalMargin { get; }
 

@@ -4,14 +4,15 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// Records in the node's data folder which database the node has used. If a mistake in the settings later points the node at another database, the start is rejected, instead of silently beginning with empty rooms there.
+/// Records in the node's data folder which database the node has used. If a mistake in the settings later points the
+/// node at another database, the start is rejected, instead of silently beginning with empty rooms there.
 /// </summary>
 /// <param name="dataFolder">The path of the data folder. Nodes that use the same database may share it.</param>
 /// <param name="store">The database that is configured for this start.</param>
 internal sealed class KnownStore(string dataFolder, StoreAddress store)
 {
-// ENOSPC and ERROR_DISK_FULL, as they appear in the HResult of an IOException.
-private const int DiskFull = 28;
+    // ENOSPC and ERROR_DISK_FULL, as they appear in the HResult of an IOException.
+    private const int DiskFull = 28;
     private const int DiskFullOnWindows = unchecked((int)0x80070070);
 
     private readonly string _path = Path.Combine(dataFolder, "store");

@@ -7,8 +7,10 @@ namespace ActorCluster.Storage;
 /// <param name="Settings">PostgreSQL settings for the session, as <c>name=value</c>, separated by spaces.</param>
 internal sealed record SessionKind(string Name, int ConnectSeconds, int StatementSeconds, string Settings)
 {
-/// <summary>Makes the server end a session, and release its locks, about 5 s after the client has vanished.</summary>
-private const string DetectLostClient =
+    /// <summary>
+    /// Makes the server end a session, and release its locks, about 5 s after the client has vanished.
+    /// </summary>
+    private const string DetectLostClient =
         "tcp_keepalives_idle=2 tcp_keepalives_interval=1 tcp_keepalives_count=3 tcp_user_timeout=5000";
     private const string Unlimited = "statement_timeout=0 lock_timeout=0 transaction_timeout=0";
 

@@ -15,13 +15,15 @@ internal abstract class SqlDialect
 
     public abstract string BooleanType { get; }
 
-/// <summary>The type and constraint of an auto-incrementing primary key.</summary>
+    /// <summary>The type and constraint of an auto-incrementing primary key.</summary>
     public abstract string IdentityKey { get; }
 
-/// <summary>The clause that locks the selected rows. It is empty on SQLite, which has one writer at a time.</summary>
+    /// <summary>
+    /// The clause that locks the selected rows. It is empty on SQLite, which has one writer at a time.
+    /// </summary>
     public abstract string ForUpdate { get; }
 
-/// <summary>The clause that keeps the selected rows from being deleted; empty on SQLite.</summary>
+    /// <summary>The clause that keeps the selected rows from being deleted; empty on SQLite.</summary>
     public abstract string ForKeyShare { get; }
 
     /// <summary>The collation that sorts by bytes, to be appended to a text column.</summary>
@@ -42,7 +44,8 @@ internal abstract class SqlDialect
     public abstract string CountNamed { get; }
 
     /// <summary>
-/// Selects a row for each column of each unique key in <c>@schema</c>: the table's name, an identifier of the key, and the column's name. Partial indexes are left out.
+    /// Selects a row for each column of each unique key in <c>@schema</c>: the table's name, an identifier of the key,
+    /// and the column's name. Partial indexes are left out.
     /// </summary>
     public abstract string UniqueKeyColumns { get; }
 
@@ -88,7 +91,10 @@ internal abstract class SqlDialect
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
     public abstract string JsonElements(string parameter);
 
-/// <summary>The statements that a table without a primary key needs, so that PostgreSQL allows deleting its rows under logical replication. SQLite needs none.</summary>
+    /// <summary>
+    /// The statements that a table without a primary key needs, so that PostgreSQL allows deleting its rows under
+    /// logical replication. SQLite needs none.
+    /// </summary>
     public abstract IReadOnlyList<string> ReplicateWithoutKey(string table);
 
     /// <summary>

@@ -19,7 +19,8 @@ internal sealed class StoreHealth
     private (string? Text, long At) _lastError;
 
     /// <summary>
-/// Why the last write probe failed; null if it succeeded. A write probe is a test write that the node makes after a real write has failed.
+    /// Why the last write probe failed; null if it succeeded. A write probe is a test write that the node makes after a
+    /// real write has failed.
     /// </summary>
     public string? ProbeFailure { get; set; }
 

@@ -6,7 +6,8 @@ using Microsoft.Data.Sqlite;
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// Validates <see cref="StoreOptions"/> and turns them into a <see cref="StoreAddress"/>. No error message quotes a connection string, because it may contain a password.
+/// Validates <see cref="StoreOptions"/> and turns them into a <see cref="StoreAddress"/>. No error message quotes a
+/// connection string, because it may contain a password.
 /// </summary>
 internal static partial class StoreLocation
 {

@@ -7,7 +7,10 @@ internal static class UserPrincipal
 {
     public const string UserRole = "user";
 
-/// <summary>The role that may manage accounts and operate the cluster, for example in the control centre (see <see cref="OperatorSetup"/>).</summary>
+    /// <summary>
+    /// The role that may manage accounts and operate the cluster, for example in the control centre (see
+    /// <see cref="OperatorSetup"/>).
+    /// </summary>
     public const string AdminRole = "admin";
 
     /// <summary>Creates the principal.</summary>

@@ -45,7 +45,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
 
     public string ProtocolName { get; } = connection.Protocol.Name;
 
-/// <summary>The number of queued bytes, excluding the batch that is being written.</summary>
+    /// <summary>The number of queued bytes, excluding the batch that is being written.</summary>
     public long Backlog => Volatile.Read(ref _queued) - Volatile.Read(ref _taken);
 
     /// <summary>Queues a message.</summary>

@@ -19,7 +19,9 @@ public sealed class ClusterBackplaneOptions
 
     /// <summary>
     /// The maximum number of bytes queued for one other node: at least <see cref="MaxMessageBytes"/>, by default 64
-/// MiB. Above the limit, sends throw if the other node is responsive. If the other node is unresponsive, the queued messages are dropped instead. When that node is reachable again, it closes its clients' connections, because they may have missed messages.
+    /// MiB. Above the limit, sends throw if the other node is responsive. If the other node is unresponsive, the queued
+    /// messages are dropped instead. When that node is reachable again, it closes its clients' connections, because
+    /// they may have missed messages.
     /// </summary>
     public int MaxNodeBacklogBytes { get; set; } = 64 * Mebibyte;
 

@@ -13,7 +13,11 @@ namespace ActorCluster.SignalR;
 /// recipient. It may trust that copy only while it holds a lease. Without a lease, it sends the peer every message.
 /// </para>
 /// <para>
-/// Every frame carries a timestamp, the ping, and echoes the last ping received. A node gets a lease once the peer has echoed one of its pings and the node has applied everything that the peer wrote before that echo. The lease lasts for <see cref="Lease"/> from the time of the ping. So when a node changes its own connections, it waits until the peer has acknowledged the change, or until the peer's lease must have expired. Either way, the peer no longer routes by an outdated copy.
+/// Every frame carries a timestamp, the ping, and echoes the last ping received. A node gets a lease once the peer has
+/// echoed one of its pings and the node has applied everything that the peer wrote before that echo. The lease lasts
+/// for <see cref="Lease"/> from the time of the ping. So when a node changes its own connections, it waits until the
+/// peer has acknowledged the change, or until the peer's lease must have expired. Either way, the peer no longer routes
+/// by an outdated copy.
 /// </para>
 /// </remarks>
 internal sealed class Link(long self, long peer)
@@ -46,7 +50,8 @@ internal sealed class Link(long self, long peer)
     private TimeSpan _echoedAt = s_never;
     private TimeSpan _leaseStart = s_never;
 
-// A lease that is not granted yet. It is granted once the peer's stream has arrived up to the position End, and then counts from the time From.
+    // A lease that is not granted yet. It is granted once the peer's stream has arrived up to the position End, and
+    // then counts from the time From.
     private (long End, TimeSpan From)? _pendingLease;
 
     /// <summary>The number of written bytes that the peer has not acknowledged.</summary>
@@ -75,7 +80,10 @@ internal sealed class Link(long self, long peer)
     }
 
     /// <summary>
-/// Completes when the peer has applied the entry that was just written, or can no longer hold a lease from before that entry. A suspended link has dropped the entry, so no acknowledgement of the current stream may complete the wait. In that case the method waits for the position after the stream's end, which only the restarted stream reaches.
+    /// Completes when the peer has applied the entry that was just written, or can no longer hold a lease from before
+    /// that entry. A suspended link has dropped the entry, so no acknowledgement of the current stream may complete the
+    /// wait. In that case the method waits for the position after the stream's end, which only the restarted stream
+    /// reaches.
     /// </summary>
     public Task WaitUntilAppliedAsync(TimeSpan now) =>
         now - _lastFrameAt >= Lease
@@ -157,7 +165,10 @@ internal sealed class Link(long self, long peer)
     }
 
     /// <summary>
-/// Renews the lease once the peer's stream has arrived up to the end that a frame announced. A busy peer announces a later end with every frame. If each frame replaced the pending renewal, the received bytes might never catch up, and the lease would expire. So a later frame replaces a pending renewal only if its own end has already arrived.
+    /// Renews the lease once the peer's stream has arrived up to the end that a frame announced. A busy peer announces
+    /// a later end with every frame. If each frame replaced the pending renewal, the received bytes might never catch
+    /// up, and the lease would expire. So a later frame replaces a pending renewal only if its own end has already
+    /// arrived.
     /// </summary>
     private void RenewLease(Frame frame, bool isRestart)
     {

@@ -4,7 +4,9 @@ using Microsoft.Extensions.Options;
 namespace ActorCluster.SignalR;
 
 /// <summary>
-/// One node's SignalR backplane for all hubs. It owns the local clients, the links to the other nodes and the pending calls, and handles frames and membership changes from <see cref="BackplaneActor"/>. It does not depend on Akka. Thread-safe.
+/// One node's SignalR backplane for all hubs. It owns the local clients, the links to the other nodes and the pending
+/// calls, and handles frames and membership changes from <see cref="BackplaneActor"/>. It does not depend on Akka.
+/// Thread-safe.
 /// </summary>
 /// <remarks>
 /// Every node has a copy of every other node's connections and groups, so it routes messages and answers queries
@@ -142,7 +144,8 @@ internal sealed class Backplane
     {
         await CloseClientsAsync().ConfigureAwait(false);
         Task acknowledged;
-// Publishing any notice makes the peers acknowledge immediately, and their acknowledgements cover all earlier messages. The notice used here cancels a call that does not exist, so it has no other effect.
+        // Publishing any notice makes the peers acknowledge immediately, and their acknowledgements cover all earlier
+        // messages. The notice used here cancels a call that does not exist, so it has no other effect.
         lock (Node.Gate)
             acknowledged = Mesh.PublishAsync(new Notice.Cancel(""));
         await acknowledged.WaitAsync(s_drainTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

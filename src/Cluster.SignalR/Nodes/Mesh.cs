@@ -1,7 +1,8 @@
 namespace ActorCluster.SignalR;
 
 /// <summary>
-/// Writes notices (see <see cref="Notice"/>) to the other nodes, and limits each node's backlog, the bytes that it has not acknowledged yet. Callers must hold <see cref="NodeContext.Gate"/>, except for <see cref="Flush"/>.
+/// Writes notices (see <see cref="Notice"/>) to the other nodes, and limits each node's backlog, the bytes that it has
+/// not acknowledged yet. Callers must hold <see cref="NodeContext.Gate"/>, except for <see cref="Flush"/>.
 /// </summary>
 internal sealed class Mesh(NodeContext node) : IFlushable
 {
@@ -130,7 +131,9 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         _frameRecipients.Clear();
     }
 
-/// <summary>Returns whether the peer's backlog exceeds the limit, not counting the snapshot that begins the stream.</summary>
+    /// <summary>
+    /// Returns whether the peer's backlog exceeds the limit, not counting the snapshot that begins the stream.
+    /// </summary>
     private bool IsFull(Peer peer)
     {
         peer.SnapshotBytes = Math.Min(peer.SnapshotBytes, peer.Link.Backlog);

@@ -28,7 +28,9 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
     }
 
     /// <summary>
-/// Calls the nodes that are known to have a connection of the target, and waits for their replies. A peer that is not known to have such a connection also gets the notice if this node's copy of its connections may be outdated, but that peer's reply is not awaited.
+    /// Calls the nodes that are known to have a connection of the target, and waits for their replies. A peer that is
+    /// not known to have such a connection also gets the notice if this node's copy of its connections may be outdated,
+    /// but that peer's reply is not awaited.
     /// </summary>
     public Task CallOwnersAsync(Target target, Func<string, Notice> createCall)
     {

@@ -10,7 +10,10 @@ namespace ActorCluster.SignalR;
 /// their frames, and reports when a member is removed.
 /// </summary>
 /// <remarks>
-/// Of any two backplanes, the one that starts later sees the other's node among the members, probes it, and is not ready until their link is established. A backplane that is already running therefore does not have to look for later ones. Members without a backplane receive only an occasional probe, and no cluster role is needed to mark the nodes that have one.
+/// Of any two backplanes, the one that starts later sees the other's node among the members, probes it, and is not
+/// ready until their link is established. A backplane that is already running therefore does not have to look for later
+/// ones. Members without a backplane receive only an occasional probe, and no cluster role is needed to mark the nodes
+/// that have one.
 /// </remarks>
 internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithTimers
 {
@@ -120,7 +123,8 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     }
 
     /// <summary>
-/// Adds a member as a peer. A node that is not yet known as a member is ignored. That is safe, because the node sends another frame on its next tick.
+    /// Adds a member as a peer. A node that is not yet known as a member is ignored. That is safe, because the node
+    /// sends another frame on its next tick.
     /// </summary>
     private void AddPeer(long uid, IActorRef actor)
     {

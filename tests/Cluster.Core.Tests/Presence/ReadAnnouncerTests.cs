@@ -25,7 +25,7 @@ public sealed class ReadAnnouncerTests
             announcer.Tick(TimeSpan.FromMilliseconds(100 * tenth));
         }
 
-        Assert.Equal(Enumerable.Repeat(2, 101), To("new").Select(news => ((ReadPositionsUpdate)news).Marks.Count));
+        Assert.Equal(Enumerable.Repeat(2, 101), To("new").Select(news => ((ReadPositionsUpdate)news).Positions.Count));
         Assert.Equal(
             [("ann", 3), ("bob", 3)],
             To("old").CountBy(notice => ((RoomsChangedNotice)notice).User).Select(n => (n.Key, n.Value)).Order()
@@ -47,7 +47,7 @@ public sealed class ReadAnnouncerTests
         Assert.All(frames, frame => Assert.InRange(frame.Length, 1, FrameBudget.Bytes));
         Assert.Equal(
             marks,
-            frames.SelectMany(frame => ((ReadPositionsUpdate)type.Read("presence.reads.v1", frame)).Marks)
+            frames.SelectMany(frame => ((ReadPositionsUpdate)type.Read("presence.reads.v1", frame)).Positions)
         );
         Assert.Equal(
             "0a0d0a03616e6e120472616b751807",

@@ -134,7 +134,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
             node.System,
             new RegionPlan(ChatRoomRegion.TypeName),
             settings,
-            node.Host.Owners,
+            node.Host.ActorSetup,
             placement
         );
         var presence = await PresenceRegion.StartAsync(

@@ -68,7 +68,7 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
 
         async Task<long> CountAsync()
         {
-            var store = ((ChatHost)app.Get<IChatHost>()).Owners.Journal.Store;
+            var store = ((ChatHost)app.Get<IChatHost>()).ActorSetup.Journal.Store;
             var count = new StoreStatement(
                 $"SELECT count(*) FROM {new MentionTables(store).Mentions} WHERE room = 'room/erased'"
             );

@@ -68,7 +68,9 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
                 _lastToken = token;
                 if (lifetime is null)
                     return;
-// Reset the backoff only if the new token expires later than the old one. For this comparison, the lifetime is counted from when the request was sent. Counting from the reply would add the network delay, so that an unchanged expiry would seem to be later.
+                // Reset the backoff only if the new token expires later than the old one. For this comparison, the
+                // lifetime is counted from when the request was sent. Counting from the reply would add the network
+                // delay, so that an unchanged expiry would seem to be later.
                 if (sentAt + lifetime > expiresAt)
                     failures = 0;
                 expiresAt = Now + lifetime.Value;

@@ -198,7 +198,7 @@ internal sealed class ClientDriver : IAsyncDisposable
             foreach (var effect in effects)
             {
                 if (effect is ClientEffect.Complete completion)
-                    completion.Command.TrySetResult(completion.Answer);
+                    completion.Command.TrySetResult(completion.Reply);
                 else if (effect is ClientEffect.Reset reset)
                     reset.Command.TrySetException(failed);
             }

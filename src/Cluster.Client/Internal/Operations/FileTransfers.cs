@@ -6,7 +6,9 @@ using System.Text.Json.Serialization;
 namespace ActorCluster.Client;
 
 /// <summary>
-/// Uploads and downloads files over HTTP. For each attempt it first requests a URL over the WebSocket connection. The URL is valid for one minute, on any node. A failed transfer is retried on the node to which the client is connected by then.
+/// Uploads and downloads files over HTTP. For each attempt it first requests a URL over the WebSocket connection. The
+/// URL is valid for one minute, on any node. A failed transfer is retried on the node to which the client is connected
+/// by then.
 /// </summary>
 internal sealed class FileTransfers(CommandSender sender, ClientDriver driver, ClusterClientOptions options)
 {
@@ -16,10 +18,15 @@ internal sealed class FileTransfers(CommandSender sender, ClientDriver driver, C
     private const int BusyAttemptsMax = 200;
     private const int RetryDelayMs = 500;
 
-/// <summary>The number of uploads that may run at once. It equals the limit that a node applies to one user.</summary>
+    /// <summary>
+    /// The number of uploads that may run at once. It equals the limit that a node applies to one user.
+    /// </summary>
     private const int ConcurrentUploadsMax = 3;
 
-/// <summary>The default HTTP client. It has no timeout, because a transfer over a slow network may take minutes. The caller can cancel instead.</summary>
+    /// <summary>
+    /// The default HTTP client. It has no timeout, because a transfer over a slow network may take minutes. The caller
+    /// can cancel instead.
+    /// </summary>
     private static readonly HttpClient SharedHttp = new() { Timeout = Timeout.InfiniteTimeSpan };
 
     private readonly SemaphoreSlim _uploadSlots = new(ConcurrentUploadsMax);

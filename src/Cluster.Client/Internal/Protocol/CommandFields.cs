@@ -70,7 +70,10 @@ internal readonly record struct CommandFields
     public string? Kind { get; init; }
     public string? Entity { get; init; }
 
-/// <summary>For <c>follow</c>: the time of the entity's event whose sequence number is <see cref="After"/>, in Unix milliseconds, or 0 if it is unknown.</summary>
+    /// <summary>
+    /// For <c>follow</c>: the time of the entity's event whose sequence number is <see cref="After"/>, in Unix
+    /// milliseconds, or 0 if it is unknown.
+    /// </summary>
     public long? At { get; init; }
 
     /// <summary>The id of the <c>follow</c> command whose subscription is to end.</summary>

@@ -9,7 +9,7 @@ namespace ActorCluster.Client;
 /// </summary>
 internal sealed class ServerFrame
 {
-// The upper bound of ExpiresIn, about 100 years. A larger value from the server could overflow a TimeSpan.
+    // The upper bound of ExpiresIn, about 100 years. A larger value from the server could overflow a TimeSpan.
     private const long ExpiryMaxMs = 100 * 365 * 86_400_000L;
 
     /// <summary>An entity's state may be as deep as the application's serializer allows.</summary>

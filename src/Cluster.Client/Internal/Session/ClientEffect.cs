@@ -10,7 +10,7 @@ internal abstract record ClientEffect
     public sealed record Send(byte[] Frame) : ClientEffect;
 
     /// <summary>Completes a command with the server's reply.</summary>
-    public sealed record Complete(PendingCommand Command, CommandReply Answer) : ClientEffect;
+    public sealed record Complete(PendingCommand Command, CommandReply Reply) : ClientEffect;
 
     /// <summary>Fails a command whose outcome is unknown, because the server has issued a new client id.</summary>
     public sealed record Reset(PendingCommand Command) : ClientEffect;
@@ -80,7 +80,8 @@ internal abstract record ClientEffect
 internal sealed record RetryTimer(object Target, int Connection);
 
 /// <summary>
-/// The retry state of one room's ordered commands. After a retryable rejection, no ordered command is sent to the room until the backoff has passed. The rejected command and all later ones are then resent (go-back-N).
+/// The retry state of one room's ordered commands. After a retryable rejection, no ordered command is sent to the room
+/// until the backoff has passed. The rejected command and all later ones are then resent (go-back-N).
 /// </summary>
 internal sealed class RetryLane(string room)
 {

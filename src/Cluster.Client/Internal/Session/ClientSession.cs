@@ -20,7 +20,9 @@ internal sealed class ClientSession
     /// </summary>
     private static readonly TimeSpan StableConnectionTime = TimeSpan.FromSeconds(1);
 
-/// <summary>The upper bound of the period over which the server may ask clients to spread their reconnects.</summary>
+    /// <summary>
+    /// The upper bound of the period over which the server may ask clients to spread their reconnects.
+    /// </summary>
     private const int SpreadMaxMs = 60_000;
     private const string EarlierTokenRejected =
         "The AccessToken callback failed, and the server rejected the earlier token.";
@@ -91,7 +93,8 @@ internal sealed class ClientSession
     public int FailOvers { get; private set; }
 
     /// <summary>
-/// The size in bytes of the largest frame that the server accepts. It is 64 KiB until a <c>welcome</c> frame states the limit.
+    /// The size in bytes of the largest frame that the server accepts. It is 64 KiB until a <c>welcome</c> frame states
+    /// the limit.
     /// </summary>
     public int FrameBytesMax { get; private set; } = 1 << 16;
 

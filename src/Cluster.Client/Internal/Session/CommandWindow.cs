@@ -2,7 +2,8 @@ namespace ActorCluster.Client;
 
 /// <summary>
 /// The send window of a session. It tracks commands from submission to reply, assigns their ids, keeps their order and
-/// retries them. While the window is full or closed, a command waits in a queue and has no id. It then gets an id and moves to <c>_unanswered</c>, which is sorted by id, until its final reply arrives.
+/// retries them. While the window is full or closed, a command waits in a queue and has no id. It then gets an id and
+/// moves to <c>_unanswered</c>, which is sorted by id, until its final reply arrives.
 /// </summary>
 /// <remarks>
 /// The window limits how many commands may be unanswered at once. An ordered command

@@ -1,7 +1,9 @@
 namespace ActorCluster.Client;
 
 /// <summary>
-/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. Its task fails when the server ends the subscription or the client ends. The session never fails the task itself: the <see cref="ClientDriver"/> does so, outside the session's lock.
+/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. Its task fails
+/// when the server ends the subscription or the client ends. The session never fails the task itself: the
+/// <see cref="ClientDriver"/> does so, outside the session's lock.
 /// </summary>
 internal sealed class EntitySubscription(
     CommandFields address,

@@ -24,7 +24,8 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     private int _next;
     private int _attempts;
 
-// The number of attempts in which the host replied, before the timeout, that it cannot serve. These attempts do not increase the timeout.
+    // The number of attempts in which the host replied, before the timeout, that it cannot serve. These attempts do not
+    // increase the timeout.
     private int _answeredAttempts;
 
     /// <summary>The host tried last; null before the first attempt.</summary>

@@ -20,7 +20,9 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     }
 
     /// <summary>
-/// Drops the inactive subscriptions after the server has issued a new client id, because the <c>join</c> commands that would activate them will get no reply. If a <c>leave</c> command got no reply, its room stays subscribed. Should that command have taken effect, the server ends the room's stream.
+    /// Drops the inactive subscriptions after the server has issued a new client id, because the <c>join</c> commands
+    /// that would activate them will get no reply. If a <c>leave</c> command got no reply, its room stays subscribed.
+    /// Should that command have taken effect, the server ends the room's stream.
     /// </summary>
     public void ResetForNewClientId()
     {
@@ -49,7 +51,9 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 
     public void OnLeft(string name)
     {
-// The application may already have sent another join for this room. That join may have taken effect before a fail-over, and the items after it may have been delivered. So keep the cursor while a join is pending, to avoid delivering those items twice.
+        // The application may already have sent another join for this room. That join may have taken effect before a
+        // fail-over, and the items after it may have been delivered. So keep the cursor while a join is pending, to
+        // avoid delivering those items twice.
         if (!commands.IsOpening(name))
             _rooms.Remove(name);
         else if (_rooms.TryGetValue(name, out var room))
@@ -131,7 +135,8 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
         var ready = room.AcceptHistory(items, head);
         if (ready is null)
         {
-// The reply is outdated: the newest sequence number that it knows is below that of an item that has already arrived. The request is repeated after a backoff.
+            // The reply is outdated: the newest sequence number that it knows is below that of an item that has already
+            // arrived. The request is repeated after a backoff.
             room.IsFillBackingOff = true;
             commands.SetTimer(RetryPause.After(++room.FillRetries, -1), room, effects);
             return;

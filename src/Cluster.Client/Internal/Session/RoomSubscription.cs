@@ -81,7 +81,8 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     }
 
     /// <summary>
-/// Records an item's time, if that item is at the cursor. The server reports this time without the item itself when it starts, skips or rewinds the stream.
+    /// Records an item's time, if that item is at the cursor. The server reports this time without the item itself when
+    /// it starts, skips or rewinds the stream.
     /// </summary>
     public void RecordItemTime(long seq, long atUnixMs)
     {

@@ -24,7 +24,10 @@ internal abstract class BackupMethod
     /// <exception cref="BackupException">The copy is damaged.</exception>
     public abstract Task VerifyAsync(Backup backup, CancellationToken cancel);
 
-/// <summary>Reads all pieces (see <see cref="FilePiece"/>) of the files with the given ids from a backup's database copy, and passes them to <paramref name="found"/> in any order.</summary>
+    /// <summary>
+    /// Reads all pieces (see <see cref="FilePiece"/>) of the files with the given ids from a backup's database copy,
+    /// and passes them to <paramref name="found"/> in any order.
+    /// </summary>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
     public abstract Task ReadPiecesAsync(
         Backup backup,

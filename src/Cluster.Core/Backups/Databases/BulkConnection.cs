@@ -56,7 +56,7 @@ internal sealed class BulkConnection : IDisposable
         foreach (var (table, count) in rows.Except(found))
             throw new BackupException(
                 $"{table} has {found.GetValueOrDefault(table)} rows, and the manifest says {count}. "
-+ "Use or make another backup."
+                    + "Use or make another backup."
             );
     }
 

@@ -28,7 +28,8 @@ internal sealed class LibpqCertificates : IDisposable
         List<(string, string?)> variables = [];
         try
         {
-// Pass the authorities in the modes that verify the server, and whenever a root certificate file is given. With such a file, libpq verifies the server even in the SSL mode Require.
+            // Pass the authorities in the modes that verify the server, and whenever a root certificate file is given.
+            // With such a file, libpq verifies the server even in the SSL mode Require.
             if (settings.SslMode is SslMode.VerifyCA or SslMode.VerifyFull || File.Exists(settings.RootCertificate))
                 variables.Add(("PGSSLROOTCERT", AuthoritiesFile(settings)));
             if (

@@ -158,7 +158,8 @@ internal sealed class PostgresBackupMethod : BackupMethod
             return marker.Matches(backup)
                 ? marker
                 : throw marker.OtherBackupError(store, $"run: DROP SCHEMA {store.Schema} CASCADE");
-// A cluster may be running on this schema, which gets its own error. Each running node holds an advisory lock for its row in the membership table (ac_life), so check those locks.
+        // A cluster may be running on this schema, which gets its own error. Each running node holds an advisory lock
+        // for its row in the membership table (ac_life), so check those locks.
         var incarnations = tables.Contains("ac_life")
             ? await target
                 .Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}")
@@ -172,7 +173,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
 
         throw new BackupException(
             $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. "
-+ $"Specify another database, or run: ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before"
+                + $"Specify another database, or run: ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before"
         );
     }
 }

@@ -35,8 +35,8 @@ internal static partial class PostgresTools
         return found == server.ToString(CultureInfo.InvariantCulture)
             ? server
             : throw new BackupException(
-$"{program} has version {found} and the server has version {server}, "
-    + "so the backup could not be restored. "
+                $"{program} has version {found} and the server has version {server}, "
+                    + "so the backup could not be restored. "
                     + $"Put the programs of version {server} first on the PATH: "
                     + $"apt-get install postgresql-client-{server}"
             );

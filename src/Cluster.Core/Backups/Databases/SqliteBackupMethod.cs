@@ -75,11 +75,11 @@ internal sealed class SqliteBackupMethod : BackupMethod
         if (SqliteMembershipTable.IsAnyLocked(store))
             throw Restore.ClusterRunningError(store);
 
-// The log files must not exist either, because SQLite would replay an old log into the restored database.
+        // The log files must not exist either, because SQLite would replay an old log into the restored database.
         if (Array.Find([file, $"{file}-wal", $"{file}-shm", $"{file}-journal"], Path.Exists) is { } existing)
             throw new BackupException(
-$"{existing} already exists and will not be overwritten. "
-    + $"Move {file}* elsewhere, or specify another file."
+                $"{existing} already exists and will not be overwritten. "
+                    + $"Move {file}* elsewhere, or specify another file."
             );
         return false;
     }

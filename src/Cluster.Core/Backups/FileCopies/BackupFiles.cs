@@ -63,7 +63,7 @@ internal sealed class BackupFiles(string folder)
         if (HashFor(file) is { } hash)
             return await FindDamageAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false);
         return File.Exists(PathOf(file.Id))
-? $"The backup's index of files lacks the hash of the file {file.Id}. To trust its copy, run in {folder}: "
+            ? $"The backup's index of files lacks the hash of the file {file.Id}. To trust its copy, run in {folder}: "
                 + $"sha256sum {FilesFolderName}/* > {IndexName}"
             : $"The backup lacks the file {file.Id}.";
     }
@@ -110,17 +110,17 @@ internal sealed class BackupFiles(string folder)
             .Select(file => file.Id)
             .ToHashSetAsync(null, cancel)
             .ConfigureAwait(false);
-var entriesByExistence = Entries.ToLookup(entry => existing.Contains(entry.Id));
-var deleted = entriesByExistence[false];
-var remaining = entriesByExistence[true];
-if (!deleted.Any())
-    return;
-foreach (var (id, _) in deleted)
+        var entriesByExistence = Entries.ToLookup(entry => existing.Contains(entry.Id));
+        var deleted = entriesByExistence[false];
+        var remaining = entriesByExistence[true];
+        if (!deleted.Any())
+            return;
+        foreach (var (id, _) in deleted)
             Disk.DeleteFile(PathOf(id));
         FaultPoints.Pass("create", _index);
         await File.WriteAllTextAsync(
                 _index,
-string.Concat(remaining.Select(entry => LineOf(entry.Id, entry.Sha256))),
+                string.Concat(remaining.Select(entry => LineOf(entry.Id, entry.Sha256))),
                 cancel
             )
             .ConfigureAwait(false);
@@ -131,8 +131,8 @@ string.Concat(remaining.Select(entry => LineOf(entry.Id, entry.Sha256))),
     {
         if (await FindDamageAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } indexDamage)
             throw new BackupException(
-$"{indexDamage} The backup can still be restored, "
-    + "but perhaps without the files that were uploaded before release 0.4.0, which have no other hash."
+                $"{indexDamage} The backup can still be restored, "
+                    + "but perhaps without the files that were uploaded before release 0.4.0, which have no other hash."
             );
         var damaged = new FileProgress();
         foreach (var (id, hash) in Entries)
@@ -145,7 +145,7 @@ $"{indexDamage} The backup can still be restored, "
             return;
         throw new BackupException(
             $"{string.Join(" ", damaged.Problems)} In all, {damaged.Skipped} of its {expected.Count} files "
-+ "are damaged; the others can be restored. Use or make another backup."
+                + "are damaged; the others can be restored. Use or make another backup."
         );
     }
 
@@ -215,7 +215,9 @@ $"{indexDamage} The backup can still be restored, "
         var problem = await contents.TryReadAsync(file, 0, WriteAsync, cancel).ConfigureAwait(false);
         if (isCopied && !ExpectedHashes.Accepts(file, hash))
         {
-// No hash was stored when this file was uploaded, and its content differs from its copy in an earlier backup. Without a stored hash, the nodes cannot detect that damage, so only the backup can report it. Count the file as skipped, instead of falling back to a previous copy as the next branch does.
+            // No hash was stored when this file was uploaded, and its content differs from its copy in an earlier
+            // backup. Without a stored hash, the nodes cannot detect that damage, so only the backup can report it.
+            // Count the file as skipped, instead of falling back to a previous copy as the next branch does.
             progress.Skip(file, file.DamagedMessage);
             isCopied = false;
         }

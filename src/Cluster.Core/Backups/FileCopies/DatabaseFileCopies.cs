@@ -35,24 +35,24 @@ internal sealed class DatabaseFileCopies(Backup backup)
         if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0)
             return [];
         var listed = DatabaseFileList.ReadLines(backup)?.ToDictionary();
-var filesByIsUnchecked = files
+        var filesByIsUnchecked = files
             .Where(file =>
                 ListedHash(file) is { } hash && (hash == DatabaseFileList.Unchecked || known.Accepts(file, hash))
             )
             .ToLookup(file => ListedHash(file) == DatabaseFileList.Unchecked);
-if (filesByIsUnchecked.Count == 0)
+        if (filesByIsUnchecked.Count == 0)
             return [];
         HasChanged = !await BackupFiles
             .HasHashAsync(backup.DatabaseCopyPath, backup.Manifest.Sha256, cancel)
             .ConfigureAwait(false);
         if (HasChanged)
             return [];
-var verifiedByBackup = filesByIsUnchecked[false];
-var notYetVerified = filesByIsUnchecked[true];
-var verifiedNow = notYetVerified.Any()
-    ? await SearchAsync([.. notYetVerified], known, cancel).ConfigureAwait(false)
-    : [];
-return [.. verifiedByBackup, .. verifiedNow];
+        var verifiedByBackup = filesByIsUnchecked[false];
+        var notYetVerified = filesByIsUnchecked[true];
+        var verifiedNow = notYetVerified.Any()
+            ? await SearchAsync([.. notYetVerified], known, cancel).ConfigureAwait(false)
+            : [];
+        return [.. verifiedByBackup, .. verifiedNow];
 
         string? ListedHash(StoredFile file) =>
             listed is null ? DatabaseFileList.Unchecked : listed.GetValueOrDefault(file.Id);
@@ -101,13 +101,13 @@ return [.. verifiedByBackup, .. verifiedNow];
             .For(backup.IsPostgres)
             .ReadPiecesAsync(backup, bytes.Keys.ToHashSet(), piece => bytes[piece.File] += piece.Data.Length, cancel)
             .ConfigureAwait(false);
-var completeByHasHash = files
-    .Where(file => bytes[file.Id] == file.Bytes)
-    .ToLookup(file => known.ExpectedHash(file) is not null);
-var withoutHash = completeByHasHash[false];
-var withHash = completeByHasHash[true];
-List<StoredFile> intact = [.. withoutHash];
-await foreach (var (file, content) in ReadAsync(withHash, cancel).ConfigureAwait(false))
+        var completeByHasHash = files
+            .Where(file => bytes[file.Id] == file.Bytes)
+            .ToLookup(file => known.ExpectedHash(file) is not null);
+        var withoutHash = completeByHasHash[false];
+        var withHash = completeByHasHash[true];
+        List<StoredFile> intact = [.. withoutHash];
+        await foreach (var (file, content) in ReadAsync(withHash, cancel).ConfigureAwait(false))
         {
             await using var hashed = new HashingStream(content);
             await hashed.SkipAsync(file.Bytes, cancel).ConfigureAwait(false);

@@ -25,10 +25,15 @@ internal sealed class BackupDirectory(string folder)
     /// Returns the backups of one database, the newest first. Backups of its copies, which have the same id but another
     /// <see cref="BackupOrigin"/>, are excluded. Backups of release 0.2.0 record no origin, and are included.
     /// </summary>
-public IEnumerable<Backup> ListForDatabase(string databaseId, string origin) =>
-    All.Where(b => b.Manifest.Store == databaseId && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0));
+    public IEnumerable<Backup> ListForDatabase(string databaseId, string origin) =>
+        All.Where(b =>
+            b.Manifest.Store == databaseId && (b.Manifest.Origin == origin || b.Manifest.Origin.Length == 0)
+        );
 
-/// <summary>A warning for each backup that <see cref="All"/> cannot read, for example because another user made it, and for each unfinished or partly deleted backup that <see cref="Begin"/> could not delete.</summary>
+    /// <summary>
+    /// A warning for each backup that <see cref="All"/> cannot read, for example because another user made it, and for
+    /// each unfinished or partly deleted backup that <see cref="Begin"/> could not delete.
+    /// </summary>
     public IEnumerable<string> Warnings =>
         Folders("").Select(found => WarningFor(found.Path)).OfType<string>().Concat(_leftoverWarnings);
 
@@ -67,7 +72,10 @@ public IEnumerable<Backup> ListForDatabase(string databaseId, string origin) =>
                 + "Check the clocks."
             );
 
-/// <summary>Creates the folder for a new backup. It first deletes the abandoned and the partly deleted backups that killed runs have left, because the new backup may need their space.</summary>
+    /// <summary>
+    /// Creates the folder for a new backup. It first deletes the abandoned and the partly deleted backups that killed
+    /// runs have left, because the new backup may need their space.
+    /// </summary>
     /// <exception cref="BackupException">The directory is itself inside a backup.</exception>
     public UnfinishedBackup Begin(DateTimeOffset now)
     {
@@ -76,22 +84,22 @@ public IEnumerable<Backup> ListForDatabase(string databaseId, string origin) =>
             if (HasNameOfBackup(ancestor.Name) && File.Exists(Path.Combine(ancestor.FullName, Manifest.Name)))
                 throw new BackupException(
                     $"{ancestor.FullName} is itself a backup, and is pruned with all its contents. "
-+ "Specify its parent folder instead."
+                        + "Specify its parent folder instead."
                 );
         }
 
-var unfinishedByIsDenied = Folders(UnfinishedBackup.Suffix).ToLookup(found => Manifest.IsDenied(found.Path));
-var accessible = unfinishedByIsDenied[false];
-var denied = unfinishedByIsDenied[true];
-var abandoned = accessible
-    .Where(found => UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > AbandonedAfter);
+        var unfinishedByIsDenied = Folders(UnfinishedBackup.Suffix).ToLookup(found => Manifest.IsDenied(found.Path));
+        var accessible = unfinishedByIsDenied[false];
+        var denied = unfinishedByIsDenied[true];
+        var abandoned = accessible.Where(found =>
+            UnfinishedBackup.IsAbandoned(found.Path) ?? now - found.At > AbandonedAfter
+        );
         _leftoverWarnings =
         [
-.. denied
-                .Select(found =>
-                    $"{found.Path} is another user's unfinished backup. Delete it unless that backup is still running."
-                ),
-.. abandoned.Concat(Folders(PrunedSuffix)).Select(found => TryDelete(found.Path)).OfType<string>(),
+            .. denied.Select(found =>
+                $"{found.Path} is another user's unfinished backup. Delete it unless that backup is still running."
+            ),
+            .. abandoned.Concat(Folders(PrunedSuffix)).Select(found => TryDelete(found.Path)).OfType<string>(),
         ];
         return new UnfinishedBackup(PathOf(now));
     }
@@ -99,7 +107,10 @@ var abandoned = accessible
     public string PathOf(DateTimeOffset time) =>
         Path.GetFullPath(Path.Combine(folder, time.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)));
 
-/// <summary>Deletes an unfinished or partly deleted backup. Returns the reason for a failure, or null. It does not throw, because a folder that cannot be deleted must not stop the next backup.</summary>
+    /// <summary>
+    /// Deletes an unfinished or partly deleted backup. Returns the reason for a failure, or null. It does not throw,
+    /// because a folder that cannot be deleted must not stop the next backup.
+    /// </summary>
     public static string? TryDelete(string unfinished)
     {
         try
@@ -109,8 +120,8 @@ var abandoned = accessible
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-return $"{unfinished} is no whole backup (it is unfinished or partly deleted), "
-    + $"and cannot be deleted: {cause.Message}";
+            return $"{unfinished} is no whole backup (it is unfinished or partly deleted), "
+                + $"and cannot be deleted: {cause.Message}";
         }
     }
 
@@ -127,7 +138,7 @@ return $"{unfinished} is no whole backup (it is unfinished or partly deleted), "
     public static bool HasNameOfBackup(string path) => ParseTime(Path.GetFileName(path), "") is not null;
 
     /// <summary>Returns whether a path has the name of a backup that is being made or deleted.</summary>
-    public static bool IsRemnant(string path) =>
+    public static bool HasTemporaryName(string path) =>
         (ParseTime(Path.GetFileName(path), UnfinishedBackup.Suffix) ?? ParseTime(Path.GetFileName(path), PrunedSuffix))
             is not null;
 
@@ -192,7 +203,9 @@ return $"{unfinished} is no whole backup (it is unfinished or partly deleted), "
             ? at
             : null;
 
-/// <summary>Lists the folders whose name is a time followed by the suffix. An empty suffix lists the finished backups.</summary>
+    /// <summary>
+    /// Lists the folders whose name is a time followed by the suffix. An empty suffix lists the finished backups.
+    /// </summary>
     private IEnumerable<(string Path, DateTimeOffset At)> Folders(string suffix)
     {
         foreach (var path in Directory.Exists(folder) ? Directory.GetDirectories(Path.GetFullPath(folder)) : [])

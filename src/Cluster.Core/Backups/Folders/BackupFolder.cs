@@ -44,9 +44,9 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     public async Task<string?> VanishedWarningAsync(StoreSession db, bool isForNode = true)
     {
         var name = isForNode ? "Cluster:Backup:Folder" : _path;
-var advice = isForNode
-    ? "mount it again, then restart this node"
-    : "move this local folder away, and mount the share again";
+        var advice = isForNode
+            ? "mount it again, then restart this node"
+            : "move this local folder away, and mount the share again";
         var warnings = await db.ReadAsync(
                 row =>
                 {
@@ -90,7 +90,7 @@ var advice = isForNode
     public string? SameDiskWarning() =>
         store.File is { } file && MountOf(_path) == MountOf(file)
             ? "Cluster:Backup:Folder is on the database's disk, so both are lost together. "
-+ "Specify a folder on another disk, or mount its share."
+                + "Specify a folder on another disk, or mount its share."
             : null;
 
     private static string? MountOf(string path) =>

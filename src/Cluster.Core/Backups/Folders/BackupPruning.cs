@@ -73,7 +73,10 @@ internal static class BackupPruning
         List<SparedBackup> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
         {
-// A backup is kept if fewer events were missing from it than from every newer backup. The list is ordered newest first, so fewestLost is normally the minimum over the newer backups. The exception is a backup of a stale standby: it is sorted last, although it may be newer than the backups before it. It is therefore compared only with the backup that was just made.
+            // A backup is kept if fewer events were missing from it than from every newer backup. The list is ordered
+            // newest first, so fewestLost is normally the minimum over the newer backups. The exception is a backup of
+            // a stale standby: it is sorted last, although it may be newer than the backups before it. It is therefore
+            // compared only with the backup that was just made.
             var lostInNewer = old.Manifest.IsStale ? Math.Max(fewestLost, made.Manifest.LostEvents) : fewestLost;
             if (old.Manifest.LostEvents < lostInNewer)
                 spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
@@ -103,7 +106,10 @@ internal static class BackupPruning
         }
     }
 
-/// <summary>Assesses each of the older backups, which are given newest first. A file counts as <i>saved</i> once the new backup, or an older one that was already assessed, has an intact copy of it.</summary>
+    /// <summary>
+    /// Assesses each of the older backups, which are given newest first. A file counts as <i>saved</i> once the new
+    /// backup, or an older one that was already assessed, has an intact copy of it.
+    /// </summary>
     private static async Task<List<BackupAssessment>> AssessAsync(List<Backup> others, Backup made, StoreAddress store)
     {
         var saved = FileHashes.ReadFrom(made).Select(file => file.Id).ToHashSet();

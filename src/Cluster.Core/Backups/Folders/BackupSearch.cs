@@ -24,7 +24,9 @@ internal sealed class BackupSearch
 
     private void Search(string folder, int depth)
     {
-        foreach (var path in Directory.GetFileSystemEntries(folder).Where(path => !BackupDirectory.IsRemnant(path)))
+        foreach (
+            var path in Directory.GetFileSystemEntries(folder).Where(path => !BackupDirectory.HasTemporaryName(path))
+        )
         {
             try
             {

@@ -10,7 +10,7 @@ namespace ActorCluster.Backups;
 /// </summary>
 internal sealed partial class ScheduledPruning(StoreAddress store, BackupDirectory directory, int keep)
 {
-/// <summary>Whether the last pruning had to keep a backup beyond the configured number.</summary>
+    /// <summary>Whether the last pruning had to keep a backup beyond the configured number.</summary>
     private volatile bool _hasSpared;
 
     /// <summary>The folder of the backup that was the newest at the last pruning.</summary>
@@ -52,7 +52,11 @@ internal sealed partial class ScheduledPruning(StoreAddress store, BackupDirecto
         }
     }
 
-/// <summary>Prunes the older backups. Nothing is pruned if this database must not change one of its file stores, typically because a restored copy of the database has taken that store over (see <see cref="StoreAdoption"/>) and may need these backups. <see cref="FilesFeature"/> warns about that state.</summary>
+    /// <summary>
+    /// Prunes the older backups. Nothing is pruned if this database must not change one of its file stores, typically
+    /// because a restored copy of the database has taken that store over (see <see cref="StoreAdoption"/>) and may need
+    /// these backups. <see cref="FilesFeature"/> warns about that state.
+    /// </summary>
     public async Task PruneAsync(Backup newest, FileContents? files, ILogger log)
     {
         if (

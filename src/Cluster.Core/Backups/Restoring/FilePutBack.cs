@@ -20,9 +20,11 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public const string All = "all";
 
     private readonly Dictionary<string, (StoredFile File, string Reason)> _lost = [];
-/// <summary>The ids of the lost files whose loss the operator has accepted; see <see cref="FileGiveUp"/>.</summary>
+
+    /// <summary>The ids of the lost files whose loss the operator has accepted; see <see cref="FileGiveUp"/>.</summary>
     private readonly HashSet<string> _acceptedLosses = [];
-/// <summary>The results of <see cref="ResolveTargetAsync"/>, by the name of the requested store.</summary>
+
+    /// <summary>The results of <see cref="ResolveTargetAsync"/>, by the name of the requested store.</summary>
     private readonly Dictionary<string, IFileStore> _targets = [];
     private FileHashes _known = FileHashes.None;
 
@@ -86,7 +88,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (IsRestore)
                 await CheckFileAsync(file, cancel).ConfigureAwait(false);
             else
-                await progress.UnlessStoreFailsAsync(file, () => CheckFileAsync(file, cancel)).ConfigureAwait(false);
+                await progress.RunIfStoreWorksAsync(file, () => CheckFileAsync(file, cancel)).ConfigureAwait(false);
         }
     }
 
@@ -126,7 +128,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
                 progress.Skip($"There is no file '{id}'.");
             else if (_known.ExpectedHash(file) is null)
-progress.Skip($"None of the given backups has the file {id}. Specify the folder with all backups.");
+                progress.Skip($"None of the given backups has the file {id}. Specify the folder with all backups.");
         }
     }
 
@@ -138,7 +140,8 @@ progress.Skip($"None of the given backups has the file {id}. Specify the folder 
             if (await copies.FindProblemAsync(file, cancel).ConfigureAwait(false) is { } problem)
             {
                 _lost[file.Id] = (file, problem);
-// Even if the operator has accepted the loss of this file, they may not know that its copy in this backup is damaged too. So have the problem reported.
+                // Even if the operator has accepted the loss of this file, they may not know that its copy in this
+                // backup is damaged too. So have the problem reported.
                 _acceptedLosses.Remove(file.Id);
                 continue;
             }
@@ -185,7 +188,9 @@ progress.Skip($"None of the given backups has the file {id}. Specify the folder 
             }
             catch (CallFailedException cause) when (cause.FileStore is not null)
             {
-// Even a restore continues after this failure. The store may only lack its marker (see StoreMarker), which a node writes. No node can start until the restore has finished, so failing here would block both.
+                // Even a restore continues after this failure. The store may only lack its marker (see StoreMarker),
+                // which a node writes. No node can start until the restore has finished, so failing here would block
+                // both.
                 SkipUnwritten(file, cause);
             }
         }
@@ -208,7 +213,7 @@ progress.Skip($"None of the given backups has the file {id}. Specify the folder 
     private void SkipUnwritten(StoredFile file, CallFailedException cause)
     {
         _lost.Remove(file.Id);
-progress.Skip($"The file {file.Id} has an intact copy, which could not be put back. {cause.Message}");
+        progress.Skip($"The file {file.Id} has an intact copy, which could not be put back. {cause.Message}");
     }
 
     /// <summary>

@@ -9,12 +9,20 @@ namespace ActorCluster.Backups;
 /// </summary>
 /// <param name="backup">The backup. Each of its files is verified when it is needed.</param>
 /// <param name="contents">The file contents of the restored database.</param>
-/// <param name="adopts">True if the original cluster has been shut down for good (<c>--adopt</c>). The restored cluster then takes over the original's objects where they are, and gets only the missing ones from the backup. This <i>retires</i> the original database: it may no longer change those file stores; see <see cref="StoreAdoption"/>. If false, each file is copied to the store for new files.</param>
+/// <param name="adopts">
+/// True if the original cluster has been shut down for good (<c>--adopt</c>). The restored cluster then takes over the
+/// original's objects where they are, and gets only the missing ones from the backup. This <i>retires</i> the original
+/// database: it may no longer change those file stores; see <see cref="StoreAdoption"/>. If false, each file is copied
+/// to the store for new files.
+/// </param>
 internal sealed class FileRestore(Backup backup, FileContents contents, bool adopts)
 {
     private readonly FileTables _tables = contents.Tables;
 
-/// <summary>Records in the restored database the <see cref="StoreMarker"/> that <see cref="PrepareAsync"/> has written to the target store. It is deferred because the database does not exist yet at that point.</summary>
+    /// <summary>
+    /// Records in the restored database the <see cref="StoreMarker"/> that <see cref="PrepareAsync"/> has written to
+    /// the target store. It is deferred because the database does not exist yet at that point.
+    /// </summary>
     private Func<Task> _recordMarker = () => Task.CompletedTask;
 
     /// <summary>The number of files that are still read from the original cluster's stores.</summary>
@@ -124,7 +132,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         new(
             $"The file store '{store.Name}' already has files, which no deletion or erasure would reach "
                 + "after this restore. Give an empty folder or prefix. "
-+ "Or, if the backup's cluster used this store and has been shut down for good, add --adopt."
+                + "Or, if the backup's cluster used this store and has been shut down for good, add --adopt."
         );
 
     /// <summary>
@@ -199,9 +207,9 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             }
 
             var advice = backup.Manifest.Files is null
-? "The backup has no files. If they have been moved to another store since, restore without --adopt, "
-    + "start a node, and then run files forget and put-back."
-: "If that store is gone, restore without --adopt, into an empty folder or prefix or into the database.";
+                ? "The backup has no files. If they have been moved to another store since, restore without --adopt, "
+                    + "start a node, and then run files forget and put-back."
+                : "If that store is gone, restore without --adopt, into an empty folder or prefix or into the database.";
             throw new BackupException(
                 $"The file store '{name}' is not given, not mounted, or not the one that the backup was made from. "
                     + $"Give that one. {advice}"

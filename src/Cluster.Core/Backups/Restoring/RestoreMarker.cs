@@ -63,6 +63,6 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     public BackupException OtherBackupError(StoreAddress store, string removalAdvice) =>
         new(
             $"{StoreLocation.Describe(store)} holds an unfinished restore of the backup of {MadeAt}. "
-+ $"Restore that backup again to finish it, or {removalAdvice}"
+                + $"Restore that backup again to finish it, or {removalAdvice}"
         );
 }

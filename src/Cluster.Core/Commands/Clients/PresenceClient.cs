@@ -28,7 +28,7 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
     }
 
     public Task SetAsync(string user, Availability show, string text = "", CancellationToken cancel = default) =>
-        _calls.SendAsync(ChatNames.ValidateUser(user), new StatusRequest(show, text), cancel, isQuestion: false);
+        _calls.SendAsync(ChatNames.ValidateUser(user), new StatusRequest(show, text), cancel, isQuery: false);
 
     public IDisposable Hold(string user)
     {

@@ -15,7 +15,8 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     private readonly CommandIds _ids = new();
 
     /// <summary>
-    /// Returns the key of a chat room for the name that the application uses. A room from the classic engine (the implementation before Akka.NET) may have a special key; see <see cref="IRoomHost.ClassicNames"/>.
+    /// Returns the key of a chat room for the name that the application uses. A room from the classic engine (the
+    /// implementation before Akka.NET) may have a special key; see <see cref="IRoomHost.ClassicNames"/>.
     /// </summary>
     /// <exception cref="ArgumentException">No room can have that name.</exception>
     public string KeyOf(string room) =>
@@ -35,17 +36,22 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
             command,
             once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next()
         );
-        return ExecuteAsync(ThrowIfInvalid(new Caller(command.User), request), request, reusesId: once is null, cancel);
+        return ExecuteAsync(
+            ThrowIfInvalid(new Caller(command.User), request),
+            request,
+            isIdGenerated: once is null,
+            cancel
+        );
     }
 
     /// <summary>
-    /// Sends a request that is safe to retry. Pass false for <paramref name="isQuestion"/> if it changes state, so that
+    /// Sends a request that is safe to retry. Pass false for <paramref name="isQuery"/> if it changes state, so that
     /// a failure reports that it may have taken effect.
     /// </summary>
     /// <exception cref="ArgumentException">The request is invalid. This is thrown synchronously.</exception>
     /// <exception cref="ChatRoomException">The request was rejected, or no reply arrived.</exception>
-    public Task<T> SendAsync<T>(string user, Request<T> request, CancellationToken cancel, bool isQuestion = true) =>
-        DispatchAsync(ThrowIfInvalid(new Caller(user), request), request, isQuestion, cancel);
+    public Task<T> SendAsync<T>(string user, Request<T> request, CancellationToken cancel, bool isQuery = true) =>
+        DispatchAsync(ThrowIfInvalid(new Caller(user), request), request, isQuery, cancel);
 
     /// <summary>
     /// Sends a query whose result is limited to what the user may read. Returns null if the user is not a member of the
@@ -76,7 +82,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     private async Task<RoomReply> ExecuteAsync(
         Caller caller,
         RoomRequest request,
-        bool reusesId,
+        bool isIdGenerated,
         CancellationToken cancel
     )
     {
@@ -90,8 +96,9 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
                 .ConfigureAwait(false);
             var reply = result.Rejection is { } rejection ? ToReply(rejection) : result.Value;
 
-            // The id was generated for this call, and is not the application's idempotency key. The room has replied, so a later command may reuse the id's client part.
-            if (reusesId)
+            // The id was generated for this call, and is not the application's idempotency key. The room has replied,
+            // so a later command may reuse the id's client part.
+            if (isIdGenerated)
                 _ids.Release(request.Id);
 
             // Reset ReadsFrom and Remark. They are internal, and must not make replies unequal in the application's
@@ -110,15 +117,10 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
         }
     }
 
-    private async Task<T> DispatchAsync<T>(
-        Caller caller,
-        Request<T> request,
-        bool isQuestion,
-        CancellationToken cancel
-    ) =>
+    private async Task<T> DispatchAsync<T>(Caller caller, Request<T> request, bool isQuery, CancellationToken cancel) =>
         ValueOrThrow(
             await RoomCalls
-                .AwaitReplyAsync(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel)
+                .AwaitReplyAsync(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuery, cancel)
                 .ConfigureAwait(false)
         );
 

@@ -63,7 +63,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
                 return Result.Of(original);
             if (filtered.Text.Length > Draft.CharactersMax)
                 return Rejections.Of(RoomRefusal.TextTooLong, original.Room);
-            var invalid = Rejection.UnlessText(filtered.Text, "text")
+            var invalid = Rejection.ValidateText(filtered.Text, "text")
                 ?? CustomData.Validate("", CustomData.TextOf(filtered.Data));
             if (invalid is not null)
                 throw new InvalidOperationException($"The rewritten message is invalid: {invalid.Message}");

@@ -45,7 +45,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
             new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf }
         );
         Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
-        Owners = new RoomActorSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
+        ActorSetup = new RoomActorSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
         {
             Entities = Entities.Setup,
             NotifyRoomsChanged = Presence.NotifyRoomsChanged,
@@ -87,7 +87,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public IRoomStore Store => _store;
 
     /// <summary>The dependencies of the room actors that this node hosts.</summary>
-    public RoomActorSetup Owners { get; }
+    public RoomActorSetup ActorSetup { get; }
 
     public IReadOnlyDictionary<string, string> ClassicNames { get; set; } = FrozenDictionary<string, string>.Empty;
 

@@ -76,7 +76,7 @@ internal sealed class ChatHostFeature(
             )
             {
                 ShouldRunHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
-                IsPaused = () => Host.Owners.Journal.IsUnavailable(),
+                IsPaused = () => Host.ActorSetup.Journal.IsUnavailable(),
                 Clock = node.Clock,
             }
         );
@@ -98,11 +98,13 @@ internal sealed class ChatHostFeature(
 
     /// <summary>Starts the actors of the rooms that have unfinished streamed messages (drafts).</summary>
     /// <remarks>
-    /// A running room marks a message as interrupted when its writer is gone. If the room's node and the writer's node have both crashed, the room's actor is not running, and possibly no call arrives that would start it. The message would then stay open.
+    /// A running room marks a message as interrupted when its writer is gone. If the room's node and the writer's node
+    /// have both crashed, the room's actor is not running, and possibly no call arrives that would start it. The
+    /// message would then stay open.
     /// </remarks>
     private async Task<NextStep> WakeRoomsWithDraftsAsync()
     {
-        foreach (var room in await Host.Owners.Journal.Drafts.RoomsAsync().ConfigureAwait(false))
+        foreach (var room in await Host.ActorSetup.Journal.Drafts.RoomsAsync().ConfigureAwait(false))
             Host.AskForDraft(room, of: 0);
         return NextStep.AfterPeriod;
     }

@@ -79,21 +79,25 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         if (command is LeaveCommand)
             return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
 
-        // The command is a join, which shows the conversation again if the user hid it before the sequence number hiddenBefore. If the user was already a member, the join undoes any hiding.
+        // The command is a join, which shows the conversation again if the user hid it before the sequence number
+        // hiddenBefore. If the user was already a member, the join undoes any hiding.
         //
-        // If the join stored an event, this call may be a retry that arrives after the user has hidden the conversation. So it undoes only a hiding from before that event, which an erased user with the same id may have left behind. No such hiding can exist if the join is the conversation's first event.
-        var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
-        if (before == 1)
+        // If the join stored an event, this call may be a retry that arrives after the user has hidden the
+        // conversation. So it undoes only a hiding from before that event, which an erased user with the same id may
+        // have left behind. No such hiding can exist if the join is the conversation's first event.
+        var hiddenBefore = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
+        if (hiddenBefore == 1)
             return true;
 
         // Browser clients join every room that they list, and few of those are hidden. So read first, which saves most
         // joins a write.
-        var hiders = await ReadAsync(() => journal.Conversations.UsersWhoHidAsync(room, before)).ConfigureAwait(false);
+        var hiders = await ReadAsync(() => journal.Conversations.UsersWhoHidAsync(room, hiddenBefore))
+            .ConfigureAwait(false);
         if (hiders is null)
             return false;
         if (!hiders.Contains(command.User))
             return true;
-        if (!await WriteAsync(journal.Conversations.Show(room, command.User, before)).ConfigureAwait(false))
+        if (!await WriteAsync(journal.Conversations.Show(room, command.User, hiddenBefore)).ConfigureAwait(false))
             return false;
         notifyRoomsChanged(command.User);
         return true;

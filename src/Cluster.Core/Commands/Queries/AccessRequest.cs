@@ -26,7 +26,8 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
             .WaitAsync(ReplyTimeout)
             .ConfigureAwait(false);
 
-        // A user who may read an ended conference is no longer a member. A JoinedSeq above 0 makes Check treat them as one.
+        // A user who may read an ended conference is no longer a member. A JoinedSeq above 0 makes Check treat them as
+        // one.
         return Check(
             context.Caller,
             Room!,
@@ -38,7 +39,7 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
     /// Returns a rejection unless the caller is a member or an administrator. It guards a room's description and
     /// members, not its messages. The application's own calls pass without starting the room's actor.
     /// </summary>
-    public static async Task<Rejection?> UnlessMemberOrAdminAsync(RequestContext context, string room)
+    public static async Task<Rejection?> CheckMemberOrAdminAsync(RequestContext context, string room)
     {
         if (context.Caller.IsTrusted)
             return null;

@@ -13,7 +13,7 @@ internal sealed record AllRoomsRequest(string After, long Limit) : Request<Direc
     public override bool DependsOnAdmin => true;
 
     public override Rejection? Validate(Caller caller) =>
-        Rejection.UnlessCursor(After, "after") ?? Rejections.UnlessLimit(Limit, 500, "A list of rooms");
+        Rejection.ValidateCursor(After, "after") ?? Rejections.ValidatePageSize(Limit, 500, "A list of rooms");
 
     public override async Task<Result<DirectoryPage>> HandleAsync(RequestContext context)
     {

@@ -23,7 +23,7 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
         // Clients send the cursor in a field named "behind".
         if (After.Length > 0 && !ChatNames.IsLine(After))
             return Rejection.Invalid("behind", "directory: the cursor in 'behind' is not the name of a room.");
-        return Rejections.UnlessLimit(Limit, 100, "directory");
+        return Rejections.ValidatePageSize(Limit, 100, "directory");
     }
 
     public override async Task<Result<DirectoryPage>> HandleAsync(RequestContext context)

@@ -66,7 +66,8 @@ internal readonly record struct HistoryRange(RoomAccess Access, long From, bool 
         var first = items[0].Seq;
         var last = items[^1].Seq;
 
-        // There is no older page if this one starts later than the read did, because the events before it have then expired. Nor is there one if this page starts with the first event that the user may read.
+        // There is no older page if this one starts later than the read did, because the events before it have then
+        // expired. Nor is there one if this page starts with the first event that the user may read.
         var hasOlder = first == After + 1 && first > Access.From;
         var next = 0L;
         if (IsBackwards && hasOlder)

@@ -18,7 +18,7 @@ internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, 
     public override Rejection? Validate(Caller caller) =>
         From < 0
             ? Rejection.OutOfRange(IsBackwards ? "before" : "after", "A sequence number must not be negative.")
-            : Rejections.UnlessLimit(Limit, caller.IsTrusted ? 1_000 : 100, "history");
+            : Rejections.ValidatePageSize(Limit, caller.IsTrusted ? 1_000 : 100, "history");
 
     public override async Task<Result<HistorySlice>> HandleAsync(RequestContext context)
     {

@@ -19,12 +19,12 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
     public override bool DependsOnAdmin => true;
 
     public override Rejection? Validate(Caller caller) =>
-        Rejection.UnlessCursor(After, "behind")
-        ?? Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
+        Rejection.ValidateCursor(After, "behind")
+        ?? Rejections.ValidatePageSize(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
 
     public override async Task<Result<IReadOnlyList<RoomMember>>> HandleAsync(RequestContext context)
     {
-        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
+        if (await AccessRequest.CheckMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
             return denied;
         var members = await context.Host.Store.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false);
         return members is not null ? Result.Of(members) : Rejections.DatabaseUnavailable();

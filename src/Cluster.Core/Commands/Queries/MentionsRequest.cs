@@ -15,7 +15,7 @@ internal sealed record MentionsRequest(long Limit, long Before = 0) : Request<Me
     public override Rejection? Validate(Caller caller) =>
         Before < 0
             ? Rejection.OutOfRange("before", "mentions: 'before' must be the cursor of the previous page, or 0.")
-            : Rejections.UnlessLimit(Limit, FoundMax, "mentions");
+            : Rejections.ValidatePageSize(Limit, FoundMax, "mentions");
 
     public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)
     {

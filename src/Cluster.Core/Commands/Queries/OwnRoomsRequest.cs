@@ -9,7 +9,9 @@ namespace ActorCluster.Commands;
 internal sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long Next);
 
 /// <summary>
-/// Returns a page of the rooms and conferences that the caller is a member of or invited to, after skipping <c>Skip</c> of them. If the list needs several pages, memberships fill the earlier pages and invitations come last. Each page is then sorted by activity.
+/// Returns a page of the rooms and conferences that the caller is a member of or invited to, after skipping <c>Skip</c>
+/// of them. If the list needs several pages, memberships fill the earlier pages and invitations come last. Each page is
+/// then sorted by activity.
 /// </summary>
 internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Room: null)
 {

@@ -12,7 +12,7 @@ internal sealed record RoomInfoRequest(string Room) : Request<RoomInfo?>(Room)
 
     public override async Task<Result<RoomInfo?>> HandleAsync(RequestContext context)
     {
-        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
+        if (await AccessRequest.CheckMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
             return denied;
         return await context.Host.Store.DescribeAsync(Room!).ConfigureAwait(false) is { } found
             ? Result.Of(found is [var room] ? room with { IsForAdmin = context.Caller.IsAdmin } : null)

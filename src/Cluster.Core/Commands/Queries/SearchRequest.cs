@@ -29,7 +29,7 @@ internal sealed record SearchRequest(string? Room, MessageQuery Query, long Limi
             return Rejection.Invalid("reply", "search: 'reply' needs a room, and must be a message's sequence number.");
         if (Query.Since >= Query.Until)
             return Rejection.OutOfRange("until", "search: until must be later than since.");
-        return Rejections.UnlessLimit(Limit, FoundMax, "search");
+        return Rejections.ValidatePageSize(Limit, FoundMax, "search");
     }
 
     public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)

@@ -26,7 +26,7 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until)
                 "until",
                 $"A guest link must expire within the next {GuestLink.LifetimeMax.Days} days."
             );
-        if (RoomRequest.UnlessSupported(ConferenceWire.GuestsCapability, context.Host) is { } unsupported)
+        if (RoomRequest.CheckClusterSupport(ConferenceWire.GuestsCapability, context.Host) is { } unsupported)
             return unsupported;
 
         var state = (await context.Host.MembershipAsync(Room!, "", withState: true).ConfigureAwait(false)).Conference;

@@ -72,7 +72,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     {
         if (
             RequiredCapability(context) is { } capability
-            && UnlessSupported(capability, context.Host) is { } unsupported
+            && CheckClusterSupport(capability, context.Host) is { } unsupported
         )
             return unsupported;
         if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax)
@@ -115,7 +115,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     }
 
     /// <summary>
-    /// Rejects the command, unless an earlier attempt of it has taken effect, in which case that attempt's result is returned. A placeholder command with the same id is sent to the room, because only the room knows about earlier attempts, and because the client's next command waits until the room has seen this id. A temporary rejection (one with a retry delay) is returned at once, because the client sends the command again.
+    /// Rejects the command, unless an earlier attempt of it has taken effect, in which case that attempt's result is
+    /// returned. A placeholder command with the same id is sent to the room, because only the room knows about earlier
+    /// attempts, and because the client's next command waits until the room has seen this id. A temporary rejection
+    /// (one with a retry delay) is returned at once, because the client sends the command again.
     /// </summary>
     public async Task<Result<RoomReply>> RejectUnlessAppliedAsync(RequestContext context, Rejection rejection)
     {
@@ -133,7 +136,8 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     }
 
     /// <summary>
-    /// Returns the capability that all cluster members must announce for this command; null for none. A <i>capability</i> is a name by which a node announces that its release supports a feature.
+    /// Returns the capability that all cluster members must announce for this command; null for none. A
+    /// <i>capability</i> is a name by which a node announces that its release supports a feature.
     /// </summary>
     private string? RequiredCapability(RequestContext context) =>
         Command switch
@@ -144,7 +148,8 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
         };
 
     /// <summary>
-    /// Returns whether the command's target is the caller, and the action may change the caller's room list. The room notifies only other users of such changes, so this node must notify the caller.
+    /// Returns whether the command's target is the caller, and the action may change the caller's room list. The room
+    /// notifies only other users of such changes, so this node must notify the caller.
     /// </summary>
     private bool MayChangeCallersList() =>
         Command switch
@@ -202,9 +207,10 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     }
 
     /// <summary>
-    /// Returns null if this node is serving and all cluster members announce the capability, which means that their releases support the feature. Otherwise returns a rejection.
+    /// Returns null if this node is serving and all cluster members announce the capability, which means that their
+    /// releases support the feature. Otherwise returns a rejection.
     /// </summary>
-    public static Rejection? UnlessSupported(string capability, IRoomHost host)
+    public static Rejection? CheckClusterSupport(string capability, IRoomHost host)
     {
         if (host.State == HostState.NotServing)
             return new Rejection(nameof(CallFailure.Unavailable), "This node is not ready; ask again.")

@@ -15,7 +15,7 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
     {
         if (!Enum.IsDefined(Show))
             return Rejection.OutOfRange("show", "There is no such availability.");
-        if (Rejection.UnlessLine(Text, "text") is not null || Text.Length > TextCharactersMax)
+        if (Rejection.ValidateLine(Text, "text") is not null || Text.Length > TextCharactersMax)
             return Rejection.Invalid(
                 "text",
                 $"A status has a text of {TextCharactersMax} characters at most, without control characters."

@@ -10,11 +10,11 @@ namespace ActorCluster.Commands;
 /// safe.
 /// </summary>
 /// <param name="Room">The room's key.</param>
-/// <param name="Of">The message's sequence number.</param>
+/// <param name="MessageSeq">The message's sequence number.</param>
 /// <param name="Number">The piece's number, counted from 1.</param>
 /// <param name="Text">The text to append.</param>
 /// <param name="IsLast">Whether this piece completes the message.</param>
-internal sealed record AppendRequest(string Room, long Of, long Number, string Text, bool IsLast)
+internal sealed record AppendRequest(string Room, long MessageSeq, long Number, string Text, bool IsLast)
     : Request<Nothing>(Room)
 {
     private const int PiecesMax = 100_000;
@@ -29,24 +29,24 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
             return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {PiecesMax}.");
         if (Text.Length > ChatRoom.TextCharactersMax)
             return Rejections.Of(RoomRefusal.TextTooLong, Room!);
-        return Rejection.UnlessText(Text, "text");
+        return Rejection.ValidateText(Text, "text");
     }
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        if (RoomRequest.UnlessSupported(StreamCodec.Capability, context.Host) is { } unsupported)
+        if (RoomRequest.CheckClusterSupport(StreamCodec.Capability, context.Host) is { } unsupported)
             return unsupported;
         var (piece, rejection) = await FilterAsync(context).ConfigureAwait(false);
         if (rejection is not null)
             return rejection;
 
         var user = context.Caller.User;
-        var reply = await ExecuteAsync(context, new AppendCommand(user, Of, piece) { WaitsUntilStored = true })
+        var reply = await ExecuteAsync(context, new AppendCommand(user, MessageSeq, piece) { WaitsUntilStored = true })
             .ConfigureAwait(false);
         if (IsLast && reply.Refusal is RoomRefusal.None or RoomRefusal.NotOpen)
             reply = await ExecuteAsync(
                     context,
-                    new EndStreamCommand(user, Of, StreamState.Complete) { Version = Number }
+                    new EndStreamCommand(user, MessageSeq, StreamState.Complete) { Version = Number }
                 )
                 .ConfigureAwait(false);
         return reply.Refusal == RoomRefusal.None ? Result.Of(default(Nothing)) : Rejections.Of(reply, Room!);
@@ -65,14 +65,21 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
         var piece = new Piece(Number, Piece.KeepAll, Text);
         if (context.Filters is not { } filters || Text.Length == 0)
             return Result.Of(piece);
-        if (await context.Host.Store.DraftAsync(Room!, Of, context.Caller.User).ConfigureAwait(false) is not { } stored)
+        if (
+            await context.Host.Store.DraftAsync(Room!, MessageSeq, context.Caller.User).ConfigureAwait(false)
+            is not { } stored
+        )
             return Rejections.DatabaseUnavailable();
         if (stored is not [var draft] || draft.Version >= Number)
             return Result.Of(piece with { Text = "" });
         if (draft.With(piece) is not { } grown)
             return Rejections.Of(RoomRefusal.WrongPiece, Room!);
 
-        var message = new OutgoingMessage(Room!, context.Caller.User, grown.Text) { EditOf = Of, IsPartial = true };
+        var message = new OutgoingMessage(Room!, context.Caller.User, grown.Text)
+        {
+            EditOf = MessageSeq,
+            IsPartial = true,
+        };
         var (passed, rejection) = await filters.CheckChangeAsync(message, context).ConfigureAwait(false);
         return rejection is null ? Result.Of(Piece.Between(draft.Text, passed.Text, Number)) : rejection;
     }

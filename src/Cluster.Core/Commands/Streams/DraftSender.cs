@@ -9,7 +9,10 @@ namespace ActorCluster.Commands;
 /// call at a time.
 /// </summary>
 /// <remarks>
-/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one piece a second to the database, so after a failover it may lack the later ones. The room then rejects the next piece, and this class sends the whole text instead. <c>seq</c> is the message's sequence number, and <c>attempt</c> is <see cref="StreamOptions.Attempt"/>.
+/// The text is sent in <i>pieces</i>, each of which is the difference from the previous text. The room writes only one
+/// piece a second to the database, so after a failover it may lack the later ones. The room then rejects the next
+/// piece, and this class sends the whole text instead. <c>seq</c> is the message's sequence number, and <c>attempt</c>
+/// is <see cref="StreamOptions.Attempt"/>.
 /// </remarks>
 internal sealed class DraftSender(TrustedCalls calls, string room, string user, long seq, int attempt)
 {
@@ -39,15 +42,16 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     /// Sends an empty text with this attempt's first version, which takes the message over from any earlier attempt
     /// (see <see cref="StreamOptions.Attempt"/>).
     /// </summary>
-    public Task<RoomRefusal> BeginAsync(CancellationToken cancel) => SendAsync("", "", isStored: attempt > 0, cancel);
+    public Task<RoomRefusal> BeginAsync(CancellationToken cancel) =>
+        SendAsync("", "", waitsUntilStored: attempt > 0, cancel);
 
     /// <summary>Sends the whole text so far, as a difference. An unchanged text serves as a keep-alive.</summary>
     public async Task<RoomRefusal> SendAsync(string text, CancellationToken cancel)
     {
-        var isStored = text != _stored && Stopwatch.GetElapsedTime(_storedAt) >= s_storeEvery;
-        var rejection = await SendAsync(Text, text, isStored, cancel).ConfigureAwait(false);
+        var waitsUntilStored = text != _stored && Stopwatch.GetElapsedTime(_storedAt) >= s_storeEvery;
+        var rejection = await SendAsync(Text, text, waitsUntilStored, cancel).ConfigureAwait(false);
         return rejection == RoomRefusal.WrongPiece
-            ? await SendAsync("", text, isStored, cancel).ConfigureAwait(false)
+            ? await SendAsync("", text, waitsUntilStored, cancel).ConfigureAwait(false)
             : rejection;
     }
 
@@ -62,23 +66,28 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
                 return reply;
 
             // The room lacks pieces, so send the whole text and try again.
-            var rejection = await SendAsync("", Text, isStored: true, cancel).ConfigureAwait(false);
+            var rejection = await SendAsync("", Text, waitsUntilStored: true, cancel).ConfigureAwait(false);
             if (rejection != RoomRefusal.None)
                 return reply with { Refusal = rejection };
         }
     }
 
-    private async Task<RoomRefusal> SendAsync(string before, string text, bool isStored, CancellationToken cancel)
+    private async Task<RoomRefusal> SendAsync(
+        string before,
+        string text,
+        bool waitsUntilStored,
+        CancellationToken cancel
+    )
     {
         var append = new AppendCommand(user, seq, Piece.Between(before, text, ++_version))
         {
-            WaitsUntilStored = isStored,
+            WaitsUntilStored = waitsUntilStored,
         };
         var rejection = (await CallAsync(append, cancel).ConfigureAwait(false)).Refusal;
         if (rejection != RoomRefusal.None)
             return rejection;
         _accepted = new Draft(_version, text);
-        if (isStored)
+        if (waitsUntilStored)
         {
             _stored = text;
             _storedAt = Stopwatch.GetTimestamp();

@@ -94,7 +94,8 @@ internal sealed class MessageWriter(
         catch (Exception cause)
             when (cause is TimeoutException || (cancel.IsCancellationRequested && options.Attempt == 0))
         {
-            // A cancelled writer that has an attempt number does not get here. It leaves the message open, so that a later attempt can take it over.
+            // A cancelled writer that has an attempt number does not get here. It leaves the message open, so that a
+            // later attempt can take it over.
             await InterruptAsync(sender).ConfigureAwait(false);
             throw;
         }
@@ -119,16 +120,20 @@ internal sealed class MessageWriter(
         _ = Task.Run(() => _buffer.ReadAsync(pieces, stop), stop);
         try
         {
-            for (var written = ""; ; await Task.Delay(s_sendEvery, cancel).ConfigureAwait(false))
+            for (var lastPassedText = ""; ; await Task.Delay(s_sendEvery, cancel).ConfigureAwait(false))
             {
                 await _buffer.WaitForChangeAsync(s_keepAliveInterval, cancel).ConfigureAwait(false);
                 var hasEnded = _buffer.HasEnded;
                 var text = _buffer.Text();
                 var (filteredText, rejection) =
-                    text == written ? Result.Of(sender.Text) : await FilterAsync(text, seq).ConfigureAwait(false);
+                    text == lastPassedText
+                        ? Result.Of(sender.Text)
+                        : await FilterAsync(text, seq).ConfigureAwait(false);
                 _filterFailures = rejection?.Code == MessageFilters.Failed ? _filterFailures + 1 : 0;
 
-                // A filter's own rejection (which leaves the failure count at 0) ends the message at once. A filter that throws or times out ends it only after several failures in a row. A rejection with a retry delay never does. While the message continues after a rejection, the room keeps the last accepted text.
+                // A filter's own rejection (which leaves the failure count at 0) ends the message at once. A filter
+                // that throws or times out ends it only after several failures in a row. A rejection with a retry delay
+                // never does. While the message continues after a rejection, the room keeps the last accepted text.
                 var wasRejectedOrKeepsFailing = _filterFailures is 0 or >= FilterFailuresMax;
                 if (rejection is { RetryAfterMs: null } && wasRejectedOrKeepsFailing)
                     return RoomRefusal.Filtered;
@@ -136,7 +141,7 @@ internal sealed class MessageWriter(
                 if (refusal != RoomRefusal.None)
                     return refusal;
                 if (rejection is null)
-                    written = text;
+                    lastPassedText = text;
                 if (rejection is null && hasEnded)
                     return _buffer.IsTruncated ? RoomRefusal.TextTooLong : RoomRefusal.None;
                 if (_buffer.IdleTime > s_sourceSilenceMax)

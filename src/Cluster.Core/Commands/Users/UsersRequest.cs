@@ -30,7 +30,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             return Rejection.Invalid("text", "The command users takes either 'users' or 'text', but not both.");
         if (Text.Trim().Length is 0 or > 100)
             return Rejection.Invalid("text", "users needs a text of 1 to 100 characters.");
-        return Rejection.UnlessLine(Text, "text") ?? Rejections.UnlessLimit(Limit, 50, "users");
+        return Rejection.ValidateLine(Text, "text") ?? Rejections.ValidatePageSize(Limit, 50, "users");
     }
 
     public override async Task<Result<IReadOnlyList<UserProfile>>> HandleAsync(RequestContext context)

@@ -50,7 +50,7 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     {
         /// <inheritdoc />
         public override uint ContentFingerprint =>
-            ComputeFingerprint("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
+            ComputeFingerprint("do", secondText: Whom, number: ((long)Act << 8) + (long)Sends);
 
         public override int TextLength => Whom.Length;
 

@@ -23,14 +23,14 @@ internal static class ConferenceRegion
         ActorSystem system,
         RegionPlan plan,
         RoomSettings settings,
-        RoomActorSetup owners,
+        RoomActorSetup actorSetup,
         IShardAllocationStrategy placement,
         ConferenceMedia? media
     ) =>
         ShardRegions.StartAsync(
             system,
             plan,
-            room => EntitySetup.PropsOf(() => new ConferenceActor(room, owners, media)),
+            room => EntitySetup.PropsOf(() => new ConferenceActor(room, actorSetup, media)),
             HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Key),
             settings.PassivateAfter,
             StopEntity.Instance,

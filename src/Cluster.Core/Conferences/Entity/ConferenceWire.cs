@@ -9,7 +9,10 @@ namespace ActorCluster.Conferences;
 /// Serializes the commands, events and state of conferences as the messages of <c>conferences.proto</c>.
 /// </summary>
 /// <remarks>
-/// Those messages are nested, as bytes, in the commands and events of <c>rooms.proto</c>, whose fields all kinds of rooms share. There, <c>Deed</c> holds a serialized action, <c>Off</c> is a general flag whose meaning depends on the command or event, and <c>Title</c> holds the zone of an assignment. A <i>capability</i> is a name by which a node announces that its release supports a feature. The feature is used only once all members announce it.
+/// Those messages are nested, as bytes, in the commands and events of <c>rooms.proto</c>, whose fields all kinds of
+/// rooms share. There, <c>Deed</c> holds a serialized action, <c>Off</c> is a general flag whose meaning depends on the
+/// command or event, and <c>Title</c> holds the zone of an assignment. A <i>capability</i> is a name by which a node
+/// announces that its release supports a feature. The feature is used only once all members announce it.
 /// </remarks>
 internal sealed class ConferenceWire : IRoomCodec
 {

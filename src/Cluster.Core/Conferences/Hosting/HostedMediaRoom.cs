@@ -182,7 +182,8 @@ internal sealed class HostedMediaRoom
                     return;
                 await ApplyToServerAsync(item.Event).ConfigureAwait(false);
 
-                // Check after each event, because the conference may move back here while its participants are still leaving. That cancels the wait in StopWhenEmptyAsync.
+                // Check after each event, because the conference may move back here while its participants are still
+                // leaving. That cancels the wait in StopWhenEmptyAsync.
                 Volatile.Write(ref hasMovedAway, !IsUsed());
                 if (hasMovedAway && leaving.IsCompleted)
                     leaving = StopWhenEmptyAsync();

@@ -222,13 +222,13 @@ internal sealed class MediaKeeper : IAsyncDisposable
         var uses = _rooms
             .Where(room => room.Value.Opened.IsCompletedSuccessfully)
             .ToDictionary(room => room.Key, room => room.Value.Use, StringComparer.Ordinal);
-        var staying = _rooms
+        var pinned = _rooms
             .Where(room => mayKeepPinned && room.Value.IsPinned)
             .Select(room => room.Key)
             .ToHashSet(StringComparer.Ordinal);
         var relays = hasRelays
             ? _rooms.ToDictionary(room => room.Key, room => room.Value.Relays, StringComparer.Ordinal)
             : null;
-        return new MediaReport(_incarnationId, state, uses) { Staying = staying, Relays = relays };
+        return new MediaReport(_incarnationId, state, uses) { PinnedConferences = pinned, Relays = relays };
     }
 }

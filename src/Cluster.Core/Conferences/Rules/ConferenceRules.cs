@@ -84,7 +84,8 @@ internal static class ConferenceRules
                 ? NoChange
                 : new ConferenceEvent.Assigned("", "", server);
 
-        // An assignment to no server that has a reason is a rejection. Store only the first rejection of a participant, although the load numbers in its reason change with each attempt.
+        // An assignment to no server that has a reason is a rejection. Store only the first rejection of a participant,
+        // although the load numbers in its reason change with each attempt.
         var participant = conference.GetOrBlank(assign.User);
         var isFirstRejection = participant.NeedsServer && server.Reason.Length > 0;
         var isUnchanged = participant.Server?.IncarnationId == server.IncarnationId && !isFirstRejection;
@@ -131,7 +132,9 @@ internal static class ConferenceRules
 
     /// <summary>Returns the events that erase a user.</summary>
     /// <remarks>
-    /// The application may since have given the user's id to a new user, the id's <i>next owner</i>, who keeps the rights that they have gained. The erased user's leave and any change of hosts are stored first, as ordinary events. Clients of older releases skip the <see cref="ErasedEvent"/>, and would otherwise miss those changes.
+    /// The application may since have given the user's id to a new user, the id's <i>next owner</i>, who keeps the
+    /// rights that they have gained. The erased user's leave and any change of hosts are stored first, as ordinary
+    /// events. Clients of older releases skip the <see cref="ErasedEvent"/>, and would otherwise miss those changes.
     /// </remarks>
     private static IEnumerable<RoomEvent> ErasureEvents(Conference conference, EraseCommand erase)
     {

@@ -108,7 +108,9 @@ internal sealed class ParticipantSet
     }
 
     /// <summary>
-    /// Evicts one user who is neither present nor waiting: guests first, hosts last, and otherwise the earliest. At most 1,100 users are present (including hosts beyond the limit) and 1,000 are waiting, so a full set always has such a user.
+    /// Evicts one user who is neither present nor waiting: guests first, hosts last, and otherwise the earliest. At
+    /// most 1,100 users are present (including hosts beyond the limit) and 1,000 are waiting, so a full set always has
+    /// such a user.
     /// </summary>
     private void EvictOne() =>
         Forget(

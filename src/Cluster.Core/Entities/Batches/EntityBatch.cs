@@ -15,7 +15,8 @@ namespace ActorCluster.Entities;
 internal sealed record EntityBatch(long Number, IReadOnlyList<IWire> Items) : IWire, IDeadLetterSuppression
 {
     /// <summary>
-    /// The capability, a string by which a node announces that it understands batches. Nodes send batches only while all members announce it. Its value never changes.
+    /// The capability, a string by which a node announces that it understands batches. Nodes send batches only while
+    /// all members announce it. Its value never changes.
     /// </summary>
     public const string Capability = "actorcluster:mail";
 }

@@ -80,7 +80,8 @@ internal sealed class CallTable(int perTargetMax, int max)
     }
 
     /// <summary>
-    /// Returns the calls to retry (<c>Again</c>), the oldest first, and the calls that have timed out (<c>Over</c>). The calls that have timed out are removed from the table.
+    /// Returns the calls to retry (<c>Again</c>), the oldest first, and the calls that have timed out (<c>Over</c>).
+    /// The calls that have timed out are removed from the table.
     /// </summary>
     public (List<PendingCall> Again, List<PendingCall> Over) CollectDue(long nowMs)
     {

@@ -46,7 +46,8 @@ internal sealed class LoadLimit
     }
 
     /// <summary>
-    /// Returns how long to wait for a reply before a call is retried: four times the mean latency, or half a millisecond for each pending call if that is longer, up to <see cref="PauseMsMax"/>.
+    /// Returns how long to wait for a reply before a call is retried: four times the mean latency, or half a
+    /// millisecond for each pending call if that is longer, up to <see cref="PauseMsMax"/>.
     /// </summary>
     public int PauseMs(int waiting) => Math.Min(PauseMsMax, Math.Max(4 * _meanLatencyMs, waiting / 2));
 

@@ -97,7 +97,8 @@ public sealed class EntityException(string message, bool mayHaveTakenEffect, boo
     : Exception(message, inner)
 {
     /// <summary>
-    /// Whether the call may have taken effect, or still may. If you retry such a call, pass the same idempotency key, so that it does not take effect twice.
+    /// Whether the call may have taken effect, or still may. If you retry such a call, pass the same idempotency key,
+    /// so that it does not take effect twice.
     /// </summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;
 

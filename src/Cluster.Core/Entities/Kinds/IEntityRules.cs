@@ -21,7 +21,8 @@ public interface IEntityRules<TState, TCommand, TEvent>
     TState Initial { get; }
 
     /// <summary>
-    /// The version of the state. Raise it when you change <see cref="Apply"/> so that stored events lead to a different state. Snapshots of other versions are ignored, and the state is then rebuilt from all events.
+    /// The version of the state. Raise it when you change <see cref="Apply"/> so that stored events lead to a different
+    /// state. Snapshots of other versions are ignored, and the state is then rebuilt from all events.
     /// </summary>
     int StateVersion => 1;
 

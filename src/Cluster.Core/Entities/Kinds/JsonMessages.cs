@@ -10,7 +10,8 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
     private const uint FnvPrime = 16777619;
 
     /// <summary>
-    /// The call's name in traces and metrics: the kind of entity, a slash and the command's name. The kind and the slash are taken from the key, which is a marker character followed by <c>kind/id</c>.
+    /// The call's name in traces and metrics: the kind of entity, a slash and the command's name. The kind and the
+    /// slash are taken from the key, which is a marker character followed by <c>kind/id</c>.
     /// </summary>
     public override string Method => $"{Key.AsSpan(1, Key.IndexOf('/', StringComparison.Ordinal))}{Command.Name}";
 

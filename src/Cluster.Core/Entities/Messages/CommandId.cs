@@ -3,7 +3,8 @@ using System.Globalization;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// The 128-bit identity of a sender of commands. For a connected client it is random, is issued by a gateway, is bound to one user and survives reconnects. For callers without a connection, <see cref="CommandIds"/> creates it.
+/// The 128-bit identity of a sender of commands. For a connected client it is random, is issued by a gateway, is bound
+/// to one user and survives reconnects. For callers without a connection, <see cref="CommandIds"/> creates it.
 /// </summary>
 internal readonly record struct ClientId(UInt128 Value) : IComparable<ClientId>
 {

@@ -46,7 +46,8 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     }
 
     /// <summary>
-    /// The time after which a renewal is due. It stays below half of the passivation time, so that renewals keep an entity with subscribers from being stopped as idle.
+    /// The time after which a renewal is due. It stays below half of the passivation time, so that renewals keep an
+    /// entity with subscribers from being stopped as idle.
     /// </summary>
     private double RenewAfterMs =>
         Math.Min(

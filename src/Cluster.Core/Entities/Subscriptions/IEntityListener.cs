@@ -4,17 +4,22 @@ namespace ActorCluster.Entities;
 internal interface IEntityListener
 {
     /// <summary>
-    /// Whether each renewal of this subscription lists the users who are connected to this node. Only conferences use these lists, to track who is still attending. A conference removes a participant who had a connection and whom no renewal has listed for some time, so no renewal may be skipped.
+    /// Whether each renewal of this subscription lists the users who are connected to this node. Only conferences use
+    /// these lists, to track who is still attending. A conference removes a participant who had a connection and whom
+    /// no renewal has listed for some time, so no renewal may be skipped.
     /// </summary>
     bool ReportsUsers => false;
 
     /// <summary>
-    /// The users who are connected to a conference through this listener, and whom the conference removes from its participants once all their connections have closed. It is empty unless <see cref="ReportsUsers"/> is set.
+    /// The users who are connected to a conference through this listener, and whom the conference removes from its
+    /// participants once all their connections have closed. It is empty unless <see cref="ReportsUsers"/> is set.
     /// </summary>
     IReadOnlyCollection<string> UsersRemovedOnDisconnect => [];
 
     /// <summary>
-    /// The users who only watch a conference through this listener, over an event stream of the HTTP API. The conference counts them as still attending while the stream is open, but closing the stream does not by itself remove them. It is empty unless <see cref="ReportsUsers"/> is set.
+    /// The users who only watch a conference through this listener, over an event stream of the HTTP API. The
+    /// conference counts them as still attending while the stream is open, but closing the stream does not by itself
+    /// remove them. It is empty unless <see cref="ReportsUsers"/> is set.
     /// </summary>
     IReadOnlyCollection<string> UsersKeptPresent => [];
 

@@ -30,7 +30,7 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
     public async Task<string?> ChooseAsync(List<string>? ids, CancellationToken cancel)
     {
         if (!await contents.Tables.TableExistsAsync(contents.Tables.GivenUp).ConfigureAwait(false))
-return "No node of release 0.4.0 or newer has used this database. Start one first.";
+            return "No node of release 0.4.0 or newer has used this database. Start one first.";
         var inventory = new FileInventory(contents);
         var spares = new SpareCopies(contents);
         ids ??= await inventory
@@ -45,9 +45,9 @@ return "No node of release 0.4.0 or newer has used this database. Start one firs
                 return $"There is no file '{id}'. To list the lost ones, run: actorcluster check --contents";
             var problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
             if (!file.IsLoss(problem))
-return problem is null
-    ? $"The file {id} is sound."
-    : $"{problem} The file may be intact, so fix that error first.";
+                return problem is null
+                    ? $"The file {id} is sound."
+                    : $"{problem} The file may be intact, so fix that error first.";
             if (await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
                 return RecoverableMessage(previous);
             _lost.Add(file);

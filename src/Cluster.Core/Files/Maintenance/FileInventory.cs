@@ -34,7 +34,10 @@ internal sealed class FileInventory(FileContents contents)
 
     private string CompleteFiles => $"{_tables.FilesWithObjects} WHERE f.message >= 0";
 
-/// <summary>Returns a warning if some files are <i>borrowed</i>, and otherwise null. A file is borrowed if its object was written by the cluster from which this database was copied; see <see cref="FileOwners"/>.</summary>
+    /// <summary>
+    /// Returns a warning if some files are <i>borrowed</i>, and otherwise null. A file is borrowed if its object was
+    /// written by the cluster from which this database was copied; see <see cref="FileOwners"/>.
+    /// </summary>
     public static string? BorrowedWarning(IEnumerable<FileStoreUsage> stores) =>
         stores.Sum(usage => usage.Borrowed) is > 0 and var count
             ? $"{count} files were stored by the cluster of which this database is a copy, "

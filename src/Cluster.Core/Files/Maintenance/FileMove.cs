@@ -28,7 +28,7 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
             .ForEachAsync(
                 files,
                 new ParallelOptions { MaxDegreeOfParallelism = MaxParallelMoves, CancellationToken = cancel },
-                (file, stop) => new(progress.UnlessStoreFailsAsync(file, () => MoveAsync(file, stop)))
+                (file, stop) => new(progress.RunIfStoreWorksAsync(file, () => MoveAsync(file, stop)))
             )
             .ConfigureAwait(false);
     }
@@ -58,7 +58,12 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
         }
     }
 
-/// <summary>Detaches a file whose loss the operator has accepted (see <see cref="FileGiveUp"/>) from its store, so that the file does not keep that store in use. If an intact copy may exist but could not be read, the file is only counted as skipped. Returns false if the file may be intact or has an intact copy, and must therefore be moved normally.</summary>
+    /// <summary>
+    /// Detaches a file whose loss the operator has accepted (see <see cref="FileGiveUp"/>) from its store, so that the
+    /// file does not keep that store in use. If an intact copy may exist but could not be read, the file is only
+    /// counted as skipped. Returns false if the file may be intact or has an intact copy, and must therefore be moved
+    /// normally.
+    /// </summary>
     private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
     {
         var spares = new SpareCopies(contents);

@@ -106,7 +106,7 @@ internal sealed class FileProgress
     /// Runs work on one file, unless the file's store has already failed. If that store fails, the file counts as
     /// <see cref="Unreached"/>, and work on other stores continues.
     /// </summary>
-    public async Task UnlessStoreFailsAsync(StoredFile file, Func<Task> work)
+    public async Task RunIfStoreWorksAsync(StoredFile file, Func<Task> work)
     {
         try
         {

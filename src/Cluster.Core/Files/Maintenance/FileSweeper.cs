@@ -197,7 +197,10 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             .ConfigureAwait(false)
             is [];
 
-/// <summary>Returns whether an object is a missing or damaged copy of a file whose loss the operator has accepted; see <see cref="FileGiveUp"/>.</summary>
+    /// <summary>
+    /// Returns whether an object is a missing or damaged copy of a file whose loss the operator has accepted; see
+    /// <see cref="FileGiveUp"/>.
+    /// </summary>
     private async Task<bool> IsBadCopyOfGivenUpFileAsync(string store, string key, string id, CancellationToken stop)
     {
         if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file)

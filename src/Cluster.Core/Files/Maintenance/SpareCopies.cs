@@ -149,7 +149,7 @@ internal sealed class SpareCopies(FileContents contents)
         }
 
         void RecordNotSearched(string cause) =>
-_unknownObjectsDoubt ??= $"The objects that the database does not know could not be searched: {cause}";
+            _unknownObjectsDoubt ??= $"The objects that the database does not know could not be searched: {cause}";
     }
 
     /// <summary>Returns the hash and length of each readable object that has no row.</summary>

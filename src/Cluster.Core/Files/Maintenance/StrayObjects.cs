@@ -43,7 +43,9 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         await store.ProbeAsync().ConfigureAwait(false);
         var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
 
-// An object that may still be an upload in progress counts as known, whichever cluster owns it. If the CLI was given a different secret than the nodes have, it mistakes the nodes' objects for another cluster's (see FileOwners). It must still not prune their running uploads.
+        // An object that may still be an upload in progress counts as known, whichever cluster owns it. If the CLI was
+        // given a different secret than the nodes have, it mistakes the nodes' objects for another cluster's (see
+        // FileOwners). It must still not prune their running uploads.
         var isUpload =
             $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
             + $" OR (o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", FileContents.MaxWriteDuration)})";

@@ -45,7 +45,8 @@ internal sealed class FileOwners(FileTables tables)
     {
         var self = await GetIdentityAsync().ConfigureAwait(false);
         var hasSeal = tables.Store.Sql.Among("seal", "seals");
-// An unsealed owner (at = 0) matches any seal. On SQLite it also matches any origin that a restore has not cleared, because the CLI that wrote it may have reached the file by another path than the nodes.
+        // An unsealed owner (at = 0) matches any seal. On SQLite it also matches any origin that a restore has not
+        // cleared, because the CLI that wrote it may have reached the file by another path than the nodes.
         var isUnsealed = tables.Store.IsPostgres ? "at = 0 AND origin = @origin" : "at = 0 AND origin <> ''";
         return (
             $"{column} IN (SELECT id FROM {tables.Owners} "
@@ -153,7 +154,8 @@ internal sealed class FileOwners(FileTables tables)
     public async Task AdoptAllAsync()
     {
         var self = await GetIdentityAsync().ConfigureAwait(false);
-// The time of sealing: PostgreSQL keeps it. On SQLite, the owners become unsealed (0) if this process cannot be sure that the nodes see the same origin.
+        // The time of sealing: PostgreSQL keeps it. On SQLite, the owners become unsealed (0) if this process cannot be
+        // sure that the nodes see the same origin.
         var at =
             tables.Store.IsPostgres ? "at"
             : self.IsCertain ? tables.Store.Sql.NowMs

@@ -11,7 +11,7 @@ internal sealed class FileStoreLocations(FileTables tables, FileStores stores)
     /// </summary>
     public const string LeftFilesAdvice =
         "The folder or prefix from before the restore may have files that the backup lacked. "
-+ "To get them, copy its objects, except marker-*, into the current store, and run files put-back.";
+        + "To get them, copy its objects, except marker-*, into the current store, and run files put-back.";
 
     /// <summary>
     /// The suffix of a location's row in <see cref="FileTables.Markers"/>. The row cannot collide with a store's name,

@@ -32,8 +32,8 @@ internal sealed record FileStoreStatus(string Store)
                 + "Only if it is gone for good, run this with the present database and its stores: "
                 + "actorcluster files adopt",
             AdoptionStatus.Unconfirmed =>
-$"This database has adopted the file store '{Store}', but the one here has no note of that, "
-    + "so nothing is changed in it. Either this store or the adopted one is a copy of the other. "
+                $"This database has adopted the file store '{Store}', but the one here has no note of that, "
+                    + "so nothing is changed in it. Either this store or the adopted one is a copy of the other. "
                     + "If this store is the right one, and no other cluster uses it, run files adopt with it, "
                     + "and then: actorcluster files put-back",
             _ => null,

@@ -15,7 +15,7 @@ internal sealed record LocationMismatch(string Store, string? ClusterLocation, s
     /// <summary>The warning about the mismatch for the operator.</summary>
     public string Text =>
         ClusterLocation is null
-? $"No node of release 0.4.0 or newer has recorded where the store '{Store}' is, "
+            ? $"No node of release 0.4.0 or newer has recorded where the store '{Store}' is, "
                 + $"so the tool cannot tell whether {ToolLocation} is an old copy."
             : $"The cluster has the store '{Store}' at {ClusterLocation}, and the tool at {ToolLocation}. "
                 + "Unless both paths lead to the same files, the tool's is an old copy: correct --files.";

@@ -72,7 +72,7 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
         var ending = isUnused
             ? "that the nodes use."
             : "that has the files. "
-+ "If only that object was deleted, create it with any text (in a folder store, in the subfolder ma/). "
+                + "If only that object was deleted, create it with any text (in a folder store, in the subfolder ma/). "
                 + $"If the store is gone for good, run: actorcluster files forget {store.Name}";
         throw new IOException($"It lacks the object {recorded}, so it is not mounted, or is not the one {ending}");
     }
@@ -127,7 +127,12 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
                 .ConfigureAwait(false)
         ).FirstOrDefault();
 
-/// <summary>Returns whether the store has objects that probably belong to another database. There is one exception: if some of this database's files have no content, the store is probably one that was removed with <c>actorcluster files forget</c>, and the objects are those files' contents. The exception does not apply if the marker that the store had before it was forgotten already indicated another database's objects.</summary>
+    /// <summary>
+    /// Returns whether the store has objects that probably belong to another database. There is one exception: if some
+    /// of this database's files have no content, the store is probably one that was removed with
+    /// <c>actorcluster files forget</c>, and the objects are those files' contents. The exception does not apply if the
+    /// marker that the store had before it was forgotten already indicated another database's objects.
+    /// </summary>
     private async Task<bool> HasForeignObjectsAsync()
     {
         if (store is not IListedFileStore listed)

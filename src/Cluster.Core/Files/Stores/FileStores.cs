@@ -9,7 +9,10 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class FileStores(FileTables tables, FileOwners owners) : IDisposable
 {
-/// <summary>The entry in <see cref="Membership.NodeState.Capabilities"/> by which a node announces that it can read files outside the database.</summary>
+    /// <summary>
+    /// The entry in <see cref="Membership.NodeState.Capabilities"/> by which a node announces that it can read files
+    /// outside the database.
+    /// </summary>
     public const string Capability = "actorcluster:files";
 
     private readonly Dictionary<string, GuardedFileStore> _external = new(StringComparer.OrdinalIgnoreCase);
@@ -23,7 +26,10 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     /// <summary>The store for new files, which <see cref="FileStoreOptions.Store"/> names.</summary>
     public IFileStore Preferred => field ??= Get(Options.Store);
 
-/// <summary>Set to true when <see cref="GetRecorded"/> is asked for a store that is not configured. <see cref="FilesFeature"/> then refreshes its warnings early, and resets this flag.</summary>
+    /// <summary>
+    /// Set to true when <see cref="GetRecorded"/> is asked for a store that is not configured.
+    /// <see cref="FilesFeature"/> then refreshes its warnings early, and resets this flag.
+    /// </summary>
     public bool WasAskedForUnknown { get; set; }
 
     public FileStoreOptions Options { get; private set; } = new();
@@ -131,7 +137,10 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         }
     }
 
-/// <summary>Records in each store that this database has taken it over. The database that used the store before is then <i>retired</i>, and may no longer change it; see <see cref="StoreAdoption"/>.</summary>
+    /// <summary>
+    /// Records in each store that this database has taken it over. The database that used the store before is then
+    /// <i>retired</i>, and may no longer change it; see <see cref="StoreAdoption"/>.
+    /// </summary>
     /// <returns>
     /// A message for each store in which the previous database may not have been retired, and whether the write failed
     /// in a store that is configured in this process.
@@ -176,7 +185,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     private string AvailableStoresHint =>
         $"there is {string.Join(", ", _external.Keys.Prepend(Database.Name))}. "
-+ "Cluster:Files:Folder adds the store 'folder', and Cluster:Files:S3 adds the store 's3'.";
+        + "Cluster:Files:Folder adds the store 'folder', and Cluster:Files:S3 adds the store 's3'.";
 
     private IFileStore? Find(string name) =>
         name.Equals(Database.Name, StringComparison.OrdinalIgnoreCase) ? Database : _external.GetValueOrDefault(name);
@@ -185,7 +194,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     {
         if (!PlainName.IsValid(store.Name) || Find(store.Name) is not null)
             throw new ClusterStartException(
-$"A file store is named '{store.Name}'; {PlainName.FixHint}, and do not use another store's name."
+                $"A file store is named '{store.Name}'; {PlainName.FixHint}, and do not use another store's name."
             );
         _external.Add(store.Name, new GuardedFileStore(store, tables, owners));
     }

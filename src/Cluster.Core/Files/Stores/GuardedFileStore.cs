@@ -153,7 +153,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } marker)
             return $"This database has never used the store '{Name}', so no other database is retired there.";
         await ProbeAsync().ConfigureAwait(false);
-await GuardAsync("heir", _adoption.AdoptAsync, default).ConfigureAwait(false);
+        await GuardAsync("heir", _adoption.AdoptAsync, default).ConfigureAwait(false);
         return StoreMarker.IndicatesEarlierUse(marker)
             ? $"The store '{Name}' had objects before this database began to use it. "
                 + "The database that wrote them is not retired there."
@@ -298,7 +298,10 @@ await GuardAsync("heir", _adoption.AdoptAsync, default).ConfigureAwait(false);
     /// <summary>
     /// Runs a call to the store, records its failure, and rethrows that as a <see cref="CallFailedException"/>.
     /// </summary>
-/// <param name="key">The object's key, or a word that names the subject of the call: "marker", "list", or "heir" for the token of <see cref="StoreAdoption"/>.</param>
+    /// <param name="key">
+    /// The object's key, or a word that names the subject of the call: "marker", "list", or "heir" for the token of
+    /// <see cref="StoreAdoption"/>.
+    /// </param>
     /// <param name="call">The call to the store.</param>
     /// <param name="cancel">The token that the call uses.</param>
     /// <param name="objectAction">

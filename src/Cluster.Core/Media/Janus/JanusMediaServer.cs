@@ -107,7 +107,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                     }
                     finally
                     {
-                        if (janusRoom.IsOver)
+                        if (janusRoom.HasEnded)
                             _rooms.Remove(room, janusRoom);
                     }
                 }

@@ -16,7 +16,8 @@ internal sealed record JanusTimes
     public TimeSpan SilenceMax { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Janus versions before 1.3.2 keep the ports of ended media relays open. If such ports are open, a Janus that this node has started is restarted once it has hosted no media room for this long.
+    /// Janus versions before 1.3.2 keep the ports of ended media relays open. If such ports are open, a Janus that this
+    /// node has started is restarted once it has hosted no media room for this long.
     /// </summary>
     public TimeSpan IdleBeforeRestart { get; init; } = TimeSpan.FromSeconds(5);
 }

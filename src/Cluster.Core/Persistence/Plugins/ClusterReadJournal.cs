@@ -8,7 +8,8 @@ using Akka.Streams.Dsl;
 namespace ActorCluster.Persistence;
 
 /// <summary>
-/// Akka.Persistence.Query for the events of your own persistent actors and entities. The events of rooms and conferences are in the same journal, but no query returns them.
+/// Akka.Persistence.Query for the events of your own persistent actors and entities. The events of rooms and
+/// conferences are in the same journal, but no query returns them.
 /// </summary>
 /// <example>
 /// <c>PersistenceQuery.Get(system).ReadJournalFor&lt;ClusterReadJournal&gt;(ClusterReadJournal.Identifier)</c>

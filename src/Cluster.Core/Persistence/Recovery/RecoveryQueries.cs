@@ -90,7 +90,8 @@ internal sealed class RecoveryQueries
     private static string EventsSql(StoreAddress store)
     {
         var table = store.Table(JournalSchema.Journal);
-        // SQLite has no lateral join, and so no LIMIT for each key. A page is therefore a range of sequence numbers: it begins at the first event from number1 on, and spans number2 numbers.
+        // SQLite has no lateral join, and so no LIMIT for each key. A page is therefore a range of sequence numbers: it
+        // begins at the first event from number1 on, and spans number2 numbers.
         var page = $"""
             j.persistence_id = k.id AND j.sequence_number >= k.number1 AND j.sequence_number < k.number2 + (
                 SELECT sequence_number FROM {table}

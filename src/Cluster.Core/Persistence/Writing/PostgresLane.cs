@@ -19,7 +19,9 @@ internal sealed class PostgresLane : IAsyncDisposable
     /// </summary>
     private static readonly TimeSpan s_testAfterIdle = TimeSpan.FromSeconds(5);
 
-    /// <summary>The types of the insert's parameters <c>$1</c> to <c>$8</c>, whose values <see cref="Fill"/> sets.</summary>
+    /// <summary>
+    /// The types of the insert's parameters <c>$1</c> to <c>$8</c>, whose values <see cref="Fill"/> sets.
+    /// </summary>
     private static readonly NpgsqlDbType[] s_parameterTypes =
     [
         NpgsqlDbType.Array | NpgsqlDbType.Text,

@@ -204,7 +204,8 @@ internal sealed class ParticipantPlacer
     private bool IsHome(MediaNode node) => node.IncarnationId == _request.Home;
 
     /// <summary>
-    /// Returns the home server from now on: the current one if it has participants, or else the server with the most. If no participant has a server, the current one stays as long as it is usable.
+    /// Returns the home server from now on: the current one if it has participants, or else the server with the most.
+    /// If no participant has a server, the current one stays as long as it is usable.
     /// </summary>
     private MediaNode? NextHome() =>
         _layout.InUse.FirstOrDefault(IsHome)
@@ -238,7 +239,9 @@ internal sealed class ParticipantPlacer
     private sealed record Option(MediaNode Node, bool OverloadsLink, bool Fits, double Mbit, bool IsNew, double Load)
     {
         /// <summary>
-        /// The sort key, of which the lowest is best. Options that overload no link come first, and then those that fit. Among those that fit, the least link traffic wins, where a server that the conference does not use yet is charged <see cref="SavingMbitMin"/> extra and loses a tie. The lowest load decides all remaining cases.
+        /// The sort key, of which the lowest is best. Options that overload no link come first, and then those that
+        /// fit. Among those that fit, the least link traffic wins, where a server that the conference does not use yet
+        /// is charged <see cref="SavingMbitMin"/> extra and loses a tie. The lowest load decides all remaining cases.
         /// </summary>
         public (bool, bool, double, bool, double) Rank =>
             (OverloadsLink, !Fits, Fits ? Math.Round(Mbit + (IsNew ? SavingMbitMin : 0), 3) : 0, Fits && IsNew, Load);

@@ -11,7 +11,8 @@ internal sealed class TimedPolicy(IPlacementPolicy policy, TimeSpan limit) : IPl
     public string Name => policy.Name;
 
     /// <exception cref="TimeoutException">
-    /// The policy has not returned in time, or its previous call is still running. <see cref="Placer"/> appends the message to the policy's name in the decision's reason, so "it" in the message is the policy.
+    /// The policy has not returned in time, or its previous call is still running. <see cref="Placer"/> appends the
+    /// message to the policy's name in the decision's reason, so "it" in the message is the policy.
     /// </exception>
     public string? Choose(PlacementQuestion question)
     {

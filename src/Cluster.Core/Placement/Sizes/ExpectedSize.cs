@@ -22,7 +22,7 @@ internal sealed record ExpectedSize(int Participants, double Units, string Sourc
     /// Returns the size for a conference that can spread over several servers, whose home server needs capacity only
     /// for the first participants.
     /// </summary>
-    public ExpectedSize Spreading() =>
+    public ExpectedSize ForSeveralServers() =>
         this with
         {
             RequiredUnits = MediaUse.Expected(2).Units,

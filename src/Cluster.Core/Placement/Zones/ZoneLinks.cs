@@ -18,13 +18,13 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
         foreach (var link in text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
             if (
-                link.Split('=', StringSplitOptions.TrimEntries) is not [var pair, var figure]
+                link.Split('=', StringSplitOptions.TrimEntries) is not [var pair, var mbitText]
                 || pair.Split('/', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } one, { Length: > 0 } other]
             )
                 return null;
             if (
                 one == other
-                || !double.TryParse(figure, CultureInfo.InvariantCulture, out var mbit)
+                || !double.TryParse(mbitText, CultureInfo.InvariantCulture, out var mbit)
                 || mbit is not (> 0 and <= 1_000_000)
             )
                 return null;
@@ -34,7 +34,8 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     }
 
     /// <summary>
-    /// Returns the Mbit/s that a conference's server sends to the participants in the zone <paramref name="other"/>, each of whom receives all audio streams and up to nine videos.
+    /// Returns the Mbit/s that a conference's server sends to the participants in the zone <paramref name="other"/>,
+    /// each of whom receives all audio streams and up to nine videos.
     /// </summary>
     public static double Mbit(int participants, ZoneDistribution zones, string other) =>
         zones.ShareOf(other) * MediaUse.Expected(participants).ReceivedIn(MediaUse.Expected(participants)).Mbit;

@@ -99,7 +99,8 @@ internal interface IRoomHost : IEntitySubscriptions
     event Action<string>? UserErased;
 
     /// <summary>
-    /// Returns the name of a cluster member that does not announce a capability; null if all do. A capability is a string by which a node announces that its release supports a feature.
+    /// Returns the name of a cluster member that does not announce a capability; null if all do. A capability is a
+    /// string by which a node announces that its release supports a feature.
     /// </summary>
     string? MemberWithout(string capability) => null;
 }

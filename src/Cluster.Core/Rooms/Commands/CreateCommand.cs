@@ -33,8 +33,8 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     public override string? Capability => Type.Length + Data.Length > 0 ? CustomData.Capability : null;
 
     public override Rejection? Validate(RoomKind kind) =>
-        Rejection.UnlessLine(Title, "title")
-        ?? Rejection.UnlessLine(Topic, "topic")
+        Rejection.ValidateLine(Title, "title")
+        ?? Rejection.ValidateLine(Topic, "topic")
         ?? CustomData.Validate(Type, Data)
         ?? ValidateDataAllowed(kind);
 

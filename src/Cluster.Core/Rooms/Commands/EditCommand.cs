@@ -22,7 +22,7 @@ internal sealed record EditCommand(string User, long MessageSeq, string Text) : 
     public override RoomEffects Effects => RoomEffects.Speak;
 
     public override Rejection? Validate(RoomKind kind) =>
-        base.Validate(kind) ?? Rejection.UnlessText(Text, "text") ?? CustomData.Validate("", Data);
+        base.Validate(kind) ?? Rejection.ValidateText(Text, "text") ?? CustomData.Validate("", Data);
 }
 
 /// <summary>A message's text was replaced.</summary>

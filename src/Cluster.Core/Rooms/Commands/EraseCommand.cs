@@ -57,7 +57,8 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
 }
 
 /// <summary>
-/// The user was erased. The room forgets what it would otherwise keep for the id after a leave: the right to rejoin as the owner, the guest role or, in a direct conversation, the right to read the earlier messages.
+/// The user was erased. The room forgets what it would otherwise keep for the id after a leave: the right to rejoin as
+/// the owner, the guest role or, in a direct conversation, the right to read the earlier messages.
 /// </summary>
 /// <param name="User">The erased user's id.</param>
 /// <param name="UpTo">

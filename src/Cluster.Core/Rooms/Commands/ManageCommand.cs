@@ -31,7 +31,7 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
         if (!Enum.IsDefined(Act))
             return Rejection.OutOfRange("act", "There is no such act.");
         if (Act is RoomAct.Title or RoomAct.Topic)
-            return Rejection.UnlessLine(Text, "text");
+            return Rejection.ValidateLine(Text, "text");
         if (ConcernsTheRoom(Act) || ChatNames.IsUser(Whom))
             return null;
         var act = $"{Act}".ToLowerInvariant();

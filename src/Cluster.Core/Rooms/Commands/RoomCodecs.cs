@@ -9,7 +9,8 @@ namespace ActorCluster.Rooms;
 /// <remarks>
 /// A codec writes only the fields of its own type; <see cref="RoomWire"/> and <see cref="LinkWire"/> add the common
 /// ones. All commands share one Protocol Buffers message, and so do all events, so a codec may use general fields such
-/// as <c>TargetSeq</c> (a number) and <c>Off</c> (a flag) for its own values. Command numbers and manifests never change.
+/// as <c>TargetSeq</c> (a number) and <c>Off</c> (a flag) for its own values. Command numbers and manifests never
+/// change.
 /// </remarks>
 internal sealed class RoomCodecs
 {
@@ -31,7 +32,8 @@ internal sealed class RoomCodecs
     public IEnumerable<string> EventManifests => _eventsByManifest.Keys;
 
     /// <summary>
-    /// The capabilities that this node announces to the other members. Each is a string which tells them that this node knows the commands that were registered with it.
+    /// The capabilities that this node announces to the other members. Each is a string which tells them that this node
+    /// knows the commands that were registered with it.
     /// </summary>
     public IEnumerable<string> Capabilities =>
         _commands.Values.Select(codec => codec.Capability).OfType<string>().Distinct();

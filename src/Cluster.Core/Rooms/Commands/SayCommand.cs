@@ -50,7 +50,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     private bool HasData => Type.Length + Data.Length > 0;
 
     public override Rejection? Validate(RoomKind kind) =>
-        Rejection.UnlessText(Text, "text")
+        Rejection.ValidateText(Text, "text")
         ?? CustomData.Validate(Type, Data)
         ?? (Files.Count == 0 ? null : ValidateFiles(kind))
         ?? (IsStreamed ? ValidateStream(kind) : null);

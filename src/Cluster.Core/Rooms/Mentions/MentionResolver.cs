@@ -169,7 +169,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     private bool IsFresh(LargeRoom room) => time.GetElapsedTime(room.ReadAt) < NamesKeptFor;
 
     /// <summary>
-    /// A member as of the room's event <paramref name="Head"/>. <paramref name="Room"/> is the room's persistence id, <paramref name="Name"/> the display name or the empty text, and <paramref name="Since"/> the sequence number of the user's join.
+    /// A member as of the room's event <paramref name="Head"/>. <paramref name="Room"/> is the room's persistence id,
+    /// <paramref name="Name"/> the display name or the empty text, and <paramref name="Since"/> the sequence number of
+    /// the user's join.
     /// </summary>
     private sealed record Member(string Room, string User, string Name, long Since, long Head);
 

@@ -24,7 +24,7 @@ internal readonly record struct EventSpan(string Id, long After, long Last = lon
 /// Reads the messages that may contain mentions from the journal. Thread-safe. Calls throw <see cref="DbException"/> if
 /// the database fails.
 /// </summary>
-internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func<long> oldest)
+internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func<long> oldestKeptTicks)
 {
     /// <summary>The columns of the journal row <c>j</c> that <see cref="MessageOf"/> reads.</summary>
     public const string Columns = "j.ordering, j.persistence_id, j.sequence_number, j.manifest, j.message";
@@ -40,7 +40,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
     /// <summary>The SQL parameter <c>@oldest</c>: the time, in ticks, before which events have expired.</summary>
-    public (string, object) Oldest => ("oldest", oldest());
+    public (string, object) Oldest => ("oldest", oldestKeptTicks());
 
     /// <summary>
     /// Reads a message from a row. Returns null for another event, and for a damaged row, which must not hide the other
@@ -101,7 +101,8 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     }
 
     /// <summary>
-    /// The SQL table <c>w(id, after_seq)</c>, whose rows are pairs of a room's persistence id and a sequence number. It needs the parameter from <see cref="WantedOf"/>.
+    /// The SQL table <c>w(id, after_seq)</c>, whose rows are pairs of a room's persistence id and a sequence number. It
+    /// needs the parameter from <see cref="WantedOf"/>.
     /// </summary>
     public string Wanted =>
         $"(SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq FROM {store.Sql.JsonElements("wanted")}) w";

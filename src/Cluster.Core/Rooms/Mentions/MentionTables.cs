@@ -20,7 +20,9 @@ internal sealed class MentionTables(StoreAddress store)
     public string Mentions { get; } = store.Table(Name);
 
     /// <summary>
-    /// The table with a single row: the journal is processed up to <c>position</c>. <c>token</c> is a random number that changes with each batch and each erasure. A writer reads it before a batch, and its commit takes effect only if the token is still the same.
+    /// The table with a single row: the journal is processed up to <c>position</c>. <c>token</c> is a random number
+    /// that changes with each batch and each erasure. A writer reads it before a batch, and its commit takes effect
+    /// only if the token is still the same.
     /// </summary>
     public string State { get; } = store.Table("ac_mention_state");
 

@@ -79,7 +79,8 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
         var isFull = range.Newest >= range.First + _positionsInNextStep;
 
-        // Size the next step so that, at this density of mentions, it finds half of MentionsPerCommit. If this step has found more than MentionsPerCommit, it stores nothing, and is repeated in the smaller size.
+        // Size the next step so that, at this density of mentions, it finds half of MentionsPerCommit. If this step has
+        // found more than MentionsPerCommit, it stores nothing, and is repeated in the smaller size.
         var covered = range.Last.Position - range.First + 1;
         _positionsInNextStep = (int)
             Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);

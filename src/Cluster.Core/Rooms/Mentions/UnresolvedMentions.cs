@@ -29,7 +29,11 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A long backlog of unprocessed events, as after an upgrade, is read in slices, the newest events first, until <see cref="TimeLimit"/> has passed. The first slice is always read. It covers as many of the newest events as <see cref="UnreadCounts"/> searches, which is the range in which release 0.2.1 counted mentions. So an upgrade from that release hides no mention that was counted before. Of the further slices, only one runs at a time across all queries, so that many users at once do not overload the database.
+/// A long backlog of unprocessed events, as after an upgrade, is read in slices, the newest events first, until
+/// <see cref="TimeLimit"/> has passed. The first slice is always read. It covers as many of the newest events as
+/// <see cref="UnreadCounts"/> searches, which is the range in which release 0.2.1 counted mentions. So an upgrade from
+/// that release hides no mention that was counted before. Of the further slices, only one runs at a time across all
+/// queries, so that many users at once do not overload the database.
 /// </remarks>
 internal sealed class UnresolvedMentions(
     StoreAddress store,

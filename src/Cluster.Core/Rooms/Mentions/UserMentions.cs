@@ -23,11 +23,11 @@ internal sealed class UserMentions
     private readonly string _journal;
     private readonly string _blocks;
 
-    public UserMentions(StoreAddress store, Func<long> oldest, TimeProvider time)
+    public UserMentions(StoreAddress store, Func<long> oldestKeptTicks, TimeProvider time)
     {
         _store = store;
         _reader = new StoreReader(store);
-        _source = new MentionSource(store, _reader, oldest);
+        _source = new MentionSource(store, _reader, oldestKeptTicks);
         _journal = store.Table(JournalSchema.Journal);
         _blocks = store.Table(RoomSchema.Blocks);
         Tables = new MentionTables(store);

@@ -10,7 +10,9 @@ namespace ActorCluster.Rooms;
 internal static class CustomData
 {
     /// <summary>
-    /// The capability, a string by which a node announces that it supports these fields. A type or data is accepted only once all cluster members announce it, because an older node would drop the fields when it forwards or rewrites a message.
+    /// The capability, a string by which a node announces that it supports these fields. A type or data is accepted
+    /// only once all cluster members announce it, because an older node would drop the fields when it forwards or
+    /// rewrites a message.
     /// </summary>
     public const string Capability = "actorcluster:data";
 
@@ -64,7 +66,7 @@ internal static class CustomData
         ArgumentNullException.ThrowIfNull(type);
         if (type.Length > TypeCharactersMax)
             return Rejection.Invalid("type", $"type must not be longer than {TypeCharactersMax} UTF-16 code units.");
-        return (type.Length == 0 ? null : Rejection.UnlessLine(type, "type"))
+        return (type.Length == 0 ? null : Rejection.ValidateLine(type, "type"))
             ?? (data.Length == 0 ? null : ValidateValue(data));
     }
 

@@ -6,7 +6,9 @@ namespace ActorCluster.Rooms;
 internal sealed record EventRetention(TimeSpan Age, long Rows)
 {
     /// <summary>
-    /// Younger events are never deleted. After a room has moved to another node, its previous actor may still be running. That actor stops when its next write collides with a row that the new actor has written under the same sequence number, so recent rows must stay.
+    /// Younger events are never deleted. After a room has moved to another node, its previous actor may still be
+    /// running. That actor stops when its next write collides with a row that the new actor has written under the same
+    /// sequence number, so recent rows must stay.
     /// </summary>
     public static readonly TimeSpan AgeMin = TimeSpan.FromDays(1);
 

@@ -18,7 +18,10 @@ internal sealed record MembershipStatus(long JoinedSeq, long Head, int Members, 
     public long HeadAt { get; init; }
 
     /// <summary>
-    /// Returns <see cref="HeadAt"/> if <paramref name="seq"/> is the newest event; otherwise 0. A client remembers the time of the event at its cursor, so that <see cref="StreamRewind"/> can later tell whether the database has lost that event. A client with an older cursor needs no time here, because it receives the following events, with their times, at once.
+    /// Returns <see cref="HeadAt"/> if <paramref name="seq"/> is the newest event; otherwise 0. A client remembers the
+    /// time of the event at its cursor, so that <see cref="StreamRewind"/> can later tell whether the database has lost
+    /// that event. A client with an older cursor needs no time here, because it receives the following events, with
+    /// their times, at once.
     /// </summary>
     public long TimeOf(long seq) => seq == Head ? HeadAt : 0;
 

@@ -34,9 +34,9 @@ internal sealed record Rejection(string Code, string Message)
     /// Validates a title, topic or status; null if it is valid. Control characters are rejected, because databases do
     /// not accept all of them.
     /// </summary>
-    public static Rejection? UnlessLine(string text, string parameter)
+    public static Rejection? ValidateLine(string text, string parameter)
     {
-        if (UnlessText(text, parameter) is { } invalid)
+        if (ValidateText(text, parameter) is { } invalid)
             return invalid;
         return ChatNames.IsLine(text)
             ? null
@@ -46,9 +46,9 @@ internal sealed record Rejection(string Code, string Message)
     /// <summary>
     /// Validates the cursor of a page; null if it is valid. PostgreSQL does not accept U+0000 in a text.
     /// </summary>
-    public static Rejection? UnlessCursor(string cursor, string parameter)
+    public static Rejection? ValidateCursor(string cursor, string parameter)
     {
-        if (UnlessText(cursor, parameter) is { } invalid)
+        if (ValidateText(cursor, parameter) is { } invalid)
             return invalid;
         return cursor.Contains('\0', StringComparison.Ordinal)
             ? Invalid(parameter, $"{parameter} contains U+0000; pass the cursor that the previous page returned.")
@@ -56,7 +56,7 @@ internal sealed record Rejection(string Code, string Message)
     }
 
     /// <summary>Validates a message's text; null if it is valid. The room checks its length.</summary>
-    public static Rejection? UnlessText(string text, string parameter)
+    public static Rejection? ValidateText(string text, string parameter)
     {
         ArgumentNullException.ThrowIfNull(text, parameter);
         return ChatNames.HasUnpairedSurrogate(text)

@@ -33,12 +33,15 @@ internal abstract record RoomCommand(string User)
     public uint Fingerprint => FingerprintAsSent == 0 ? ContentFingerprint : FingerprintAsSent;
 
     /// <summary>
-    /// The capability that the command needs because of the fields that it uses; null for none. A capability is a string by which a node announces that its release supports a feature. All cluster members must announce it before the command is accepted.
+    /// The capability that the command needs because of the fields that it uses; null for none. A capability is a
+    /// string by which a node announces that its release supports a feature. All cluster members must announce it
+    /// before the command is accepted.
     /// </summary>
     public virtual string? Capability => null;
 
     /// <summary>
-    /// The total length of the command's texts except the user's id, in UTF-16 code units. It bounds the command's size on the wire.
+    /// The total length of the command's texts except the user's id, in UTF-16 code units. It bounds the command's size
+    /// on the wire.
     /// </summary>
     public virtual int TextLength => 0;
 
@@ -57,10 +60,15 @@ internal abstract record RoomCommand(string User)
     /// <summary>
     /// Computes an FNV-1a hash of the parts. The result is stored, so the calculation must not change.
     /// </summary>
-    private protected static uint ComputeFingerprint(string kind, string text = "", string whom = "", long number = 0)
+    private protected static uint ComputeFingerprint(
+        string kind,
+        string text = "",
+        string secondText = "",
+        long number = 0
+    )
     {
         var hash = FnvOffsetBasis;
-        foreach (var part in (ReadOnlySpan<string>)[kind, text, whom])
+        foreach (var part in (ReadOnlySpan<string>)[kind, text, secondText])
         {
             foreach (var character in part)
                 hash = (hash ^ character) * FnvPrime;

@@ -9,7 +9,8 @@ internal abstract record RoomEvent(string User)
     public abstract string Kind { get; }
 
     /// <summary>
-    /// The total length of the event's texts except the user's id, in UTF-16 code units. It bounds the event's size on the wire.
+    /// The total length of the event's texts except the user's id, in UTF-16 code units. It bounds the event's size on
+    /// the wire.
     /// </summary>
     public virtual int TextLength => 0;
 

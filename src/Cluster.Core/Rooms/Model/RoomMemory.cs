@@ -9,7 +9,8 @@ namespace ActorCluster.Rooms;
 /// <param name="Reply">The reply; null if there is a failure.</param>
 /// <param name="Failure">The reason why there is no reply; otherwise null.</param>
 /// <param name="NeedsNoConfirmation">
-/// Whether the reply is valid even if another node has taken the room over. Any other reply without an event waits for a <see cref="Confirmation"/>, a read of the journal which shows that this memory is current.
+/// Whether the reply is valid even if another node has taken the room over. Any other reply without an event waits for
+/// a <see cref="Confirmation"/>, a read of the journal which shows that this memory is current.
 /// </param>
 internal readonly record struct RoomTurn(
     StoredEvent? Stored,

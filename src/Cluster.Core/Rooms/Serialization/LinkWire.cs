@@ -8,7 +8,8 @@ namespace ActorCluster.Rooms;
 /// Converts the messages between nodes and entities to and from those of <c>rooms.proto</c>. They are never stored.
 /// </summary>
 /// <remarks>
-/// This class serves all entities, not only rooms. It is in the layer of rooms because the format, which released nodes use, has fields for rooms in the messages that all entities share.
+/// This class serves all entities, not only rooms. It is in the layer of rooms because the format, which released nodes
+/// use, has fields for rooms in the messages that all entities share.
 /// </remarks>
 internal static class LinkWire
 {
@@ -26,7 +27,12 @@ internal static class LinkWire
             wanted => new() { Room = wanted.Key, MessageSeq = wanted.MessageSeq },
             wire => new(wire.Room, wire.MessageSeq)
         ),
-        WireType.Of<EntitySubscribed, Wire.EntitySubscribed>("room.listening.v1", Wire.EntitySubscribed.Parser, ToWire, From),
+        WireType.Of<EntitySubscribed, Wire.EntitySubscribed>(
+            "room.listening.v1",
+            Wire.EntitySubscribed.Parser,
+            ToWire,
+            From
+        ),
         WireType.Of<CallReplies, Wire.CallReplies>("room.answers.v1", Wire.CallReplies.Parser, ToWire, From),
         WireType.Of<EntityEvents, Wire.EntityEvents>("room.news.v1", Wire.EntityEvents.Parser, ToWire, From),
         WireType.Of<EntityBatch, Wire.EntityBatch>("room.mail.v1", Wire.EntityBatch.Parser, ToWire, From),
@@ -153,7 +159,11 @@ internal static class LinkWire
         };
 
     private static EntitySubscribe From(Wire.EntitySubscribe wire) =>
-        new(wire.Room, wire.Stop) { UsersRemovedOnDisconnect = wire.UsersRemovedOnDisconnect, UsersKeptPresent = wire.UsersKeptPresent };
+        new(wire.Room, wire.Stop)
+        {
+            UsersRemovedOnDisconnect = wire.UsersRemovedOnDisconnect,
+            UsersKeptPresent = wire.UsersKeptPresent,
+        };
 
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 

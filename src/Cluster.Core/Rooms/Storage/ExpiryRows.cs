@@ -24,7 +24,9 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
     }
 
     /// <summary>
-    /// Returns the next persistence ids, each with the sequence number and time of its oldest event that <see cref="Blank"/> has not replaced. If an id has no such event, these are 0 and <see cref="long.MaxValue"/>. The query skips through the index, so long histories cost nothing extra.
+    /// Returns the next persistence ids, each with the sequence number and time of its oldest event that
+    /// <see cref="Blank"/> has not replaced. If an id has no such event, these are 0 and <see cref="long.MaxValue"/>.
+    /// The query skips through the index, so long histories cost nothing extra.
     /// </summary>
     public Task<List<(string Id, long Seq, long Created)>> FirstOfEachAsync(string after) =>
         reader.ReadAsync(

@@ -19,14 +19,14 @@ internal sealed class OwnRooms
 
     private readonly StoreAddress _store;
     private readonly StoreReader _reader;
-    private readonly Func<long> _oldest;
+    private readonly Func<long> _oldestKeptTicks;
     private readonly string _roomsSql;
     private readonly string _membersSql;
     private readonly string _joinedSql;
 
-    public OwnRooms(StoreAddress store, StoreReader reader, Func<long> oldest)
+    public OwnRooms(StoreAddress store, StoreReader reader, Func<long> oldestKeptTicks)
     {
-        _oldest = oldest;
+        _oldestKeptTicks = oldestKeptTicks;
         _store = store;
         _reader = reader;
         BlockedInvitations = new BlockedInvitations(store, reader);
@@ -97,7 +97,7 @@ internal sealed class OwnRooms
                     _roomsSql,
                     ("user", user),
                     ("room", only is null ? "" : RoomJournal.IdOf(only)),
-                    ("oldest", _oldest()),
+                    ("oldest", _oldestKeptTicks()),
                     ("skip", skip),
                     ("withHidden", withHidden),
                     ("without", _store.Sql.List(without))

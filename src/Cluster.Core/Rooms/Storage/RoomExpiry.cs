@@ -33,7 +33,8 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
     /// <exception cref="System.Data.Common.DbException">The database is unavailable.</exception>
     public async Task<ExpiryPass> PassAsync(Func<string, IRoomRules?> rulesOf, CancellationToken stop)
     {
-        var oldest = Math.Min(time.GetUtcNow().UtcTicks, await _rows.NowAsync().ConfigureAwait(false)) - age.Ticks;
+        var oldestKeptTicks =
+            Math.Min(time.GetUtcNow().UtcTicks, await _rows.NowAsync().ConfigureAwait(false)) - age.Ticks;
         var pass = new ExpiryPass();
         var limits = new ParallelOptions { MaxDegreeOfParallelism = RoomsAtOnce, CancellationToken = stop };
         var after = "";
@@ -43,7 +44,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
             if (rooms.Count == 0)
                 break;
             after = rooms[^1].Id;
-            var due = rooms.Where(room => room.Created < oldest && JournalSchema.IsOfARoom(room.Id));
+            var due = rooms.Where(room => room.Created < oldestKeptTicks && JournalSchema.IsOfARoom(room.Id));
             await Parallel
                 .ForEachAsync(due, limits, async (room, cancel) =>
                 {
@@ -51,7 +52,8 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
                         return;
                     try
                     {
-                        await ExpireAsync(room.Id, rules, room.Seq, oldest, pass, cancel).ConfigureAwait(false);
+                        await ExpireAsync(room.Id, rules, room.Seq, oldestKeptTicks, pass, cancel)
+                            .ConfigureAwait(false);
                     }
                     catch (Exception cause)
                         when (cause is InvalidDataException or InvalidProtocolBufferException
@@ -71,14 +73,14 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
     private async Task ExpireAsync(
         string id,
         IRoomRules rules,
-        long first,
-        long oldest,
+        long firstSeq,
+        long oldestKeptTicks,
         ExpiryPass pass,
         CancellationToken cancel
     )
     {
-        var room = await _rows.RangeAsync(id, oldest).ConfigureAwait(false);
-        if (room.LastExpired < first)
+        var room = await _rows.RangeAsync(id, oldestKeptTicks).ConfigureAwait(false);
+        if (room.LastExpired < firstSeq)
             return; // An event handler of the application (a feed handler) has not processed the events yet.
         var needsSnapshot = room.SnapshotSeq < room.LastExpired;
         if (needsSnapshot)
@@ -89,7 +91,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
             return;
         }
 
-        for (var done = first - 1; done < room.LastExpired; )
+        for (var done = firstSeq - 1; done < room.LastExpired; )
         {
             done = Math.Min(done + RowsPerCommit, room.LastExpired);
             List<StoreStatement> statements = [_rows.Delete(id, done)];
@@ -100,7 +102,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
                 .ConfigureAwait(false);
         }
 
-        pass.Count(room.LastExpired - first + 1);
+        pass.Count(room.LastExpired - firstSeq + 1);
     }
 
     /// <summary>Replays the room up to an event, as its actor would, and saves a snapshot.</summary>

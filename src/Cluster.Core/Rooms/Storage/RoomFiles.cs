@@ -14,7 +14,7 @@ namespace ActorCluster.Rooms;
 /// for one that is still being uploaded or was withdrawn by an erasure. Only changes that belong to a message are
 /// written in that message's commit. Calls throw <see cref="CallFailedException"/> if they fail.
 /// </remarks>
-internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) : IRoomFiles, IDisposable
+internal sealed class RoomFiles(StoreAddress store, Func<long>? oldestKeptTicks = null) : IRoomFiles, IDisposable
 {
     /// <summary>The maximum number of one user's files that are not attached to a message.</summary>
     public const int UnattachedMax = 100;
@@ -60,7 +60,7 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     private FileTables Tables => Contents.Tables;
 
-    private (string, object) Oldest => ("oldest", oldest?.Invoke() ?? 0);
+    private (string, object) Oldest => ("oldest", oldestKeptTicks?.Invoke() ?? 0);
 
     public async Task<bool> BeginAsync(RoomFile file, string room, string user)
     {
@@ -253,7 +253,8 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public void Dispose() => Contents.Dispose();
 
     /// <summary>
-    /// Performs the cleanup. With <paramref name="withPreviousCopies"/>, it also removes the copies that a move between file stores has left behind, which requires verifying the current copies and may take hours.
+    /// Performs the cleanup. With <paramref name="withPreviousCopies"/>, it also removes the copies that a move between
+    /// file stores has left behind, which requires verifying the current copies and may take hours.
     /// </summary>
     private async Task CleanUpAsync(bool withPreviousCopies, CancellationToken stop)
     {

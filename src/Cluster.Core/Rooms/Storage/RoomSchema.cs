@@ -9,7 +9,9 @@ namespace ActorCluster.Rooms;
 internal static class RoomSchema
 {
     /// <summary>
-    /// One row for each user and room. <c>since</c> is the sequence number of the user's join, and <c>read_to</c> their read position. For an invited user, <c>since</c> is 0 and <c>read_to</c> is the sequence number of the invitation's event.
+    /// One row for each user and room. <c>since</c> is the sequence number of the user's join, and <c>read_to</c> their
+    /// read position. For an invited user, <c>since</c> is 0 and <c>read_to</c> is the sequence number of the
+    /// invitation's event.
     /// </summary>
     public const string Members = "ac_member";
 
@@ -35,7 +37,8 @@ internal static class RoomSchema
     public const string Hidden = "ac_hidden";
 
     /// <summary>
-    /// One row for each feed handler, which receives the committed events of all rooms. The row holds the journal position (<c>ordering</c>) up to which the handler has handled all events.
+    /// One row for each feed handler, which receives the committed events of all rooms. The row holds the journal
+    /// position (<c>ordering</c>) up to which the handler has handled all events.
     /// </summary>
     public const string FeedCursors = "ac_feed_cursor";
 

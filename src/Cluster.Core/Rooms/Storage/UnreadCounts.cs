@@ -14,7 +14,7 @@ namespace ActorCluster.Rooms;
 /// The database finds those messages by searching their serialized bytes, so other messages are neither transferred nor
 /// parsed. It searches only the newest events of the most active rooms. Beyond those, every message counts as unread.
 /// </remarks>
-internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<long> oldest)
+internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<long> oldestKeptTicks)
 {
     /// <summary>
     /// In a room that is searched at all, at least this many of the newest unread events are covered.
@@ -27,7 +27,8 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     private static readonly byte[] s_deleted = new Wire.RoomEvent { Deleted = true }.ToByteArray();
 
     /// <summary>
-    /// The SQL condition that the journal row <c>j</c> is in the range that the key <c>k</c> selects: in the room <c>id</c>, after the sequence number <c>number1</c> and up to <c>number2</c>.
+    /// The SQL condition that the journal row <c>j</c> is in the range that the key <c>k</c> selects: in the room
+    /// <c>id</c>, after the sequence number <c>number1</c> and up to <c>number2</c>.
     /// </summary>
     private const string IsInSpan =
         "j.persistence_id = k.id AND j.sequence_number > k.number1 AND j.sequence_number <= k.number2";
@@ -77,7 +78,7 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
         (string, object)[] values =
         [
             .. store.Sql.Keys(spans),
-            ("oldest", oldest()),
+            ("oldest", oldestKeptTicks()),
             ("author", author),
             ("deleted", s_deleted),
         ];

@@ -25,7 +25,9 @@ internal sealed class FanoutDrafts
     public ImmutableDictionary<long, FanoutDraft> All => _all;
 
     /// <summary>
-    /// Applies a change if this node has the text that it builds on. Otherwise returns false, and the caller must ask the room for the whole text. To limit those requests, it returns false only once for each message until <see cref="ResetRequests"/> is called.
+    /// Applies a change if this node has the text that it builds on. Otherwise returns false, and the caller must ask
+    /// the room for the whole text. To limit those requests, it returns false only once for each message until
+    /// <see cref="ResetRequests"/> is called.
     /// </summary>
     public bool TryApply(DraftChanged change)
     {

@@ -12,7 +12,12 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionCommands(GatewaySession session)
 {
-/// <summary>For each command that was rejected before it reached its room, maps the command's id to its <c>prev</c>, the id of its predecessor. A room executes a command only after its predecessor, and never receives a rejected one. So if a later command names the rejected command as its <c>prev</c>, the mapped id is sent instead. Guarded by the session's lock.</summary>
+    /// <summary>
+    /// For each command that was rejected before it reached its room, maps the command's id to its <c>prev</c>, the id
+    /// of its predecessor. A room executes a command only after its predecessor, and never receives a rejected one. So
+    /// if a later command names the rejected command as its <c>prev</c>, the mapped id is sent instead. Guarded by the
+    /// session's lock.
+    /// </summary>
     private volatile Dictionary<long, long>? _prevOfRejected;
     private int _pendingCount;
 
@@ -102,7 +107,10 @@ internal sealed class SessionCommands(GatewaySession session)
         return binding is null ? CommandBindings.UnknownCommand : binding.Check(command);
     }
 
-/// <summary>Runs an unordered command, such as a query. The client gets a reply after any failure, unless the connection has ended.</summary>
+    /// <summary>
+    /// Runs an unordered command, such as a query. The client gets a reply after any failure, unless the connection has
+    /// ended.
+    /// </summary>
     private async Task ExecuteUnorderedAsync(ClientFrame.Command command, CommandBinding binding, string? key)
     {
         try

@@ -62,7 +62,8 @@ internal sealed class SessionEntities(GatewaySession session)
             parsed.Written
         );
 
-// Commands for the same entity are dispatched in the order of their arrival, however long the policy takes for each.
+        // Commands for the same entity are dispatched in the order of their arrival, however long the policy takes for
+        // each.
         ValueTask<Result<JsonResult>> running;
         using (var turn = _order.Enter(request.Key))
         {

@@ -40,7 +40,10 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
 
     public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
 
-/// <summary>Handles the <c>focus</c> command, by which a client asks for the typing notifications of only one room, or of none. It needs no authorization, because it only suppresses frames.</summary>
+    /// <summary>
+    /// Handles the <c>focus</c> command, by which a client asks for the typing notifications of only one room, or of
+    /// none. It needs no authorization, because it only suppresses frames.
+    /// </summary>
     public Task<byte[]> FocusAsync(ClientFrame.Command command, string? key)
     {
         _focus = key ?? "";
@@ -66,7 +69,10 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
         return ServerFrames.Error(command.Id, rejection);
     }
 
-/// <summary>Handles the <c>watch</c> command, which subscribes the client to the presence of a list of users. It replies first, so that the users' current presence arrives after the reply.</summary>
+    /// <summary>
+    /// Handles the <c>watch</c> command, which subscribes the client to the presence of a list of users. It replies
+    /// first, so that the users' current presence arrives after the reply.
+    /// </summary>
     public Task WatchAsync(ClientFrame.Command command)
     {
         session.Commands.SendReply(

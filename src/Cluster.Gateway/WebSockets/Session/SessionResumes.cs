@@ -12,7 +12,10 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionResumes(GatewaySession session)
 {
-/// <summary>How long to wait before trying again when the user turns out not to be in a room. The cause may be the client's own leave on its previous connection, which the client resends right after its hello.</summary>
+    /// <summary>
+    /// How long to wait before trying again when the user turns out not to be in a room. The cause may be the client's
+    /// own leave on its previous connection, which the client resends right after its hello.
+    /// </summary>
     private static readonly TimeSpan s_retriedLeaveWait = TimeSpan.FromMilliseconds(300);
 
     private static readonly TimeSpan s_firstRetryDelay = TimeSpan.FromMilliseconds(250);

@@ -8,7 +8,9 @@ namespace ActorCluster.Gateway;
 
 /// <summary>Notifies a connection of changes to its user's room list. Thread-safe.</summary>
 /// <remarks>
-/// The <c>rooms</c> frame makes the client reload the whole list, and read positions change too often to send that frame each time. So when a read position changes, a client that has asked for <c>read</c> frames gets a <c>read</c> frame with only the changed entry. Other clients get a rate-limited <c>rooms</c> frame.
+/// The <c>rooms</c> frame makes the client reload the whole list, and read positions change too often to send that
+/// frame each time. So when a read position changes, a client that has asked for <c>read</c> frames gets a <c>read</c>
+/// frame with only the changed entry. Other clients get a rate-limited <c>rooms</c> frame.
 /// </remarks>
 internal sealed class SessionRoomList(GatewaySession session)
 {
@@ -111,7 +113,11 @@ internal sealed class SessionRoomList(GatewaySession session)
         Tick(session.Now);
     }
 
-/// <summary>Computes a room's entry from this node's memory. Returns null unless the connection streams the room, the node has all items after the read position, and no unread message contains an "@". Such a message may be a mention, and mentions are counted only by the database.</summary>
+    /// <summary>
+    /// Computes a room's entry from this node's memory. Returns null unless the connection streams the room, the node
+    /// has all items after the read position, and no unread message contains an "@". Such a message may be a mention,
+    /// and mentions are counted only by the database.
+    /// </summary>
     private OwnRoom? EntryFromMemory(ReadPositionUpdate position)
     {
         if (

@@ -11,7 +11,10 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionSignIn(GatewaySession session, Credentials credentials)
 {
-/// <summary>The client is sent a new reconnect period (<see cref="ClusterGateway.SpreadMs"/>) only if the period has changed by more than this many milliseconds, and by more than half of the value that was last sent.</summary>
+    /// <summary>
+    /// The client is sent a new reconnect period (<see cref="ClusterGateway.SpreadMs"/>) only if the period has changed
+    /// by more than this many milliseconds, and by more than half of the value that was last sent.
+    /// </summary>
     private const int SpreadStepMs = 50;
 
     private volatile Credentials _credentials = credentials;

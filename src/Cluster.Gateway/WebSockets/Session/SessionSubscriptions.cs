@@ -82,7 +82,9 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         {
             if (_rooms.TryGetValue(room, out cursor))
             {
-// This join began a newer membership than the one being streamed. The older membership was ended by another user or on another connection, and the stream has not reached that event yet. So queue a leave that ends the older membership. It has no reply, because this connection did not request it.
+                // This join began a newer membership than the one being streamed. The older membership was ended by
+                // another user or on another connection, and the stream has not reached that event yet. So queue a
+                // leave that ends the older membership. It has no reply, because this connection did not request it.
                 if (cursor.Transitions.Count == 0 && access.Since > cursor.Access.Since)
                     cursor.Transitions.Enqueue(
                         new RoomCursor.Transition(IsJoin: false, access.Since - 1, Ok: null, session.Now)
@@ -96,7 +98,9 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             }
             else if (Resumes.Take(room) is { } resumed && resumed.After >= start.After)
             {
-// The room was still being resumed, from a position at or after this join's start. Continue from that position, but through the normal resume, which validates it: the position came from the client and is not trusted.
+                // The room was still being resumed, from a position at or after this join's start. Continue from that
+                // position, but through the normal resume, which validates it: the position came from the client and is
+                // not trusted.
                 resumeAgain = Resumes.PutBack(resumed);
             }
 
@@ -156,7 +160,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         RoomCursor? cursor;
         lock (_lock)
         {
-// If the stream has already passed the user's leave event, it expects the reply to this command to end it. The command has failed, so end the stream here, unless another leave or join is pending.
+            // If the stream has already passed the user's leave event, it expects the reply to this command to end it.
+            // The command has failed, so end the stream here, unless another leave or join is pending.
             if (
                 !_rooms.TryGetValue(room, out cursor)
                 || !cursor.HasLeft

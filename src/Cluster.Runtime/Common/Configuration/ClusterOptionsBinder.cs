@@ -121,7 +121,9 @@ internal sealed class ClusterOptionsBinder
                 ? children.ConvertAll(c => c.Value ?? "")
                 : AddError($"{section.Path} is a list; number its entries from 0, without a gap.");
         }
-// .NET reads 48:00:00 as 48 days, although users mean 48 hours. The sections named below reject such a value. The other sections read it as days, as earlier releases did: reading it as hours would shorten an existing retention period.
+        // .NET reads 48:00:00 as 48 days, although users mean 48 hours. The sections named below reject such a value.
+        // The other sections read it as days, as earlier releases did: reading it as hours would shorten an existing
+        // retention period.
         if (
             type == typeof(TimeSpan)
             && key.Split(':')[0].ToUpperInvariant() is "JOBS" or "SCHEDULES" or "CHECKERS"
@@ -142,7 +144,8 @@ internal sealed class ClusterOptionsBinder
             && children.TrueForAll(IsArrayElement)
         )
         {
-// If the key has both array entries and a single value, the two come from different configuration sources. The single value is taken to be the override, as from the command line, and wins.
+            // If the key has both array entries and a single value, the two come from different configuration sources.
+            // The single value is taken to be the override, as from the command line, and wins.
             return string.IsNullOrWhiteSpace(section.Value)
                 ? string.Join(',', children.Select(entry => entry.Value!.Trim()))
                 : ReadValue(type, section);

@@ -12,7 +12,8 @@ internal static class SecretFiles
     private static readonly string[] s_secretSuffixes = ["Secret", "Password", "Postgres"];
 
     /// <summary>
-/// If a key names the file of a secret, returns the secret's own key: <c>Secret</c> for <c>SecretFile</c> or <c>Secret_FILE</c>. Returns null for any other key.
+    /// If a key names the file of a secret, returns the secret's own key: <c>Secret</c> for <c>SecretFile</c> or
+    /// <c>Secret_FILE</c>. Returns null for any other key.
     /// </summary>
     public static string? SettingOf(string key)
     {

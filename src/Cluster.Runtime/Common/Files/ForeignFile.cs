@@ -5,7 +5,9 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Common;
 
 /// <summary>
-/// The text of a settings or secret file that another program or an editor has written, in an unknown encoding. The encoding is detected from the bytes. A declaration such as an XML header is not trusted, because an editor may have saved the file in another encoding.
+/// The text of a settings or secret file that another program or an editor has written, in an unknown encoding. The
+/// encoding is detected from the bytes. A declaration such as an XML header is not trusted, because an editor may have
+/// saved the file in another encoding.
 /// </summary>
 internal sealed partial record ForeignFile(string Path, string Text)
 {
@@ -26,11 +28,11 @@ internal sealed partial record ForeignFile(string Path, string Text)
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return length <= BytesMax
                 ? new(path, Decode(bytes[..length]))
-: throw new ClusterStartException($"{path} has more than 1 MB. Check that it is the intended file.");
+                : throw new ClusterStartException($"{path} has more than 1 MB. Check that it is the intended file.");
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {
-var reason = Directory.Exists(path) ? "it is a folder; give the path of a file." : cause.Message;
+            var reason = Directory.Exists(path) ? "it is a folder; give the path of a file." : cause.Message;
             throw new ClusterStartException($"{path} cannot be read: {reason}");
         }
     }

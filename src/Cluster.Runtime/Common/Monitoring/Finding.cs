@@ -9,35 +9,35 @@ namespace ActorCluster.Diagnosis;
 /// <param name="Text">A readable description of the problem and its fix.</param>
 public sealed record Finding(string Kind, bool IsFault, string Text)
 {
-/// <summary>A shard region gets no reply from its shard coordinator.</summary>
-internal const string NoCoordinator = "no-coordinator";
+    /// <summary>A shard region gets no reply from its shard coordinator.</summary>
+    internal const string NoCoordinator = "no-coordinator";
 
-/// <summary>The same entity runs on two nodes.</summary>
-internal const string AliveTwice = "alive-twice";
+    /// <summary>The same entity runs on two nodes.</summary>
+    internal const string AliveTwice = "alive-twice";
 
-/// <summary>A table has lost its unique key.</summary>
-internal const string NoUniqueKey = "no-unique-key";
+    /// <summary>A table has lost its unique key.</summary>
+    internal const string NoUniqueKey = "no-unique-key";
 
-/// <summary>The journal contains a duplicate sequence number.</summary>
-internal const string TwoWriters = "two-writers";
+    /// <summary>The journal contains a duplicate sequence number.</summary>
+    internal const string TwoWriters = "two-writers";
 
-/// <summary>Events are missing from the middle of a room's history.</summary>
-internal const string LostEvents = "lost-events";
+    /// <summary>Events are missing from the middle of a room's history.</summary>
+    internal const string LostEvents = "lost-events";
 
-/// <summary>Writes to the database fail or do not complete.</summary>
-internal const string WritesFail = "writes-fail";
+    /// <summary>Writes to the database fail or do not complete.</summary>
+    internal const string WritesFail = "writes-fail";
 
-/// <summary>The database has reported corrupt data.</summary>
-internal const string Damaged = "damaged";
+    /// <summary>The database has reported corrupt data.</summary>
+    internal const string Damaged = "damaged";
 
-/// <summary>No PostgreSQL standby confirms commits, although one is expected.</summary>
-internal const string OneCopy = "one-copy";
+    /// <summary>No PostgreSQL standby confirms commits, although one is expected.</summary>
+    internal const string OneCopy = "one-copy";
 
-/// <summary>A file store has a problem, such as a lost file.</summary>
-internal const string Files = "files";
+    /// <summary>A file store has a problem, such as a lost file.</summary>
+    internal const string Files = "files";
 
-/// <summary>A background task keeps failing, or hangs.</summary>
-internal const string TaskFails = "task-fails";
+    /// <summary>A background task keeps failing, or hangs.</summary>
+    internal const string TaskFails = "task-fails";
 
     /// <summary>The maximum number of reported problems of one kind.</summary>
     internal const int ReportedMax = 20;

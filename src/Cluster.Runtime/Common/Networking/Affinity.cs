@@ -6,7 +6,8 @@ namespace ActorCluster.Hosting;
 public enum Affinity
 {
     /// <summary>
-/// All clients get the same order: the nodes of <c>Cluster:Hosts</c> as listed, and then any other nodes by age. So all clients of a failed node move to the same other node.
+    /// All clients get the same order: the nodes of <c>Cluster:Hosts</c> as listed, and then any other nodes by age. So
+    /// all clients of a failed node move to the same other node.
     /// </summary>
     List,
 

@@ -13,7 +13,8 @@ internal enum DownReason
     Silent,
 
     /// <summary>
-/// It is unreachable and writes no database heartbeat: it is paused, or has lost both its links and the database. In that state it cannot down other nodes, and cannot read in the database that it was downed.
+    /// It is unreachable and writes no database heartbeat: it is paused, or has lost both its links and the database.
+    /// In that state it cannot down other nodes, and cannot read in the database that it was downed.
     /// </summary>
     Unresponsive,
 

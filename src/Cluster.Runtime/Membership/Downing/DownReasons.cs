@@ -25,7 +25,8 @@ internal static class DownReasons
         text.StartsWith(ToStoredText(DownReason.Crashed), StringComparison.Ordinal);
 
     /// <summary>
-/// Whether the stored text says that the incarnation has crashed or is unresponsive. It then cannot read in its row that it is down, so <see cref="MemberDowner"/> need not give it a grace period to do so.
+    /// Whether the stored text says that the incarnation has crashed or is unresponsive. It then cannot read in its row
+    /// that it is down, so <see cref="MemberDowner"/> need not give it a grace period to do so.
     /// </summary>
     public static bool SkipsGracePeriod(string text) =>
         IsCrash(text) || text.StartsWith(ToStoredText(DownReason.Unresponsive), StringComparison.Ordinal);

@@ -4,7 +4,8 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Selects the incarnations (runs of nodes) that this node may try to down, with the reasons. The database makes the final decision. In a network partition, a side <i>acts</i> by downing the nodes that it cannot reach.
+/// Selects the incarnations (runs of nodes) that this node may try to down, with the reasons. The database makes the
+/// final decision. In a network partition, a side <i>acts</i> by downing the nodes that it cannot reach.
 /// </summary>
 internal static class DowningCandidates
 {
@@ -81,7 +82,9 @@ internal static class DowningCandidates
     }
 
     /// <summary>
-/// Whether this side of a network partition must stop, because the resolver never lets it act. The side does not stop at once, but only after the additional wait <see cref="Side.Last"/>: the partition may heal meanwhile, or a slow witness may still respond and change the resolver's decision.
+    /// Whether this side of a network partition must stop, because the resolver never lets it act. The side does not
+    /// stop at once, but only after the additional wait <see cref="Side.Last"/>: the partition may heal meanwhile, or a
+    /// slow witness may still respond and change the resolver's decision.
     /// </summary>
     public static bool MustStop(
         MembershipSnapshot snapshot,

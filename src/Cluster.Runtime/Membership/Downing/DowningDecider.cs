@@ -50,14 +50,14 @@ internal sealed class DowningDecider(long self, NodeTimes times, DowningRules ru
     public string DescribeInputs(MembershipSnapshot snapshot, Incarnation incarnation, DownReason reason)
     {
         if (reason == DownReason.Crashed)
-return $"its lock in the database was free, which proves a crash, so {rules.Resolver.Name} was not asked";
+            return $"its lock in the database was free, which proves a crash, so {rules.Resolver.Name} was not asked";
         var namesByReachability = snapshot.Members.ToLookup(
             row => Monitor.UnreachableFor(row) is null,
             row => row.Name
         );
         var unreachableFor = Monitor.UnreachableFor(incarnation) ?? TimeSpan.Zero;
         var silentFor = Monitor.SilentFor(incarnation);
-var unreachable = string.Join(", ", namesByReachability[false].DefaultIfEmpty("none"));
+        var unreachable = string.Join(", ", namesByReachability[false].DefaultIfEmpty("none"));
         var reachable = string.Join(", ", namesByReachability[true]);
         return $"{rules.Resolver.Name}; "
             + FormattableString.Invariant($"{incarnation.Name} not heard for {unreachableFor.TotalSeconds:0.0} s, ")

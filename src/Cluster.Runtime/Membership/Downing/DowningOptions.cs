@@ -32,7 +32,7 @@ public sealed class DowningOptions
     public int QuorumSize { get; set; }
 
     /// <summary>
-/// For keep-oldest: whether the oldest node loses if it alone is partitioned from two or more other voters.
+    /// For keep-oldest: whether the oldest node loses if it alone is partitioned from two or more other voters.
     /// </summary>
     public bool DownIfAlone { get; set; } = true;
 
@@ -53,7 +53,9 @@ public sealed class DowningOptions
     public int WitnessQuorum { get; set; } = 1;
 
     /// <summary>
-/// For keep-oldest and keep-referee: whether the losing side stops even if no other side survives. With any strategy, true also disables relaying: two nodes whose direct link is broken then do not communicate through a third node.
+    /// For keep-oldest and keep-referee: whether the losing side stops even if no other side survives. With any
+    /// strategy, true also disables relaying: two nodes whose direct link is broken then do not communicate through a
+    /// third node.
     /// </summary>
     public bool Strict { get; set; }
 
@@ -74,7 +76,9 @@ public sealed class DowningOptions
     public TimeSpan StableAfter { get; set; } = TimeSpan.FromSeconds(3);
 
     /// <summary>
-/// How long a node may be unable to reach the database, while other nodes can still reach the database, before it is downed and its rooms move to other nodes. The minimum is twice <see cref="HeartbeatPause"/> and at least 4 s; the maximum is 10 min.
+    /// How long a node may be unable to reach the database, while other nodes can still reach the database, before it
+    /// is downed and its rooms move to other nodes. The minimum is twice <see cref="HeartbeatPause"/> and at least 4 s;
+    /// the maximum is 10 min.
     /// </summary>
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromSeconds(8);
 

@@ -10,7 +10,9 @@ internal static class DowningOptionsValidator
 
     /// <summary>Returns one line for each error, with its fix.</summary>
     /// <param name="options">The options to check.</param>
-/// <param name="hosts">The names in <c>Cluster:Hosts</c>. Unless the list is empty, it is taken to name all nodes.</param>
+    /// <param name="hosts">
+    /// The names in <c>Cluster:Hosts</c>. Unless the list is empty, it is taken to name all nodes.
+    /// </param>
     public static ImmutableArray<string> Validate(DowningOptions options, ImmutableArray<string> hosts) =>
         [
             .. ValidateStrategy(options, hosts)
@@ -35,7 +37,7 @@ internal static class DowningOptionsValidator
         if (options.Minority.ToLowerInvariant() is not ("late" or "stop"))
             yield return $"Minority is '{options.Minority}'; give late or stop.";
         if (options.Role.Any(c => c == ',' || char.IsWhiteSpace(c)))
-yield return $"Role is '{options.Role}'; give one role, or leave it empty.";
+            yield return $"Role is '{options.Role}'; give one role, or leave it empty.";
         if (resolver is StaticQuorum && (options.QuorumSize < 1 || options.QuorumSize > nodesMax))
             yield return $"QuorumSize is {options.QuorumSize}; give {range}; usually more than half.";
         if (resolver is not KeepReferee)

@@ -19,7 +19,9 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
-/// Selects the <i>spared</i> member, which breaks a tie. If only the link between two members fails, the resolver may give both of them no wait. If one of the two is the spared member, the other waits longer, so the spared one survives. Null for no preference.
+    /// Selects the <i>spared</i> member, which breaks a tie. If only the link between two members fails, the resolver
+    /// may give both of them no wait. If one of the two is the spared member, the other waits longer, so the spared one
+    /// survives. Null for no preference.
     /// </summary>
     public Func<Incarnation, bool>? IsSpared { get; init; }
 
@@ -51,7 +53,8 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         new(custom is null ? FindResolver(options)! : new ApplicationResolver(custom), options.Role);
 
     /// <summary>
-/// Returns the settings that all nodes must agree on. If they differed, each side of a network partition might conclude that the other should survive, and both would stop.
+    /// Returns the settings that all nodes must agree on. If they differed, each side of a network partition might
+    /// conclude that the other should survive, and both would stop.
     /// </summary>
     public SharedSettings ToSharedSettings(DowningOptions options)
     {
@@ -96,7 +99,9 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         if (IsSpared is null || members.Count < 3)
             return wait;
         var wouldDownSpared = wait == Side.First && members.Any(m => !isReachable(m) && IsSpared(m));
-// A side that would down the spared member waits longer, by SparedFor. Every side that has a wait anyway gets the same extra delay, to keep the order. Otherwise a spared member that has lost several links, and so should lose, could down the others while they are still waiting out their extra delay.
+        // A side that would down the spared member waits longer, by SparedFor. Every side that has a wait anyway gets
+        // the same extra delay, to keep the order. Otherwise a spared member that has lost several links, and so should
+        // lose, could down the others while they are still waiting out their extra delay.
         return wait == Side.First && !wouldDownSpared ? wait : wait + SparedFor;
     }
 

@@ -11,7 +11,10 @@ namespace ActorCluster.Membership;
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
 {
-/// <summary>The time between seeing a row marked as down and downing its member in Akka.Cluster. It lets a node that is still running read its row and stop, before its entities start elsewhere.</summary>
+    /// <summary>
+    /// The time between seeing a row marked as down and downing its member in Akka.Cluster. It lets a node that is
+    /// still running read its row and stop, before its entities start elsewhere.
+    /// </summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1.5);
 
     private readonly Dictionary<long, TimeSpan> _seenDownAt = [];

@@ -49,7 +49,7 @@ internal static class SettingsChecks
         var voters = members.Count(m => m.Has(options.Role));
         if (options.Role.Length > 0 && voters == 0)
             yield return $"Cluster:Downing:Role is '{options.Role}', which no member has, so all members vote. "
-+ "Start a node that has this role in Cluster:Node:Roles, or remove the setting.";
+                + "Start a node that has this role in Cluster:Node:Roles, or remove the setting.";
         if (voters == 0)
             voters = members.Count;
         if (resolver is StaticQuorum && voters <= options.QuorumSize)
@@ -57,7 +57,7 @@ internal static class SettingsChecks
                 + "so any network partition between them stops all nodes. Start more nodes, or lower it.";
         if (resolver is KeepReferee && options.Referee.Length > 0 && members.All(m => m.Name != options.Referee))
             yield return $"Cluster:Downing:Referee is '{options.Referee}', which is not a member, "
-+ $"so a network partition {(options.Strict ? "stops all nodes" : "takes longer to resolve")}. "
+                + $"so a network partition {(options.Strict ? "stops all nodes" : "takes longer to resolve")}. "
                 + "Start it, or name another one.";
         if (resolver is ApplicationResolver { FirstError: { } error })
             yield return error;

@@ -12,7 +12,8 @@ namespace ActorCluster.Downing;
 public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen = 0)
 {
     /// <summary>
-/// The result of <see cref="ISplitBrainResolver.Wait"/> for the side that should survive: it downs the members that it cannot reach without further delay.
+    /// The result of <see cref="ISplitBrainResolver.Wait"/> for the side that should survive: it downs the members that
+    /// it cannot reach without further delay.
     /// </summary>
     public static readonly TimeSpan First = TimeSpan.Zero;
 
@@ -29,7 +30,10 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     public bool HearsOldest => Members.FirstOrDefault(m => m.Votes)?.IsHeard == true;
 
     /// <summary>
-/// The wait that the built-in resolvers give to a side that should survive. It is longer if the side would down more than one voter, so that as few nodes as possible are lost. Suppose that node A has lost its links to B and C, while all other links work. A would down two nodes, but B and C would each down only A. So B and C act first, and only A is lost.
+    /// The wait that the built-in resolvers give to a side that should survive. It is longer if the side would down
+    /// more than one voter, so that as few nodes as possible are lost. Suppose that node A has lost its links to B and
+    /// C, while all other links work. A would down two nodes, but B and C would each down only A. So B and C act first,
+    /// and only A is lost.
     /// </summary>
     internal TimeSpan WinnerWait
     {

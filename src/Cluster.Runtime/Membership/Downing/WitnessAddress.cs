@@ -9,7 +9,10 @@ namespace ActorCluster.Membership;
 /// </summary>
 internal static partial class WitnessAddress
 {
-/// <summary>Whether the witness is the cluster's own database. That witness needs no probe, because a node decides about a partition only right after it has read the database.</summary>
+    /// <summary>
+    /// Whether the witness is the cluster's own database. That witness needs no probe, because a node decides about a
+    /// partition only right after it has read the database.
+    /// </summary>
     public static bool IsStore(string witness) => witness.Equals("store", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns how to fix the address; null if it is valid.</summary>
@@ -39,7 +42,8 @@ internal static partial class WitnessAddress
         || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
 
     /// <summary>
-/// Returns the address without credentials and query, because the node's status shows the address, and can be read without signing in.
+    /// Returns the address without credentials and query, because the node's status shows the address, and can be read
+    /// without signing in.
     /// </summary>
     public static string Redact(string witness) => Secrets().Replace(witness, "");
 

@@ -9,7 +9,8 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
     public static readonly TimeSpan DurationMax = TimeSpan.FromDays(30);
 
     /// <summary>
-/// The deadline that marks a drain as requested by a checker, which is a configured health check of a node. It lies in the past, so the node is drained at once.
+    /// The deadline that marks a drain as requested by a checker, which is a configured health check of a node. It lies
+    /// in the past, so the node is drained at once.
     /// </summary>
     public static readonly DateTimeOffset CheckerDeadline = DateTimeOffset.UnixEpoch;
 
@@ -52,7 +53,7 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
             if (respectsChecker && incarnation.DrainBy == CheckerDeadline)
                 return new DrainAnswer(
                     false,
-$"A checker drains {name} until its health check passes again. The event log names the checker."
+                    $"A checker drains {name} until its health check passes again. The event log names the checker."
                 );
             return await membership.Table.DrainAsync(incarnation.Id, drainBy).WaitAsync(cancel).ConfigureAwait(false)
                 ? new DrainAnswer(true, "")

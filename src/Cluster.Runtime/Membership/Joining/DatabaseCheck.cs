@@ -4,7 +4,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Rejects the node's start if the database is only partly restored, has the schema of a newer release, or is not the database that this node used before.
+/// Rejects the node's start if the database is only partly restored, has the schema of a newer release, or is not the
+/// database that this node used before.
 /// </summary>
 /// <param name="store">The database.</param>
 /// <param name="known">The record of the database that the node used before; null if it keeps none.</param>

@@ -5,7 +5,8 @@ using Akka.Actor;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Asks running members whether their database has the row that this starting node has just written. If a member's database lacks the row, this node runs on a copy of the cluster's database. Thread-safe.
+/// Asks running members whether their database has the row that this starting node has just written. If a member's
+/// database lacks the row, this node runs on a copy of the cluster's database. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Release 0.2.0 does not have this check, so its nodes never reply. A starting node joins such members only if it sees
@@ -61,7 +62,9 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
                 var ids = (await read().ConfigureAwait(false))
                     .Incarnations.Select(incarnation => $"{incarnation.Id}")
                     .ToHashSet();
-// The query names the incarnation that it is meant for. If this database does not list that incarnation, this node belongs to another cluster and only has the same address, so it must not reply.
+                // The query names the incarnation that it is meant for. If this database does not list that
+                // incarnation, this node belongs to another cluster and only has the same address, so it must not
+                // reply.
                 if (ids.Contains(member))
                     sender.Tell(ids.Contains(askerId) ? Known : Unknown, ActorRefs.NoSender);
             }

@@ -2,14 +2,18 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Makes an incarnation (one run of a node) a member in the membership table. There is one implementation for a cluster that ActorCluster runs, one for a cluster that the application runs, and one for the standalone downing provider.</summary>
+/// <summary>
+/// Makes an incarnation (one run of a node) a member in the membership table. There is one implementation for a cluster
+/// that ActorCluster runs, one for a cluster that the application runs, and one for the standalone downing provider.
+/// </summary>
 internal interface IJoiner
 {
     /// <summary>What the join waits for; null if it does not wait. Thread-safe.</summary>
     string? WaitsFor { get; }
 
     /// <summary>
-/// Whether this node must not down other nodes yet, because it is still finding out whether its database is a copy of a running cluster's database.
+    /// Whether this node must not down other nodes yet, because it is still finding out whether its database is a copy
+    /// of a running cluster's database.
     /// </summary>
     bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) => false;
 

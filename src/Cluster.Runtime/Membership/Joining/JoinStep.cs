@@ -16,7 +16,9 @@ internal abstract record JoinStep
     public sealed record Reject(string Reason) : JoinStep;
 
     /// <summary>Decides the next step of a starting node.</summary>
-/// <param name="snapshot">The membership table, after this node has downed the failed nodes that it may down.</param>
+    /// <param name="snapshot">
+    /// The membership table, after this node has downed the failed nodes that it may down.
+    /// </param>
     /// <param name="self">The starting incarnation.</param>
     /// <param name="settings">The settings that all nodes must agree on.</param>
     /// <param name="secretFingerprints">The fingerprints of the secrets that this node accepts.</param>
@@ -56,7 +58,9 @@ internal abstract record JoinStep
             );
             return bootstrapping is null ? new Bootstrap() : new Wait($"{bootstrapping.Name} is making the cluster");
         }
-// This node joins only after it has seen a member's heartbeat in its own database. If that database is a copy, the listed members run on the original, and their heartbeats never appear here. They would still admit this node, which would then write the events of their rooms to the copy.
+        // This node joins only after it has seen a member's heartbeat in its own database. If that database is a copy,
+        // the listed members run on the original, and their heartbeats never appear here. They would still admit this
+        // node, which would then write the events of their rooms to the copy.
         if (!members.Exists(monitor.HasHeartbeat))
         {
             members.ForEach(member => isReachable(member)); // Starts the probes, so that they connect in the meantime.
@@ -75,7 +79,9 @@ internal abstract record JoinStep
                 $"The cluster's actor systems are {SystemOf(members[0].Address)}, "
                     + $"this node's is {SystemOf(self.Address)}. Give AddAkka the same name on all nodes."
             );
-// A node that joins while a member cannot reach it would be downed at once. FindAll probes all members in parallel. A reply is valid only for a few seconds, so with one probe after the other, the first reply would expire before the last one arrives.
+        // A node that joins while a member cannot reach it would be downed at once. FindAll probes all members in
+        // parallel. A reply is valid only for a few seconds, so with one probe after the other, the first reply would
+        // expire before the last one arrives.
         return members.FindAll(m => !isReachable(m)) is [var unreachable, ..]
             ? new Wait(
                 $"{unreachable.Name} does not answer at {unreachable.Address}; a node joins when it reaches all members"
@@ -84,7 +90,9 @@ internal abstract record JoinStep
     }
 
     /// <summary>
-/// Rejects this node's start if it completes the list of <c>Cluster:Hosts</c> and no node has the role <c>Cluster:Downing:Role</c>, which selects the voters in a network partition. Returns null if a node has the role, or a host that may have it has not started yet.
+    /// Rejects this node's start if it completes the list of <c>Cluster:Hosts</c> and no node has the role
+    /// <c>Cluster:Downing:Role</c>, which selects the voters in a network partition. Returns null if a node has the
+    /// role, or a host that may have it has not started yet.
     /// </summary>
     public static Reject? RejectIfNoVoters(
         MembershipSnapshot snapshot,
@@ -98,7 +106,7 @@ internal abstract record JoinStep
         return role.Length > 0 && areAllHostsPresent && !present.Exists(row => row.Has(role))
             ? new Reject(
                 $"Cluster:Downing:Role is '{role}', which none of {string.Join(", ", hosts)} has. "
-+ "Add it to Cluster:Node:Roles of the nodes that should vote, or remove the setting."
+                    + "Add it to Cluster:Node:Roles of the nodes that should vote, or remove the setting."
             )
             : null;
     }

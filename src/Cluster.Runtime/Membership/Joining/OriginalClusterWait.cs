@@ -1,7 +1,9 @@
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Decides how long a starting node, whose database was moved or copied, waits before it downs the members that the database lists. If those members still run on the original database, their replies during the wait reveal that this one is a copy; see <see cref="DatabaseCopyCheck"/>.
+/// Decides how long a starting node, whose database was moved or copied, waits before it downs the members that the
+/// database lists. If those members still run on the original database, their replies during the wait reveal that this
+/// one is a copy; see <see cref="DatabaseCopyCheck"/>.
 /// </summary>
 /// <param name="acceptsConnections">
 /// Whether an address accepts TCP connections. The kernel accepts them, however busy either node is.
@@ -9,8 +11,8 @@ namespace ActorCluster.Membership;
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnections)
 {
-/// <summary>The node waits at least this long, even if no member's address accepts connections.</summary>
-private static readonly TimeSpan WaitMin = TimeSpan.FromSeconds(8);
+    /// <summary>The node waits at least this long, even if no member's address accepts connections.</summary>
+    private static readonly TimeSpan WaitMin = TimeSpan.FromSeconds(8);
 
     /// <summary>
     /// The wait is limited, because the process that listens at a member's address may never reply. It may be another

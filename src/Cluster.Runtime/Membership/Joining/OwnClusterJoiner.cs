@@ -25,7 +25,7 @@ internal sealed class OwnClusterJoiner(
     private static readonly TimeSpan AdmissionTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>
-/// A wait is logged only after this time, because most waits are too short to concern an operator.
+    /// A wait is logged only after this time, because most waits are too short to concern an operator.
     /// </summary>
     private static readonly TimeSpan LogWaitAfter = TimeSpan.FromSeconds(3);
 
@@ -40,7 +40,9 @@ internal sealed class OwnClusterJoiner(
 
     public string? WaitsFor => _waitsFor;
 
-// If this node's secret differs from the one that the database records, the original cluster's members would reject its links and never reply. The node does not wait in that case, because changing the secret is how operators run a separate cluster on a copy.
+    // If this node's secret differs from the one that the database records, the original cluster's members would reject
+    // its links and never reply. The node does not wait in that case, because changing the secret is how operators run
+    // a separate cluster on a copy.
     public bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) =>
         originalClusterWait is not null
         && secretFingerprints.Contains(snapshot.SecretFingerprint)
@@ -70,14 +72,15 @@ internal sealed class OwnClusterJoiner(
         var silentMembers = snapshot.Members.Where(member => !monitor.HasHeartbeat(member)).ToList();
         if (silentMembers.FindAll(_copyCheck.IsUnknownTo) is [var other, ..])
         {
-// A member has replied that its database lacks this node's row. That proves a copy only if this node's database still has the row, so it is read again: a database failover may have lost the row for all nodes.
+            // A member has replied that its database lacks this node's row. That proves a copy only if this node's
+            // database still has the row, so it is read again: a database failover may have lost the row for all nodes.
             if ((await table.ReadAsync().ConfigureAwait(false)).Find(self.Id) is null)
                 return new JoinOutcome();
             return new JoinOutcome(
                 End: new NodeEnd(
                     ExitCodes.StoreMismatch,
                     $"This node's database is a copy: {other.Name} runs at {other.Address} on another one. "
-+ "Set Cluster:Store to the cluster's database. "
+                        + "Set Cluster:Store to the cluster's database. "
                         + "To run a separate cluster on the copy, give it another Cluster:Secret.",
                     Restarts: false
                 )

@@ -8,7 +8,8 @@ namespace ActorCluster.Membership;
 /// Finds members of the application's cluster that use another database, such as a SQLite file on each machine.
 /// </summary>
 /// <remarks>
-/// Each node starts its responder before it queries the others. So if two nodes start at the same time, at least one of them can query the other, and detects a mismatch.
+/// Each node starts its responder before it queries the others. So if two nodes start at the same time, at least one of
+/// them can query the other, and detects a mismatch.
 /// </remarks>
 internal static class SameDatabase
 {

@@ -12,11 +12,13 @@ namespace ActorCluster.Membership;
 /// compare secrets.
 /// </summary>
 /// <remarks>
-/// Every node derives the same key pair from the same secret, so a peer is trusted exactly if its certificate has that key. During a rotation there are two secrets: a node presents the key of the first, and accepts the keys of both.
+/// Every node derives the same key pair from the same secret, so a peer is trusted exactly if its certificate has that
+/// key. During a rotation there are two secrets: a node presents the key of the first, and accepts the keys of both.
 /// </remarks>
 internal sealed class ClusterSecret
 {
-// The iterations of PBKDF2. Any client that connects sees the public key, and could test guesses of a short secret against it, so the derivation must be slow.
+    // The iterations of PBKDF2. Any client that connects sees the public key, and could test guesses of a short secret
+    // against it, so the derivation must be slow.
     private const int Rounds = 200_000;
 
     private static ClusterSecret? s_last;

@@ -4,7 +4,8 @@ using ActorCluster.Common;
 namespace ActorCluster.Controller;
 
 /// <summary>
-/// How controllers (work that runs on one node at a time) fail over. All nodes share these settings, and operators can change them at run time.
+/// How controllers (work that runs on one node at a time) fail over. All nodes share these settings, and operators can
+/// change them at run time.
 /// </summary>
 public sealed class FailoverOptions
 {

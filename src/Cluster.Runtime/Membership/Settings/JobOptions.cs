@@ -13,7 +13,9 @@ public sealed class JobOptions
     public bool EnableLoadbalance { get; set; } = true;
 
     /// <summary>
-/// How many concurrent jobs the controller's node takes before other nodes get any, 0 to 1,000. The value also replaces <see cref="AtOnce"/> as that node's limit, even if it is higher. Beyond this limit, the node takes only jobs of kinds that no other node can run. With 0, it runs only jobs of such kinds.
+    /// How many concurrent jobs the controller's node takes before other nodes get any, 0 to 1,000. The value also
+    /// replaces <see cref="AtOnce"/> as that node's limit, even if it is higher. Beyond this limit, the node takes only
+    /// jobs of kinds that no other node can run. With 0, it runs only jobs of such kinds.
     /// </summary>
     public int ControllerRequestSize { get; set; }
 

@@ -57,6 +57,6 @@ internal sealed class LiveOptions
                 .Select(node => $"'{node}' is no name of a node; {PlainName.FixHint}."),
             .. Pins
                 .Keys.Except(Enumerable.Range(0, RoomShards).Select(shard => $"{shard}"))
-.Select(shard => $"{PinKey(shard)} does not name a shard; give 0 to {RoomShards - 1}."),
+                .Select(shard => $"{PinKey(shard)} does not name a shard; give 0 to {RoomShards - 1}."),
         ];
 }

@@ -11,11 +11,11 @@ namespace ActorCluster.Membership;
 /// </summary>
 internal sealed class LiveSettings
 {
-/// <summary>An empty set of values, with case-insensitive keys.</summary>
-public static readonly Values None = Values.Empty.WithComparers(StringComparer.OrdinalIgnoreCase);
+    /// <summary>An empty set of values, with case-insensitive keys.</summary>
+    public static readonly Values None = Values.Empty.WithComparers(StringComparer.OrdinalIgnoreCase);
 
-/// <summary>The initial version, in which no value is set.</summary>
-public static readonly LiveSettings First = new(1, "", None, None);
+    /// <summary>The initial version, in which no value is set.</summary>
+    public static readonly LiveSettings First = new(1, "", None, None);
 
     private const int KeysMax = 2_000;
 
@@ -39,7 +39,8 @@ public static readonly LiveSettings First = new(1, "", None, None);
     public string Cluster { get; }
 
     /// <summary>
-/// The values from the nodes' configurations. The first node that has a value for a key supplies it. The values are discarded when a new cluster is bootstrapped, after all nodes have stopped.
+    /// The values from the nodes' configurations. The first node that has a value for a key supplies it. The values are
+    /// discarded when a new cluster is bootstrapped, after all nodes have stopped.
     /// </summary>
     public Values Configured { get; }
 
@@ -68,7 +69,8 @@ public static readonly LiveSettings First = new(1, "", None, None);
     }
 
     /// <summary>
-/// Applies an operator's changes. A null value removes the key from <see cref="Overrides"/>, or, if it is not there, from <see cref="Configured"/>.
+    /// Applies an operator's changes. A null value removes the key from <see cref="Overrides"/>, or, if it is not
+    /// there, from <see cref="Configured"/>.
     /// </summary>
     /// <exception cref="ArgumentException">A change is invalid; the message says why.</exception>
     public LiveSettings WithChanges(IEnumerable<KeyValuePair<string, string?>> changes)
@@ -100,7 +102,7 @@ public static readonly LiveSettings First = new(1, "", None, None);
                 );
             overrides = overrides.SetItem(
                 parsed.Key
-?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
+                    ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
                 parsed.Value
             );
         }
@@ -127,8 +129,8 @@ public static readonly LiveSettings First = new(1, "", None, None);
         return errors.IsEmpty
             ? null
             : $"This node cannot obey the cluster's settings, version {Version}: "
-+ $"{string.Join(' ', errors)} Start the release that wrote them, or reset each of these keys with: "
-+ "actorcluster settings reset KEY";
+                + $"{string.Join(' ', errors)} Start the release that wrote them, or reset each of these keys with: "
+                + "actorcluster settings reset KEY";
     }
 
     /// <summary>Returns the settings in which a node's configuration differs from the effective values.</summary>

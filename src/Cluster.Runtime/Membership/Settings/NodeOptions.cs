@@ -23,7 +23,9 @@ public sealed class NodeOptions
     public string Bind { get; set; } = "";
 
     /// <summary>
-/// The URL at which clients reach this node. If it is empty, a node with a gateway uses the first address that its web server listens on (<c>urls</c>). Listening addresses may be hidden behind a proxy. So a client is told the listening addresses of other nodes only if it has connected directly to this node's listening address.
+    /// The URL at which clients reach this node. If it is empty, a node with a gateway uses the first address that its
+    /// web server listens on (<c>urls</c>). Listening addresses may be hidden behind a proxy. So a client is told the
+    /// listening addresses of other nodes only if it has connected directly to this node's listening address.
     /// </summary>
     public string Clients { get; set; } = "";
 
@@ -58,7 +60,10 @@ public sealed class NodeOptions
     /// </summary>
     public string Zone { get; set; } = "";
 
-/// <summary>The node's relative capacity, 0.01 to 100; 1 is a machine with two cores. It determines the node's share of the shards of rooms, presence and entities, and the load that its media server may carry.</summary>
+    /// <summary>
+    /// The node's relative capacity, 0.01 to 100; 1 is a machine with two cores. It determines the node's share of the
+    /// shards of rooms, presence and entities, and the load that its media server may carry.
+    /// </summary>
     public double Capacity { get; set; } = 1;
 
     /// <summary>

@@ -1,6 +1,9 @@
 namespace ActorCluster.Controller;
 
-/// <summary>Where a controller (work that runs on one node at a time) runs while several of its hosts, the nodes that may run it, are up.</summary>
+/// <summary>
+/// Where a controller (work that runs on one node at a time) runs while several of its hosts, the nodes that may run
+/// it, are up.
+/// </summary>
 public enum SingletonMode
 {
     /// <summary>

@@ -52,13 +52,15 @@ internal sealed record Incarnation
     /// <summary>A text for operators.</summary>
     public string Description { get; init; } = "";
 
-/// <summary>The node's Akka.Cluster roles and its <see cref="NodeState.Capabilities"/>, separated by commas.</summary>
+    /// <summary>
+    /// The node's Akka.Cluster roles and its <see cref="NodeState.Capabilities"/>, separated by commas.
+    /// </summary>
     public string Roles { get; init; } = "";
 
     /// <summary>The node's <c>Cluster:Node:Zone</c>; empty for none.</summary>
     public string Zone { get; init; } = "";
 
-/// <inheritdoc cref="Hosting.NodeOptions.Capacity" />
+    /// <inheritdoc cref="Hosting.NodeOptions.Capacity" />
     public double Capacity { get; init; } = 1;
 
     /// <summary>The id of the cluster that it belongs to or bootstraps; empty before that.</summary>
@@ -72,7 +74,9 @@ internal sealed record Incarnation
     public IncarnationState State { get; init; }
 
     /// <summary>
-/// The position of the incarnation's last membership change, its joining or its downing, among all such changes (column <c>place</c>). So the oldest member has the lowest value. It is 0 until the incarnation joins or is downed.
+    /// The position of the incarnation's last membership change, its joining or its downing, among all such changes
+    /// (column <c>place</c>). So the oldest member has the lowest value. It is 0 until the incarnation joins or is
+    /// downed.
     /// </summary>
     public long Ordinal { get; init; }
 

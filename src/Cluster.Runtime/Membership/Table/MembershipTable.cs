@@ -5,7 +5,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The membership table, through which nodes discover each other. It also arbitrates between them: if two nodes try to down each other, the first transaction wins, because a downed node may down no other.
+/// The membership table, through which nodes discover each other. It also arbitrates between them: if two nodes try to
+/// down each other, the first transaction wins, because a downed node may down no other.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -100,7 +101,8 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
         });
 
     /// <summary>
-/// Deletes this incarnation's row unless it is still starting. The incarnation can then register again, which it needs to do after it was marked as down, or after its cluster was replaced.
+    /// Deletes this incarnation's row unless it is still starting. The incarnation can then register again, which it
+    /// needs to do after it was marked as down, or after its cluster was replaced.
     /// </summary>
     public Task ForgetSelfAsync() =>
         CallAsync(async db =>

@@ -52,7 +52,8 @@ internal static partial class PostgresConnectionString
                 throw new FormatException("it names no Host");
             if (builder.RootCertificate == "system")
                 UseSystemCertificates(builder);
-// In a malformed string, other parts may be parsed as the host. The host is logged, and such parts may include the password, so a host with these characters is rejected.
+            // In a malformed string, other parts may be parsed as the host. The host is logged, and such parts may
+            // include the password, so a host with these characters is rejected.
             if (Hosts(builder).Any(host => host.AsSpan().ContainsAny(PostgresHostName.IsSocket(host) ? "=;?" : "=@;?")))
                 throw new FormatException("its Host is not a host name");
             return builder;

@@ -13,10 +13,11 @@ internal sealed class PostgresHosts
 {
     public const string ReadOnlyMessage =
         "The database takes no writes: it is a standby, or in recovery, or default_transaction_read_only is on. "
-+ "Promote the standby, turn that setting off, or list the primary too (Host=db1,db2).";
+        + "Promote the standby, turn that setting off, or list the primary too (Host=db1,db2).";
 
     /// <summary>
-/// For this time after a search has begun, a writable host is chosen only once the hosts before it in the search order have replied. After that, the search stops waiting for them.
+    /// For this time after a search has begun, a writable host is chosen only once the hosts before it in the search
+    /// order have replied. After that, the search stops waiting for them.
     /// </summary>
     private static readonly TimeSpan PrecedenceWindow = TimeSpan.FromSeconds(1);
 
@@ -64,7 +65,8 @@ internal sealed class PostgresHosts
 
     private async Task<ChosenHost> SearchAsync()
     {
-// The host in use comes first. If it accepts writes again although a standby was promoted meanwhile, there are two diverging primaries, and this node must stay with the one that it has been writing to.
+        // The host in use comes first. If it accepts writes again although a standby was promoted meanwhile, there are
+        // two diverging primaries, and this node must stay with the one that it has been writing to.
         var hosts = _hosts.OrderBy(host => host != _current?.Host).ToList();
         var precedence = Task.Delay(PrecedenceWindow);
         var firstProbes = hosts.ConvertAll(ProbeAsync);

@@ -34,7 +34,9 @@ internal sealed class PostgresLogin(string connectionString)
     public Func<CancellationToken, ValueTask<string>>? Callback { get; set; }
 
     /// <summary>
-/// Logs the message of an exception that the callback threw. The message goes only to the log, because it may be confidential. The connection's error names just the exception's type, since it appears in the health check, which can be read without signing in.
+    /// Logs the message of an exception that the callback threw. The message goes only to the log, because it may be
+    /// confidential. The connection's error names just the exception's type, since it appears in the health check,
+    /// which can be read without signing in.
     /// </summary>
     public Action<string> CallbackFailed { get; set; } = static _ => { };
 
@@ -52,7 +54,7 @@ internal sealed class PostgresLogin(string connectionString)
     /// <summary>Reads the file again. Its credentials are used only if it still names the same database.</summary>
     public void Refresh()
     {
-// A file of length 0 may be a named pipe. The pipe was read at the start, and opening it again would block.
+        // A file of length 0 may be a named pipe. The pipe was read at the start, and opening it again would block.
         if (File is null || new FileInfo(File) is { Exists: true, Length: 0 })
             return;
         try

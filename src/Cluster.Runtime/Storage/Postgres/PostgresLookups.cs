@@ -11,7 +11,9 @@ namespace ActorCluster.Storage;
 internal sealed class PostgresLookups
 {
     /// <summary>
-/// Forces a generic plan, which PostgreSQL reuses for all parameter values. Bitmap scans are disabled, because a bitmap scan would collect all rows of a chat room, however large, to return a few. Both settings last only for the lookup.
+    /// Forces a generic plan, which PostgreSQL reuses for all parameter values. Bitmap scans are disabled, because a
+    /// bitmap scan would collect all rows of a chat room, however large, to return a few. Both settings last only for
+    /// the lookup.
     /// </summary>
     private const string PlannerSettings =
         "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), "

@@ -6,7 +6,8 @@ using Npgsql;
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// Migrates the schema before anything else uses the database. Only one node does so at a time. Otherwise, when several nodes start together on an empty database, all but one would fail to create the tables.
+/// Migrates the schema before anything else uses the database. Only one node does so at a time. Otherwise, when several
+/// nodes start together on an empty database, all but one would fail to create the tables.
 /// </summary>
 internal static class StorePreparation
 {
@@ -27,7 +28,7 @@ internal static class StorePreparation
     /// <summary>Returns the error message for a database that has the table <see cref="RestoreMarkerTable"/>.</summary>
     public static string DescribeIncompleteRestore(StoreAddress store) =>
         $"A restore into {StoreLocation.Describe(store)} has not come to its end. "
-+ "Run the same restore again: it resumes where it stopped.";
+        + "Run the same restore again: it resumes where it stopped.";
 
     /// <summary>
     /// Prepares the database. It retries for as long as the database is unavailable or a step has to wait.
@@ -116,7 +117,7 @@ internal static class StorePreparation
     private static string DescribeWait(StoreAddress store, Exception cause) =>
         cause switch
         {
-SqliteException { SqliteErrorCode: SqliteBusy } => $"another process has locked {PathOf(store)}; "
+            SqliteException { SqliteErrorCode: SqliteBusy } => $"another process has locked {PathOf(store)}; "
                 + "a node that migrates a classic engine's database may need a minute",
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
                 $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnlyMessage}",

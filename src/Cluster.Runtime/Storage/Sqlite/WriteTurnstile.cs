@@ -4,7 +4,8 @@ using Microsoft.Data.Sqlite;
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// A file that the writers of a SQLite database lock before they begin. A writer that waits for the lock of SQLite itself sleeps and retries, so without this file it could starve.
+/// A file that the writers of a SQLite database lock before they begin. A writer that waits for the lock of SQLite
+/// itself sleeps and retries, so without this file it could starve.
 /// </summary>
 /// <remarks>
 /// Only fairness depends on it, never safety: SQLite's own lock still excludes a writer that skips it. The lock is

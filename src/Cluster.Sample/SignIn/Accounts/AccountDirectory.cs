@@ -7,7 +7,9 @@ using ActorCluster.Users;
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>
-/// The sample's user directory. Like the sign-in, it finds an account by any name that looks like the account's name (see <see cref="Skeleton"/>). Users without an account, who come from a proxy or <c>?user=</c>, are identified by their exact names.
+/// The sample's user directory. Like the sign-in, it finds an account by any name that looks like the account's name
+/// (see <see cref="Skeleton"/>). Users without an account, who come from a proxy or <c>?user=</c>, are identified by
+/// their exact names.
 /// </summary>
 internal sealed class AccountDirectory(
     SampleStore store,

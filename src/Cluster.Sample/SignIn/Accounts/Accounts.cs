@@ -130,7 +130,9 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
             var name = preferredName[..Math.Min(preferredName.Length, AccountName.CharactersMax - suffix.Length)];
             if (char.IsHighSurrogate(name[^1]))
                 name = name[..^1];
-// The next iteration reads the name back even if the insert failed, because another node may have created the same account. If an account with this name and subject was deleted earlier, its sessions would match the new account and become valid again, so they are ended.
+            // The next iteration reads the name back even if the insert failed, because another node may have created
+            // the same account. If an account with this name and subject was deleted earlier, its sessions would match
+            // the new account and become valid again, so they are ended.
             if (Insert(db, new Account(name + suffix, null, false), subject))
                 SessionTable.EndAll(db, name + suffix, time.GetUtcNow());
         }

@@ -4,7 +4,8 @@ using ActorCluster.Search;
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>
-/// Reads and changes the account data other than credentials: the display name, whether the account is locked, and the admin role.
+/// Reads and changes the account data other than credentials: the display name, whether the account is locked, and the
+/// admin role.
 /// </summary>
 /// <remarks>The methods throw <see cref="IOException"/> if the database is unavailable.</remarks>
 internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
@@ -83,7 +84,10 @@ internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
     }
 
     /// <summary>
-/// Returns the account's name and at most one other account with a similar-looking name. These are the users whose profile may gain or lose the flag <c>IsAmbiguous</c> when this account is renamed or deleted. One other account is enough: if there are several others, they also look like each other, so their flags stay set whatever happens to this account.
+    /// Returns the account's name and at most one other account with a similar-looking name. These are the users whose
+    /// profile may gain or lose the flag <c>IsAmbiguous</c> when this account is renamed or deleted. One other account
+    /// is enough: if there are several others, they also look like each other, so their flags stay set whatever happens
+    /// to this account.
     /// </summary>
     public List<string> FindWithLookalike(string name)
     {

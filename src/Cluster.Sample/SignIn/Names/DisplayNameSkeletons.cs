@@ -9,7 +9,8 @@ namespace ActorCluster.Sample.SignIn;
 internal static class DisplayNameSkeletons
 {
     /// <summary>
-/// Creates the table. An account without a display name has no row. The unique constraint is there only to index <c>skeleton</c>, because restoring a backup would not recreate a separate index.
+    /// Creates the table. An account without a display name has no row. The unique constraint is there only to index
+    /// <c>skeleton</c>, because restoring a backup would not recreate a separate index.
     /// </summary>
     public const string CreateTableSql =
         "CREATE TABLE IF NOT EXISTS sample_look(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL, UNIQUE(skeleton, name))";

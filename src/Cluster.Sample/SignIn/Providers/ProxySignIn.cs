@@ -88,7 +88,9 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     }
 
     /// <summary>
-/// Replaces the connection's remote address with the client's address, so that the gateway does not see all clients at the proxy's address. This must run after <see cref="Identify"/>, which recognises the proxy by the original remote address.
+    /// Replaces the connection's remote address with the client's address, so that the gateway does not see all clients
+    /// at the proxy's address. This must run after <see cref="Identify"/>, which recognises the proxy by the original
+    /// remote address.
     /// </summary>
     public Task ApplyForwardedAddress(HttpContext context, RequestDelegate next)
     {

@@ -81,7 +81,8 @@ internal sealed class AdminRoutes(
             };
             if (ApplyAction(action, account, request.Password) is { } rejection)
                 return rejection;
-// The library keeps its own copy of each display name, to recognise mentions. Reset the copy for a deleted account to the account's name.
+            // The library keeps its own copy of each display name, to recognise mentions. Reset the copy for a deleted
+            // account to the account's name.
             if (
                 action == "delete"
                 && account.DisplayName.Length > 0

@@ -26,7 +26,9 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirstValue(Claim);
 
     /// <summary>
-/// Responds with 503 if the request's cookie could not be validated because the database is unavailable. With 401 or 403, the web pages would conclude that the user is signed out. The health and status routes, including the load balancers' health check under <c>/CAMServer</c>, need no user and are exempt.
+    /// Responds with 503 if the request's cookie could not be validated because the database is unavailable. With 401
+    /// or 403, the web pages would conclude that the user is signed out. The health and status routes, including the
+    /// load balancers' health check under <c>/CAMServer</c>, need no user and are exempt.
     /// </summary>
     public static Task RejectUnchecked(HttpContext context, RequestDelegate next)
     {

@@ -200,7 +200,8 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         );
 
     /// <summary>
-/// Ends all sessions of an account. This is needed where the credential does not change, such as when an admin locks the account or a deleted OpenID account is recreated.
+    /// Ends all sessions of an account. This is needed where the credential does not change, such as when an admin
+    /// locks the account or a deleted OpenID account is recreated.
     /// </summary>
     public static void EndAll(SampleConnection db, string name, DateTimeOffset now)
     {
@@ -212,7 +213,10 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         );
     }
 
-/// <summary>Keeps the session from which the password was changed valid, by replacing its credential: <paramref name="before"/> is the old password hash, and <paramref name="after"/> the new one.</summary>
+    /// <summary>
+    /// Keeps the session from which the password was changed valid, by replacing its credential:
+    /// <paramref name="before"/> is the old password hash, and <paramref name="after"/> the new one.
+    /// </summary>
     public static void Keep(SampleConnection db, string id, string before, string after) =>
         db.Run(
             "UPDATE sample_session SET credential = @after WHERE id = @id AND credential = @before",

@@ -9,7 +9,8 @@ namespace ActorCluster.Sample.SignIn;
 internal sealed class SampleStore(StoreAddress store)
 {
     /// <summary>
-/// The migrations. Their SQL must work on both SQLite and PostgreSQL, because a backup of SQLite can be restored to PostgreSQL.
+    /// The migrations. Their SQL must work on both SQLite and PostgreSQL, because a backup of SQLite can be restored to
+    /// PostgreSQL.
     /// </summary>
     public static readonly Migration[] Migrations =
     [

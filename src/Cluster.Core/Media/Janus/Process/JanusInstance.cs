@@ -39,12 +39,12 @@ internal sealed class JanusInstance : IAsyncDisposable
     /// <exception cref="MediaException">Janus cannot be started, or does not accept connections.</exception>
     public static async Task<JanusInstance> StartAsync(
         MediaOptions options,
-        string data,
+        string dataFolder,
         ILogger log,
         CancellationToken cancel
     )
     {
-        var janus = new JanusInstance(JanusLocation.Of(options, data), log);
+        var janus = new JanusInstance(JanusLocation.Of(options, dataFolder), log);
         try
         {
             if (janus.Location.Program.Length > 0)

@@ -22,14 +22,14 @@ internal sealed record JanusLocation(string Program, string Folder, string Secre
     /// Creates the location from the settings. If this node starts Janus, each call generates a new secret.
     /// </summary>
     /// <exception cref="MediaException">The path of a socket is too long.</exception>
-    public static JanusLocation Of(MediaOptions options, string data)
+    public static JanusLocation Of(MediaOptions options, string dataFolder)
     {
         var location =
             options.Sockets.Length > 0
                 ? new JanusLocation("", Path.GetFullPath(options.Sockets), options.Secret)
                 : new JanusLocation(
                     options.Janus,
-                    Path.GetFullPath(Path.Combine(data, "janus")),
+                    Path.GetFullPath(Path.Combine(dataFolder, "janus")),
                     RandomNumberGenerator.GetHexString(32)
                 );
         return FindSocketPathError(location.ClientSocket, CurrentSystem.Platform) is { } error

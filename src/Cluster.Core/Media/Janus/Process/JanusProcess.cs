@@ -55,7 +55,8 @@ internal sealed class JanusProcess : IAsyncDisposable
     {
         var shell = Shell(CurrentSystem.Platform);
 
-        // The options name the configuration folder (-F) and the main configuration file (-C), and turn off colours in the output (-o).
+        // The options name the configuration folder (-F) and the main configuration file (-C), and turn off colours in
+        // the output (-o).
         string[] janus =
         [
             location.Program,

@@ -144,12 +144,12 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
 }
 
 /// <summary>A media relay as its origin sends it, with the number of its simulcast layers.</summary>
-internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Sizes)
+internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Layers)
 {
     public IEnumerable<Forwarder> Forwarders =>
         Enumerable
-            .Range(0, Sizes)
-            .Select(size => new Forwarder(Source.Feed, Target.Address, Target.Port, Target.Ssrc + size));
+            .Range(0, Layers)
+            .Select(layer => new Forwarder(Source.Feed, Target.Address, Target.Port, Target.Ssrc + layer));
 }
 
 /// <summary>An RTP forwarder, as Janus lists it. It sends one simulcast layer of a media relay.</summary>

@@ -44,7 +44,7 @@ internal static class RelayRequests
 
         public JsonObject Forward(Forwarding wanted)
         {
-            var (source, target, sizes) = wanted;
+            var (source, target, layers) = wanted;
             var stream = new JsonObject
             {
                 ["mid"] = source.Mid,
@@ -52,11 +52,12 @@ internal static class RelayRequests
                 ["ssrc"] = target.Ssrc,
             };
 
-            // The fields above are for the lowest simulcast layer. Janus gives those of higher layers the suffixes 2 and 3.
-            for (var size = 2u; size <= sizes; size++)
+            // The fields above are for the lowest simulcast layer. Janus gives those of higher layers the suffixes 2
+            // and 3.
+            for (var layer = 2u; layer <= layers; layer++)
             {
-                stream[$"port_{size}"] = target.Port;
-                stream[$"ssrc_{size}"] = target.Ssrc + size - 1;
+                stream[$"port_{layer}"] = target.Port;
+                stream[$"ssrc_{layer}"] = target.Ssrc + layer - 1;
             }
             return room.Administer(
                 "rtp_forward",

@@ -39,10 +39,10 @@ internal sealed class JanusRoom
         New,
         Open,
         Ending,
-        Over,
+        Ended,
     }
 
-    public bool IsOver => _state == State.Over;
+    public bool HasEnded => _state == State.Ended;
 
     public VideoRoom Plugin { get; }
 
@@ -76,7 +76,7 @@ internal sealed class JanusRoom
         {
             if (_state == State.Ending)
                 await DestroyAsync(cancel).ConfigureAwait(false);
-            if (_state == State.Over)
+            if (_state == State.Ended)
                 return false;
             if (_state == State.New)
                 await CreateAsync(options, cancel).ConfigureAwait(false);
@@ -84,7 +84,7 @@ internal sealed class JanusRoom
                 (await _janus.AdministerAsync(Plugin.Edit(options), cancel).ConfigureAwait(false)).OrThrow();
             lock (_lock)
             {
-                if (_state == State.Over)
+                if (_state == State.Ended)
                     throw new MediaException(MediaFailure.Unavailable, "Janus ended just now. Open the room again.");
                 _state = State.Open;
                 _listener = listener;
@@ -95,7 +95,7 @@ internal sealed class JanusRoom
         catch when (_state == State.New)
         {
             // Anything that was already created in Janus is removed when the room is next opened.
-            _state = State.Over;
+            _state = State.Ended;
             _janus.Forget(_session);
             throw;
         }
@@ -126,9 +126,9 @@ internal sealed class JanusRoom
     {
         lock (_lock)
         {
-            if (_state == State.Over)
+            if (_state == State.Ended)
                 return;
-            _state = State.Over;
+            _state = State.Ended;
             Incoming.StopListening();
             Notify(new MediaRoomLost(_name, reason));
         }
@@ -187,7 +187,7 @@ internal sealed class JanusRoom
     /// <summary>
     /// Returns the next connection number. Numbers increase, so the newer of a user's two feeds can be recognized.
     /// </summary>
-    public long NextNumber() => Interlocked.Increment(ref _lastConnectionNumber);
+    public long NextConnectionNumber() => Interlocked.Increment(ref _lastConnectionNumber);
 
     public Task KeepAliveAsync(CancellationToken cancel) =>
         _state == State.Open ? _janus.AskAsync(JanusRequest.KeepAlive(_session), cancel) : Task.CompletedTask;
@@ -255,7 +255,7 @@ internal sealed class JanusRoom
         await Incoming.WaitUntilIdleAsync(cancel).ConfigureAwait(false);
         await RoomRemoval.RunAsync(_janus, Plugin, _session, cancel).ConfigureAwait(false);
         Incoming.StopListening();
-        _state = State.Over;
+        _state = State.Ended;
         _janus.Forget(_session);
     }
 

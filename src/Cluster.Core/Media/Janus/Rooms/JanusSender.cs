@@ -50,7 +50,7 @@ internal sealed class JanusSender(JanusRoom room, string user, CandidateFilter c
         Task<JanusMessage> JoinAsync(JanusHandle handle)
         {
             _sdpSession = sdp.Session;
-            Feed = FeedName.Of(User, Room.NextNumber());
+            Feed = FeedName.Of(User, Room.NextConnectionNumber());
             return handle.AskAsync(Room.Plugin.Publish(Feed, streams), "offer", sdp.Text, cancel);
         }
     }

@@ -1,7 +1,8 @@
 namespace ActorCluster.ChatRooms;
 
 /// <summary>
-/// A call to a room, or a presence query, has failed without a result, for example because it timed out or the database is unavailable.
+/// A call to a room, or a presence query, has failed without a result, for example because it timed out or the database
+/// is unavailable.
 /// </summary>
 /// <param name="message">What failed, and what may be done.</param>
 /// <param name="mayHaveTakenEffect">Whether the call may have taken effect, or still may.</param>
@@ -15,7 +16,8 @@ public sealed class ChatRoomException(
 ) : Exception(message, inner)
 {
     /// <summary>
-    /// Whether the call may have taken effect, or still may. If you retry such a call, pass the same idempotency key, so that it does not take effect twice.
+    /// Whether the call may have taken effect, or still may. If you retry such a call, pass the same idempotency key,
+    /// so that it does not take effect twice.
     /// </summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;
 

@@ -9,7 +9,9 @@ public enum RoomRole
     /// <summary>May also invite other users.</summary>
     Member,
 
-    /// <summary>May also remove and ban users, pin messages, delete others' messages, and set the room's title, topic and data.</summary>
+    /// <summary>
+    /// May also remove and ban users, pin messages, delete others' messages, and set the room's title, topic and data.
+    /// </summary>
     Moderator,
 
     /// <summary>May do everything.</summary>

@@ -34,10 +34,7 @@ internal static class ChatNames
         {
             RoomKind.Public => Normalize(room, "Room"),
             RoomKind.Private or RoomKind.Direct => room, // RoomName has already validated it.
-            _ => throw new ArgumentException(
-                $"Room name '{room}' has a control character; remove it.",
-                nameof(room)
-            ),
+            _ => throw new ArgumentException($"Room name '{room}' has a control character; remove it.", nameof(room)),
         };
     }
 

@@ -5,7 +5,9 @@ namespace ActorCluster.Downing;
 /// reach. The database lets only the first side act, so a wrong choice costs time but never data.
 /// </summary>
 /// <remarks>
-/// <see cref="Wait"/> must be a pure function that returns at once. The resolver is consulted only when several sides could survive: a node that has crashed, or has lost both its links and the database, is downed without asking the resolver.
+/// <see cref="Wait"/> must be a pure function that returns at once. The resolver is consulted only when several sides
+/// could survive: a node that has crashed, or has lost both its links and the database, is downed without asking the
+/// resolver.
 /// </remarks>
 public interface ISplitBrainResolver
 {
@@ -15,10 +17,12 @@ public interface ISplitBrainResolver
     string Name { get; }
 
     /// <summary>
-/// Returns how long this side waits before it downs the unreachable members, which gives other sides the chance to act first. The wait begins when the partition has lasted for <c>Cluster:Downing:StableAfter</c>.
+    /// Returns how long this side waits before it downs the unreachable members, which gives other sides the chance to
+    /// act first. The wait begins when the partition has lasted for <c>Cluster:Downing:StableAfter</c>.
     /// </summary>
     /// <returns>
-/// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null means that this side never acts, and that its nodes leave the cluster.
+    /// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null
+    /// means that this side never acts, and that its nodes leave the cluster.
     /// </returns>
     TimeSpan? Wait(Side side);
 }

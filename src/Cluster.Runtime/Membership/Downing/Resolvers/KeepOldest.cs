@@ -3,7 +3,8 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The split-brain resolver under which the side with the oldest voting member survives, so that coordinators and singletons stay where they are.
+/// The split-brain resolver under which the side with the oldest voting member survives, so that coordinators and
+/// singletons stay where they are.
 /// </summary>
 /// <param name="downIfAlone">
 /// Whether the oldest member loses if it alone is partitioned from two or more others.

@@ -3,7 +3,8 @@ using ActorCluster.Downing;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The split-brain resolver under which the first side of a network partition to lock the cluster's row in the database survives; that row acts as the lease. A side with fewer than half of the voters waits longer before it tries.
+/// The split-brain resolver under which the first side of a network partition to lock the cluster's row in the database
+/// survives; that row acts as the lease. A side with fewer than half of the voters waits longer before it tries.
 /// </summary>
 internal sealed class LeaseMajority : ISplitBrainResolver
 {

@@ -8,11 +8,11 @@ namespace ActorCluster.Testing;
 /// with <see cref="NodeFaultSwitches"/>. The HOCON in <see cref="Settings"/> makes it the default dispatcher's
 /// executor.
 /// </summary>
-internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites prerequisites)
+internal sealed class FreezableExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
 {
     public static readonly string Settings =
-        $"akka.actor.default-dispatcher.executor = \"{typeof(PluggedExecutor).AssemblyQualifiedName}\"";
+        $"akka.actor.default-dispatcher.executor = \"{typeof(FreezableExecutor).AssemblyQualifiedName}\"";
 
     public override ExecutorService Produce(string id) =>
         new Service(id, Prerequisites.Settings.Setup.Get<NodeFaultSwitches>().Value);
