@@ -10,7 +10,7 @@ namespace ActorCluster.Conferences;
 /// </summary>
 /// <remarks>
 /// Those messages are nested, as bytes, in the commands and events of <c>rooms.proto</c>, whose fields all kinds of
-/// rooms share. There, <c>Deed</c> holds a serialized action, <c>Off</c> is a general flag whose meaning depends on the
+/// rooms share. There, <c>Off</c> is a general flag whose meaning depends on the
 /// command or event, and <c>Title</c> holds the zone of an assignment. A <i>capability</i> is a name by which a node
 /// announces that its release supports a feature. The feature is used only once all members announce it.
 /// </remarks>
@@ -46,8 +46,8 @@ internal sealed class ConferenceWire : IRoomCodec
         codecs.Command<ConferenceCommand.Do>(
             5,
             "Do",
-            action => new() { Deed = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
-            wire => ReadCommand(wire.User, Wire.ConferenceAction.Parser.ParseFrom(wire.Deed))
+            action => new() { ConferenceAction = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
+            wire => ReadCommand(wire.User, Wire.ConferenceAction.Parser.ParseFrom(wire.ConferenceAction))
         );
         codecs.Event<ConferenceEvent.Scheduled>(
             "conference.scheduled.v1",
@@ -61,8 +61,8 @@ internal sealed class ConferenceWire : IRoomCodec
         );
         codecs.Event<ConferenceEvent.Did>(
             "conference.did.v1",
-            did => new() { Deed = ToWire(did).ToByteString() },
-            wire => ReadEvent(wire.User, Wire.ConferenceAction.Parser.ParseFrom(wire.Deed))
+            did => new() { ConferenceAction = ToWire(did).ToByteString() },
+            wire => ReadEvent(wire.User, Wire.ConferenceAction.Parser.ParseFrom(wire.ConferenceAction))
         );
         codecs.Event<ConferenceEvent.Placed>(
             "conference.placed.v1",
