@@ -16,7 +16,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 {
     private const int PartBytes = 8 << 20;
     private const string NotS3Message =
-        "The server reported success, but its response is not that of S3. A proxy or a firewall may be in the way.";
+        "The server reported success, but did not send an S3 response. A proxy or a firewall may be interfering.";
 
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
@@ -91,7 +91,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             if (!isWebPage && (isPartial || offset == 0))
                 return response.ResponseStream;
             response.Dispose();
-            throw new IOException(isWebPage ? NotS3Message : "The server ignores the header Range.");
+            throw new IOException(isWebPage ? NotS3Message : "The server ignores the Range header.");
         }
         catch (AmazonS3Exception cause) when (cause.ErrorCode is "NoSuchKey" or "InvalidRange")
         {

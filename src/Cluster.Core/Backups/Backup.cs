@@ -31,7 +31,7 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// </summary>
     /// <param name="older">An earlier backup that has lost fewer events, or null if there is none.</param>
     public string LostEventsNote(Backup? older) =>
-        $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
+        $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check lists their rooms."
         + (
             older is null
                 ? ""

@@ -153,7 +153,7 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     [LoggerMessage(1604, LogLevel.Information, "Note about the backups: {Note}", EventName = "Noted")]
     private static partial void LogNote(ILogger log, string note);
 
-    [LoggerMessage(1601, LogLevel.Information, "A backup is made: {Folder}", EventName = "Made")]
+    [LoggerMessage(1601, LogLevel.Information, "A backup was made: {Folder}", EventName = "Made")]
     private static partial void LogBackupMade(ILogger log, string folder);
 
     private sealed class Term(BackupController backups, TaskRunner tasks, ILogger log) : IController

@@ -56,7 +56,7 @@ internal sealed class FeedFeature(
                     + "the first a letter or digit."
             );
         if (_setups.Exists(known => known.Name == setup.Name))
-            errors.Add("there are two with that name; rename one of them.");
+            errors.Add("two handlers have that name; rename one of them.");
         if (errors.Count > 0)
             throw new ClusterStartException(
                 string.Join('\n', errors.Select(error => $"Feed handler '{setup.Name}': {error}"))
@@ -120,7 +120,8 @@ internal sealed class FeedFeature(
 
     public override void Configure(NodeContext context)
     {
-        if (presence.Plan is null && _setups.Find(setup => setup.Recipients is not null) is { } missed)
+        var isPresenceEnabled = presence.Plan is not null;
+        if (!isPresenceEnabled && _setups.Find(setup => setup.Recipients is not null) is { } missed)
             throw new ClusterStartException(
                 $"Feed handler '{missed.Name}' needs to know who is offline. Call WithPresence()."
             );

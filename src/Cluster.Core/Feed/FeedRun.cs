@@ -107,7 +107,8 @@ internal sealed class FeedRun : IAsyncDisposable
             await SaveIfDueAsync().ConfigureAwait(false);
         var period = Stopwatch.GetElapsedTime(_busyAt) > s_idleAfter ? s_idlePause : s_busyPause;
         var pause = period - Stopwatch.GetElapsedTime(began);
-        return hasMore || pause < TimeSpan.Zero ? TimeSpan.Zero : pause;
+        var continuesAtOnce = hasMore || pause < TimeSpan.Zero;
+        return continuesAtOnce ? TimeSpan.Zero : pause;
     }
 
     public ValueTask DisposeAsync() => _workers.DisposeAsync();

@@ -52,7 +52,7 @@ public sealed class RoomWebhookOptions
         if (Secrets.Intersect(clusterSecrets).Any())
             yield return $"{key}:Secret is the cluster's secret, which the receiver must not know; give another one.";
         if (Types.IsEmpty || Types.Except(WebhookBody.Types).Any())
-            yield return $"{key}:Events is '{Events}'; give some of {string.Join(", ", WebhookBody.Types)}.";
+            yield return $"{key}:Events is '{Events}'; give one or more of {string.Join(", ", WebhookBody.Types)}.";
         foreach (var error in Feed.Validate())
             yield return $"{key}:{error}";
     }

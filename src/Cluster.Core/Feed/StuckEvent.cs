@@ -50,8 +50,8 @@ internal sealed record StuckEvent(
     /// changes, so every attempt would cause a log line.
     /// </summary>
     public string Warning(string handler) =>
-        $"Feed handler {handler} fails with {Cause.Split(':')[0]} since {Since.UtcDateTime:u} "
-        + $"at event {Id} (seq {Seq}), and later events of its room wait. "
+        $"Feed handler {handler} has been failing with {Cause.Split(':')[0]} since {Since.UtcDateTime:u} "
+        + $"at event {Id} (seq {Seq}), and later events of its room are waiting. "
         + "'actorcluster feed' shows all stuck events with room, attempts and cause, and can retry or skip them.";
 
     /// <summary>

@@ -39,7 +39,7 @@ internal sealed class LostFiles
             var subject =
                 oldest.Store == DatabaseFileStore.StoreName ? "The cluster" : $"The file store '{oldest.Store}'";
             var advice = FileStores.IsApplicationStore(oldest.Store)
-                ? $"To repair it, copy files/{file} of a backup to the key {oldest.Key}. Or delete its message."
+                ? $"To repair it, copy files/{file} from a backup to the key {oldest.Key}. Or delete its message."
                 : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}";
             return $"{subject} has lost the content of a file, or damaged it. {advice}";
         }

@@ -34,7 +34,7 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
         + (
             HasHash
                 ? ": it differs from what was uploaded."
-                : ", or else its copy in an earlier backup is: they differ."
+                : ", or its copy in an earlier backup is damaged: the two differ."
         );
 
     /// <summary>

@@ -87,7 +87,7 @@ internal sealed class CamServerImporter(ImportResult result)
                 result.Warnings.Add($"{key.Place}: {key.Name} is ignored. The key is called {similar}.");
                 break;
             default:
-                result.Ignore(key, "none of CAMServer's keys for a cluster");
+                result.Ignore(key, "not one of CAMServer's cluster keys");
                 break;
         }
     }
@@ -99,7 +99,7 @@ internal sealed class CamServerImporter(ImportResult result)
         {
             result.Add(
                 key,
-                $"it is one text for {_hosts.Count} hosts, so it is not used; separate their labels by semicolons"
+                $"it is a single label for {_hosts.Count} hosts, so it is not used; separate their labels by semicolons"
             );
             return;
         }
@@ -127,7 +127,7 @@ internal sealed class CamServerImporter(ImportResult result)
             return host.Name;
         if (_hosts.Count == 0 && PlainName.IsValid(name))
             return name;
-        throw key.Error($"is '{key.Value}', which is none of cam.clusterHosts: {Names(_hosts)}; name one of them");
+        throw key.Error($"is '{key.Value}', which is not in cam.clusterHosts: {Names(_hosts)}; name one of them");
     }
 
     private static List<ImportedHost> ParseHosts(ForeignEntry key)

@@ -42,7 +42,7 @@ internal sealed class ImportResult
         foreach (var (empty, _) in read.Where(r => r.Keys.Count == 0))
         {
             var expected = empty.IsXml ? "Set or Call with a name" : "key=value";
-            throw empty.ErrorAt(1, 1, $"the file has no {expected}; name the product's file of settings.");
+            throw empty.ErrorAt(1, 1, $"the file has no {expected}; specify the product's settings file.");
         }
 
         new CamServerImporter(imported).Import([.. read.Where(r => !r.File.IsXml).SelectMany(r => r.Keys)]);
@@ -61,7 +61,7 @@ internal sealed class ImportResult
             return;
         var host = names.Select(name => ImportedHost.Find(Hosts, name)).FirstOrDefault(h => h is not null)
             ?? throw new ClusterStartException(
-                $"This node, '{names[0]}', is none of the imported hosts: "
+                $"This node, '{names[0]}', is not one of the imported hosts: "
                     + $"{string.Join(", ", Hosts.Select(h => h.OriginalName))}. "
                     + "Set Cluster:Node:Name to one of them, or add it to the file."
             );
@@ -78,8 +78,8 @@ internal sealed class ImportResult
         Settings.GetValueOrDefault("Cluster:Backup:Folder") == folder
         && !OperatingSystem.IsWindows()
         && folder is ['\\', ..] or [_, ':', ..]
-            ? $"cam.serverDatePath is '{folder}', a path of Windows. "
-                + "Set Cluster:Backup:Folder to where this machine has that folder."
+            ? $"cam.serverDatePath is '{folder}', a Windows path. "
+                + "Set Cluster:Backup:Folder to that folder's path on this machine."
             : null;
 
     /// <summary>

@@ -52,7 +52,7 @@ internal sealed class LobsterImporter(ImportResult result)
             case "controllerthreshold" or "statisticthreshold":
                 result.Add(
                     key,
-                    "the controller's node takes jobs first only if their kind averages fewer milliseconds",
+                    "the controller's node is preferred only for job kinds whose average time is below this (in ms)",
                     ("Jobs:ControllerThreshold", key.ParseNumber(key.Value, int.MaxValue))
                 );
                 break;
@@ -111,7 +111,7 @@ internal sealed class LobsterImporter(ImportResult result)
             case "addemail":
                 _receivers.AddRange(key.Values);
                 if (_receivers.Count > 100)
-                    throw key.Error("names more than 100 receivers; give the address of a mailing list");
+                    throw key.Error("names more than 100 recipients; give the address of a mailing list");
                 result.Add(
                     key,
                     "sent through this machine's mail server, or Cluster:Notify:Mail:Server",
@@ -167,7 +167,7 @@ internal sealed class LobsterImporter(ImportResult result)
         if (heartbeat < defaults.Heartbeat || silenceTimeout < defaults.HeartbeatPause)
         {
             explanation +=
-                $"; times never go below ours: a heartbeat each {heartbeat.TotalMilliseconds} ms "
+                $"; the defaults are minimums: a heartbeat every {heartbeat.TotalMilliseconds} ms "
                 + $"and {silenceTimeout.TotalMilliseconds} ms of silence are raised to at least "
                 + $"{defaults.Heartbeat.TotalMilliseconds} and {defaults.HeartbeatPause.TotalMilliseconds}";
         }

@@ -32,7 +32,7 @@ internal static class XmlKeys
                         throw file.ErrorAt(
                             at.LineNumber + skippedLines,
                             at.LinePosition,
-                            $"more than {MaxDepth} elements are nested in each other."
+                            $"elements are nested more than {MaxDepth} levels deep."
                         );
             }
             using var reader = XmlReader.Create(new StringReader(text), ReaderSettings);

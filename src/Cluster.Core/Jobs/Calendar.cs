@@ -15,7 +15,7 @@ internal sealed class Calendar(string cron, TimeZoneInfo zone)
     {
         try
         {
-            return new Calendar(cron, TimeZoneInfo.Utc).After(now) is null ? Describe("never comes") : null;
+            return new Calendar(cron, TimeZoneInfo.Utc).After(now) is null ? Describe("never occurs") : null;
         }
         catch (Exception cause) when (cause is FormatException or ArgumentException or OverflowException)
         {

@@ -98,7 +98,7 @@ internal sealed class JobIntake(
             if (!_kinds.Contains(submission.Job.Kind))
                 submission.SetException(
                     new ArgumentException(
-                        $"No node has jobs of the kind '{submission.Job.Kind}'; "
+                        $"No node runs jobs of the kind '{submission.Job.Kind}'; "
                             + $"the known kinds are: {string.Join(", ", _kinds.DefaultIfEmpty("none"))}."
                     )
                 );

@@ -47,7 +47,7 @@ internal sealed class JobScheduler(
         [
             Queued < options().QueueMax
                 ? null
-                : "The queue of jobs is full, so scheduled jobs are not queued. "
+                : "The job queue is full, so scheduled jobs are not queued. "
                     + "Start a node that runs the queued kinds, or run: actorcluster jobs cancel --kind KIND",
             .. _schedules
                 .Where(s => s.Calendar.After(clock.GetUtcNow()) is null)
@@ -186,7 +186,7 @@ internal sealed class JobScheduler(
         if (calendar.After(upTo) is { } missed && missed <= from)
         {
             var text =
-                $"The runs of the schedule {name} from {missed:u} to {from:u} are passed over: "
+                $"The runs of the schedule {name} from {missed:u} to {from:u} were skipped: "
                 + "they are older than its CatchUp.";
             await new EventTable(connection.Store, db)
                 .AddAsync(new ClusterEvent($"missed-{name}-{now:yyyyMMdd}", ClusterEvent.Schedule, "", text))

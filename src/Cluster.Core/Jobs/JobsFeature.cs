@@ -44,7 +44,7 @@ internal sealed class JobsFeature(
         {
             var known = string.Join(", ", Kinds.Keys.DefaultIfEmpty("none"));
             throw new ClusterStartException(
-                $"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program has: {known}."
+                $"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program registers: {known}."
             );
         }
     }
@@ -78,7 +78,7 @@ internal sealed class JobsFeature(
             context.Services.GetRequiredService<ILogger<JobWorker>>()
         );
         context.WhileServing.Start(
-            stop => context.Tasks.WatchAsync("jobs", "Jobs do not run", health => _worker.RunAsync(health, stop)),
+            stop => context.Tasks.WatchAsync("jobs", "Jobs are not running", health => _worker.RunAsync(health, stop)),
             context.Log
         );
     }

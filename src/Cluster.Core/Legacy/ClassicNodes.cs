@@ -55,7 +55,7 @@ internal sealed class ClassicNodes(TimeProvider time)
     private static ClusterStartException StillRunningError(ClassicMember member, string evidence) =>
         new(
             $"{member.Name} of the classic engine still runs on this database: {evidence}. "
-                + "Stop all of its nodes (SIGTERM), then start this one again: it takes their rooms over."
+                + "Stop all of its nodes (SIGTERM), then start this node again to take over their rooms."
         );
 
     /// <summary>

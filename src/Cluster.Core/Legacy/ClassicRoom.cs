@@ -119,7 +119,7 @@ internal sealed class ClassicRoom(RoomRows rows) : IClassicEntity
             RestoreInitialSnapshot();
         if (_lastRepliedMemberCount is { } replied && replied != _memory.Members)
             throw new InvalidDataException(
-                $"Its events make {_memory.Members} members, and its last client was told of {replied}."
+                $"Its events result in {_memory.Members} members, but its last reply to a client reported {replied}."
             );
         var snapshot = _memory.Save(_lastUnixMs) with { Messages = _messages };
         _savedMembers = snapshot.Members;

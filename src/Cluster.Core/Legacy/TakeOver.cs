@@ -99,7 +99,7 @@ internal sealed class TakeOver(
         )
             throw new ClusterStartException(
                 $"{StoreLocation.Describe(store)} holds rooms of the classic engine, "
-                    + "and others that were written since. "
+                    + "and also rooms that this engine has written. "
                     + "Give the classic engine's tables a database of their own, without any tables that begin with ac_."
             );
         var members = await classic.MembersAsync().ConfigureAwait(false);
@@ -247,7 +247,7 @@ internal sealed class TakeOver(
     {
         var snapshots = await classic.SnapshotsAsync(first.Entity, first.Seq - 1).ConfigureAwait(false);
         return snapshots.Find(s => s.IsIntact)
-            ?? throw DamageError(first, $"{first.Seq - 1} events before it are gone, and no sound snapshot holds them");
+            ?? throw DamageError(first, $"{first.Seq - 1} events before it are gone, and no intact snapshot has them");
     }
 
     private T ConvertOrThrow<T>(ClassicRow row, Func<T> read)

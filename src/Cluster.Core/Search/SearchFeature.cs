@@ -52,7 +52,7 @@ internal sealed class SearchFeature(
 
     private long PercentDone => 100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog));
 
-    private bool HasRooms => kinds.Any(kind => kind.Plan is not null);
+    private bool AreRoomsEnabled => kinds.Any(kind => kind.Plan is not null);
 
     private long Backlog => _backlog > 0 && node.IsSelf(Indexer) ? _backlog : 0;
 
@@ -61,7 +61,7 @@ internal sealed class SearchFeature(
     public override void Configure(NodeContext context)
     {
         search.ExpectsIndex = isIndexEnabled;
-        if (isIndexEnabled && HasRooms)
+        if (isIndexEnabled && AreRoomsEnabled)
             node.Capabilities.Add(IndexCapability);
         node.Meters.ObserveCount(
             "search.backlog",
@@ -73,7 +73,7 @@ internal sealed class SearchFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (HasRooms)
+        if (AreRoomsEnabled)
             context.WhileServing.Start(stop => RunAsync(context.Tasks, stop), context.Log);
     }
 

@@ -19,7 +19,7 @@ public sealed class UnknownUserException : ArgumentException
             string.Join(
                 " ",
                 remains.Prepend(
-                    $"Nothing is stored of a user '{user}'. Give the exact, case-sensitive id, not a display name."
+                    $"No data is stored for the user '{user}'. Give the exact, case-sensitive id, not a display name."
                 )
             )
         ) => User = user;

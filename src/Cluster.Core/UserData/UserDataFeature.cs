@@ -121,7 +121,7 @@ internal sealed class UserDataFeature(
             outdatedNode is null || incomplete.Count == 0
                 ? null
                 : $"A user's erasure is delayed: node {outdatedNode} runs an older release. "
-                    + "It is completed once all nodes are updated.";
+                    + "It will be completed once all nodes are upgraded.";
         failure?.Throw();
         return NextStep.AfterPeriod;
     }

@@ -55,7 +55,7 @@ internal sealed class BulkConnection : IDisposable
         var found = await CountRowsAsync().ConfigureAwait(false);
         foreach (var (table, count) in rows.Except(found))
             throw new BackupException(
-                $"{table} has {found.GetValueOrDefault(table)} rows, and the manifest says {count}. "
+                $"{table} has {found.GetValueOrDefault(table)} rows, but the manifest says {count}. "
                     + "Use or make another backup."
             );
     }

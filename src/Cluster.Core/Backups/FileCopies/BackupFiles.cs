@@ -91,7 +91,7 @@ internal sealed class BackupFiles(string folder)
 
                 // CreateDirectory would recreate a deleted backup folder, and make it readable for all users.
                 if (!Directory.Exists(folder))
-                    throw new BackupException($"{folder} was deleted. Let only one backup run at a time.");
+                    throw new BackupException($"{folder} was deleted. Run only one backup at a time.");
                 Directory.CreateDirectory(Path.Combine(folder, FilesFolderName));
                 var line = await CopyAsync(contents, file, progress, cancel).ConfigureAwait(false);
                 FaultPoints.Pass("write", _index);

@@ -120,7 +120,7 @@ internal sealed class BackupDirectory(string folder)
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            return $"{unfinished} is no whole backup (it is unfinished or partly deleted), "
+            return $"{unfinished} is not a complete backup (it is unfinished or partly deleted), "
                 + $"and cannot be deleted: {cause.Message}";
         }
     }

@@ -83,7 +83,7 @@ internal static class BackupPruning
             else if (needed > 0)
                 spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
             else if (!DeleteUnlessHeld(old))
-                spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
+                spared.Add(new(old.Folder, "a restore is reading it", IsOnlyHeld: true));
             fewestLost = Math.Min(fewestLost, old.Manifest.LostEvents);
         }
 

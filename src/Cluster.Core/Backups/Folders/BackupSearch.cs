@@ -35,11 +35,11 @@ internal sealed class BackupSearch
                 else if (Directory.Exists(path) && depth < MaxDepth)
                     Search(path, depth + 1);
                 else if (Directory.Exists(path))
-                    Skipped.Add($"{path} is not searched, because it is nested too deeply.");
+                    Skipped.Add($"{path} was not searched, because it is nested too deeply.");
             }
             catch (Exception cause) when (cause is BackupException or IOException or UnauthorizedAccessException)
             {
-                Skipped.Add($"{path} is not searched. {cause.Message}");
+                Skipped.Add($"{path} was not searched. {cause.Message}");
             }
         }
     }

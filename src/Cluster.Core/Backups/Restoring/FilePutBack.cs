@@ -45,7 +45,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     public IReadOnlyDictionary<string, string> IdentifiedKeys { get; init; } = new Dictionary<string, string>();
 
     private string NoCopyMessage =>
-        IsRestore ? "This backup has no sound copy." : "No backup that was searched has a sound copy.";
+        IsRestore ? "This backup has no intact copy." : "No backup that was searched has an intact copy.";
 
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
@@ -157,7 +157,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         var inside = await copies.FindContainedAsync(StillLost, _known, cancel).ConfigureAwait(false);
         if (copies.HasChanged)
             progress.Note(
-                $"{backup.DatabaseCopyPath} may have had a lost file, but is missing or has changed, and is not searched."
+                $"{backup.DatabaseCopyPath} is missing or has changed, so it was not searched. "
+                    + "It may have had a lost file."
             );
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);

@@ -46,8 +46,8 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
             var problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
             if (!file.IsLoss(problem))
                 return problem is null
-                    ? $"The file {id} is sound."
-                    : $"{problem} The file may be intact, so fix that error first.";
+                    ? $"The file {id} is intact."
+                    : $"{problem} The file may be undamaged, so fix that error first.";
             if (await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
                 return RecoverableMessage(previous);
             _lost.Add(file);
@@ -59,7 +59,7 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
         foreach (var file in _lost)
         {
             if (spares.DescribePossibleCopy(file) is { } doubt)
-                progress.Note($"The file {file.Id} may have a sound copy. {doubt}");
+                progress.Note($"The file {file.Id} may have an intact copy. {doubt}");
         }
 
         return null;
@@ -82,5 +82,5 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
     }
 
     private static string RecoverableMessage(SpareCopy copy) =>
-        $"The file {copy.File.Id} has a sound copy in the store '{copy.Store}'. Run: actorcluster files put-back";
+        $"The file {copy.File.Id} has an intact copy in the store '{copy.Store}'. Run: actorcluster files put-back";
 }

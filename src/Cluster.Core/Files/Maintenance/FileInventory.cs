@@ -179,7 +179,7 @@ internal sealed class FileInventory(FileContents contents)
                 if (await check.ConfigureAwait(false) is { } problem)
                     progress.Skip(file, problem);
                 else if (file.IsGivenUp && comparesContents)
-                    progress.Note($"The file {file.Id} was given up, but is sound. {UndoAdvice}");
+                    progress.Note($"The file {file.Id} was given up, but is intact. {UndoAdvice}");
                 progress.Count(file.Bytes);
             }
             catch (CallFailedException cause)

@@ -44,7 +44,7 @@ internal sealed class FilePrune(FileContents contents, FileProgress progress)
             var check = mayHaveCopy ? contents.VerifyAsync(file, cancel) : contents.CheckAsync(file, cancel);
             if (await check.ConfigureAwait(false) is not { } problem)
                 continue;
-            return $"{problem} An unknown object may be its only sound copy, as after a restore from before a move. "
+            return $"{problem} An unknown object may be its only intact copy, as after a restore from before a move. "
                 + "Run put-back with all stores, or restore a later backup. "
                 + "To delete the unknown objects anyway, add --despite-lost-files.";
         }

@@ -250,7 +250,7 @@ internal sealed class SpareCopies(FileContents contents)
             return true;
         _doubtsByFile.TryAdd(
             id,
-            $"It has no hash, and the unknown object {copy.Key} in the store '{copy.Store}' has its length. "
+            $"It has no hash, and the unknown object {copy.Key} in the store '{copy.Store}' has the same length. "
                 + $"Inspect that object. If it is the file, run put-back with --take {id}={copy.Key}."
         );
         return false;

@@ -32,7 +32,7 @@ internal sealed record FileStoreStatus(string Store)
                 + "Only if it is gone for good, run this with the present database and its stores: "
                 + "actorcluster files adopt",
             AdoptionStatus.Unconfirmed =>
-                $"This database has adopted the file store '{Store}', but the one here has no note of that, "
+                $"This database has adopted the file store '{Store}', but the one here has no record of that, "
                     + "so nothing is changed in it. Either this store or the adopted one is a copy of the other. "
                     + "If this store is the right one, and no other cluster uses it, run files adopt with it, "
                     + "and then: actorcluster files put-back",
@@ -62,7 +62,7 @@ internal sealed record FileStoreStatus(string Store)
                     + "and no deletion or erasure reaches them. "
                     + "If they are another cluster's, give this one its own folder or prefix. "
                     + "If their database is lost, restore its backup with --adopt. "
-                    + "Only if nobody needs them, run: actorcluster files prune --despite-earlier-use";
+                    + "Only if they are no longer needed, run: actorcluster files prune --despite-earlier-use";
             }
 
             if (IsCopy)

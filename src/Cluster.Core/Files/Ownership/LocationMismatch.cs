@@ -17,7 +17,7 @@ internal sealed record LocationMismatch(string Store, string? ClusterLocation, s
         ClusterLocation is null
             ? $"No node of release 0.4.0 or newer has recorded where the store '{Store}' is, "
                 + $"so the tool cannot tell whether {ToolLocation} is an old copy."
-            : $"The cluster has the store '{Store}' at {ClusterLocation}, and the tool at {ToolLocation}. "
+            : $"The cluster has the store '{Store}' at {ClusterLocation}, but the tool has it at {ToolLocation}. "
                 + "Unless both paths lead to the same files, the tool's is an old copy: correct --files.";
 
     /// <summary>

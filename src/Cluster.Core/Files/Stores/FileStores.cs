@@ -184,7 +184,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public void Dispose() => (_s3 as IDisposable)?.Dispose();
 
     private string AvailableStoresHint =>
-        $"there is {string.Join(", ", _external.Keys.Prepend(Database.Name))}. "
+        $"the available stores are: {string.Join(", ", _external.Keys.Prepend(Database.Name))}. "
         + "Cluster:Files:Folder adds the store 'folder', and Cluster:Files:S3 adds the store 's3'.";
 
     private IFileStore? Find(string name) =>

@@ -359,7 +359,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     private string Describe(string problem, Exception cause)
     {
         var reason = IsTimeout(cause)
-            ? "It does not answer"
+            ? "It does not respond"
             : StoreErrors.DescribeWithCauses(cause).Replace(", see inner exception", "").TrimEnd('.');
         var advice = IsTlsError(cause)
             ? " Check that its port speaks HTTPS, and that this machine trusts its certificate."

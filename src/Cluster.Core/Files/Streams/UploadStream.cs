@@ -62,7 +62,7 @@ internal sealed class UploadStream(Stream source, long length, UploadIdleTimeout
         }
         catch (Exception cause) when (cause is not (UploadException or OperationCanceledException))
         {
-            throw new UploadException("the connection broke", cause: cause);
+            throw new UploadException("the connection was lost", cause: cause);
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class UploadStream(Stream source, long length, UploadIdleTimeout
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested && timeout.IsCancellationRequested)
         {
-            throw new UploadException($"nothing came for {idleTimeout.Duration.TotalSeconds} s");
+            throw new UploadException($"no data arrived for {idleTimeout.Duration.TotalSeconds} s");
         }
     }
 }
