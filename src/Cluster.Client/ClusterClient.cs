@@ -170,7 +170,7 @@ public sealed class ClusterClient : IAsyncDisposable
     public IReadOnlyList<ClusterServer> Servers => _driver.ReadSession(static s => s.Servers);
 
     /// <summary>
-    /// The user's name as the server reports it. Before the first connection it is
+    /// The user's id as the server reports it. Before the first connection it is
     /// <see cref="ClusterClientOptions.User"/>, or empty.
     /// </summary>
     public string User =>

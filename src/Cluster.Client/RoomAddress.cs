@@ -40,8 +40,8 @@ public static class RoomAddress
     public static string Private(string id) => Create(RoomKind.Private, id);
 
     /// <summary>Returns the address of the direct conversation with a user.</summary>
-    /// <param name="user">The other user's name.</param>
-    /// <exception cref="ArgumentException">The name is null or empty.</exception>
+    /// <param name="user">The other user's id.</param>
+    /// <exception cref="ArgumentException">The id is null or empty.</exception>
     public static string Direct(string user) => Create(RoomKind.Direct, user);
 
     /// <summary>Returns the address of a conference's chat.</summary>

@@ -157,7 +157,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
             nodes.Add(Start(name));
             await ServeAsync([.. _nodes.Where(n => !n.Ended.IsCompleted).Union(nodes)]).ConfigureAwait(false);
         }
-        Note($"-- all serve after {started.Elapsed.TotalSeconds:0.0} s");
+        Note($"-- all nodes are ready after {started.Elapsed.TotalSeconds:0.0} s");
         return [.. nodes];
     }
 

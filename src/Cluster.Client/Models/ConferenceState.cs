@@ -58,7 +58,7 @@ public sealed record ConferenceState
 /// <summary>A participant in a conference.</summary>
 public sealed record ConferencePerson
 {
-    /// <summary>The user's name.</summary>
+    /// <summary>The user's id, not the display name.</summary>
     public string User { get; init; } = "";
 
     /// <summary>Whether the participant is muted.</summary>

@@ -44,7 +44,7 @@ public sealed record OwnRoom(string Room)
 }
 
 /// <summary>A member of a room.</summary>
-/// <param name="User">The user's name.</param>
+/// <param name="User">The user's id, not the display name.</param>
 /// <param name="Role">
 /// <c>owner</c>, <c>moderator</c>, <c>member</c> or <c>guest</c>; empty if the room has no roles.
 /// </param>

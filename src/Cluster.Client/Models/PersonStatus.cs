@@ -1,7 +1,7 @@
 namespace ActorCluster.Client;
 
 /// <summary>The presence of a watched user.</summary>
-/// <param name="User">The user's name.</param>
+/// <param name="User">The user's id, not the display name.</param>
 /// <param name="IsOnline">Whether the user is connected to a node and not invisible.</param>
 public sealed record PersonStatus(string User, bool IsOnline)
 {

@@ -209,7 +209,7 @@ public sealed record RoomRewound(string Room, long After);
 
 /// <summary>A user is typing. The notification is repeated every 5 s.</summary>
 /// <param name="Room">The room.</param>
-/// <param name="User">The user's name.</param>
+/// <param name="User">The user's id, not the display name.</param>
 public sealed record RoomTyping(string Room, string User);
 
 /// <summary>The result of <see cref="ClusterClient.JoinAsync"/>.</summary>

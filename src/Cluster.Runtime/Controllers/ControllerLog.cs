@@ -29,7 +29,7 @@ internal static partial class ControllerLog
     [LoggerMessage(
         1105,
         LogLevel.Warning,
-        "Controller {Name} has ended by itself; it restarts in {Pause}. "
+        "Controller {Name} has stopped on its own; it restarts in {Pause}. "
             + "Work that has nothing to do should wait for its CancellationToken"
     )]
     public static partial void EndedByItself(this ILogger log, string name, TimeSpan pause);

@@ -77,7 +77,7 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
             .GetChildren()
             .Where(section => !names.Contains(section.Key, StringComparer.OrdinalIgnoreCase))
             .Select(section =>
-                $"{section.Path} is for no controller of this program; it has {known}. Correct the name or remove it."
+                $"{section.Path} matches no controller of this program; it has {known}. Correct the name or remove it."
             )
             .ToList();
         if (errors.Count > 0)

@@ -106,8 +106,8 @@ internal sealed class ControllerWork
             if (WaitForEnd())
                 return;
             _endProcess(
-                $"Controller {Term.Name}: its work goes on {_times.StopTimeout.TotalSeconds:0.#} s after term "
-                    + $"{Term.Token} was over, and another node may begin. "
+                $"Controller {Term.Name}: its work is still running {_times.StopTimeout.TotalSeconds:0.#} s after term "
+                    + $"{Term.Token} ended, and another node may start the controller. "
                     + "This process is terminated, so that the controller cannot run twice. "
                     + "RunAsync must return when its CancellationToken is cancelled, "
                     + "and a singleton actor must not block."

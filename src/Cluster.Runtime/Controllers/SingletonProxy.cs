@@ -165,7 +165,7 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
                 Context
                     .GetLogger()
                     .Warning(
-                        "The singleton is not running and {0} messages wait for it; the oldest are dropped.",
+                        "The singleton is not running and {0} messages are waiting for it; the oldest are dropped.",
                         options.BufferSize
                     );
             _hasOverflowed = true;

@@ -34,20 +34,20 @@ internal static class SwitchRule
         if (row.Token != term)
             return Reject($"The term of {plan.Name} is {row.Token}, held by {holder}; {term} is over.");
         if (snapshot.Members.FirstOrDefault(member => member.Name == to) is not { } incarnation)
-            return Reject($"{to} is no live member; members are {Names(snapshot.Members)}.");
+            return Reject($"{to} is not a live member; members are {Names(snapshot.Members)}.");
         if (!hosts.Contains(incarnation))
             return Reject($"{to} may not run {plan.Name} now; {(hosts.IsEmpty ? "no node" : Names(hosts))} may.");
         if (plan.TierOf(incarnation) > plan.TierOf(hosts[0]))
         {
             var obstacle = incarnation.FreeBy is null
                 ? $"{hosts[0].Name} is in controller mode"
-                : $"{to} drains, or is a front end";
+                : $"{to} is draining, or is a front end";
             return Reject($"{plan.Name} would move again at once: {obstacle}. Change that first.");
         }
         if (!isReachable(incarnation))
             return Reject($"{to} does not answer; nothing was changed.");
         return row.RequestedNode != to && hosts.Any(h => h.Name == row.RequestedNode)
-            ? Reject($"{plan.Name} is on its way to {row.RequestedNode}.")
+            ? Reject($"{plan.Name} is already moving to {row.RequestedNode}.")
             : null;
 
         SwitchResult Reject(string reason) => new(false, row.Token, reason);
@@ -64,10 +64,10 @@ internal static class SwitchRule
                 : new SwitchResult(
                     false,
                     row.Token,
-                    $"{name} went to {row.Node}: {to} was lost meanwhile, or does not have it."
+                    $"{name} went to {row.Node}: {to} went down meanwhile, or does not have that controller."
                 );
         return row.Token == term && row.RequestedNode != to
-            ? new SwitchResult(false, row.Token, $"{name} stays with {row.Node}: {to} was lost meanwhile.")
+            ? new SwitchResult(false, row.Token, $"{name} stays on {row.Node}: {to} went down meanwhile.")
             : null;
     }
 }

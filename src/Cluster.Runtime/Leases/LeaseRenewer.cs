@@ -219,7 +219,7 @@ internal sealed class LeaseRenewer
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnlyMessage,
             _ => StoreErrors.DescribeWithCauses(cause).ReplaceLineEndings(" "),
         };
-        var reason = $"Leases cannot be kept in {StoreLocation.Describe(_store)}: {detail}";
+        var reason = $"Leases cannot be stored in {StoreLocation.Describe(_store)}: {detail}";
         if (!_isFailing)
             _log.Warning("{0}", reason);
         _isFailing = true;

@@ -88,7 +88,7 @@ internal sealed class ClusterNode
         if (Find(akka) is null)
             return;
         throw new InvalidOperationException(
-            $"{call} comes too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, "
+            $"{call} is called too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, "
                 + "WithController and the like."
         );
     }

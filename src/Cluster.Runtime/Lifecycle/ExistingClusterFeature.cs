@@ -68,7 +68,7 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
         {
             throw new ClusterStartException(
                 ExitCodes.StoreMismatch,
-                $"The member {otherMember} uses another database than {StoreLocation.Describe(Node.Store)}. "
+                $"The member {otherMember} uses a database other than {StoreLocation.Describe(Node.Store)}. "
                     + "Give all nodes the same one with "
                     + "WithClusterStore; nodes on several machines need PostgreSQL."
             );

@@ -22,7 +22,7 @@ internal static partial class NodeLog
     )]
     public static partial void NodeJoined(this ILogger log, string name, string members);
 
-    [LoggerMessage(1003, LogLevel.Warning, "The start waits: {Reason}", EventName = "Waits")]
+    [LoggerMessage(1003, LogLevel.Warning, "Startup is waiting: {Reason}", EventName = "Waits")]
     public static partial void StartWaiting(this ILogger log, string reason);
 
     [LoggerMessage(EventId = 1004, Message = "{Name} is down: {Reason}", EventName = "IsOut")]
@@ -112,7 +112,7 @@ internal static partial class NodeLog
     [LoggerMessage(
         1019,
         LogLevel.Warning,
-        "Writes to the database fail: {Reason}. Check its free disk space, and that it accepts writes"
+        "Writes to the database are failing: {Reason}. Check its free disk space, and that it accepts writes"
     )]
     public static partial void WritesFail(this ILogger log, string reason);
 

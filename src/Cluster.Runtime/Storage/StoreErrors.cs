@@ -56,7 +56,7 @@ internal static class StoreErrors
     public static string? DescribePermanent(Exception? cause)
     {
         if (DamageIn(cause) is not null)
-            return "The database is damaged here. An operator must restore a backup.";
+            return "The database is damaged where this data is stored. An operator must restore a backup.";
         return IsEncodingError(cause)
             ? "The database's encoding cannot hold this name or text. "
                 + "Use other characters, or have the database converted to UTF8."

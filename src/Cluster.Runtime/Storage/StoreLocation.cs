@@ -26,7 +26,7 @@ internal static partial class StoreLocation
         if (store.Postgres.Length == 0)
         {
             return IsPostgresConnectionString(store.Sqlite)
-                ? "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres."
+                ? "Cluster:Store:Sqlite is a PostgreSQL connection string. Move it to Cluster:Store:Postgres."
                 : null;
         }
 
@@ -34,7 +34,7 @@ internal static partial class StoreLocation
         {
             var schema = PostgresConnectionString.Parse(store.Postgres).SearchPath;
             return schema is { Length: > 0 } && !SchemaName().IsMatch(schema)
-                ? "Cluster:Store:Postgres: Search Path names no single schema; "
+                ? "Cluster:Store:Postgres: Search Path must name exactly one schema; "
                     + "give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
                 : null;
         }

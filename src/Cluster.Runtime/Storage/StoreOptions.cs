@@ -37,7 +37,7 @@ public sealed class StoreOptions : IRereadsSecret
             yield break;
         yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. "
             + "The data is kept in the file "
-            + $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and outlasts this process. "
+            + $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and remains after this process exits. "
             + "Name a file; in a test, call UseTemporaryCluster().";
     }
 

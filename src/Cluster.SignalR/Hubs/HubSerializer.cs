@@ -19,7 +19,7 @@ internal sealed class HubSerializer(IHubProtocol[] protocols, int bytesMax)
             if (payloads[i].Bytes.Length <= bytesMax)
                 continue;
             throw new ArgumentException(
-                $"The message '{message.Target}' was sent to nobody: "
+                $"The message '{message.Target}' was not sent to any client: "
                     + $"it has {payloads[i].Bytes.Length} bytes as {protocols[i].Name}, "
                     + $"and {nameof(ClusterBackplaneOptions.MaxMessageBytes)} is {bytesMax}. "
                     + "Send less at once, or raise that option."

@@ -95,7 +95,7 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         if (!IsFull(peer) || !peer.Link.IsResponsive(now))
             return;
         throw new IOException(
-            "The message was sent to nobody: "
+            "The message was not sent to any client: "
                 + $"more than {node.Options.MaxNodeBacklogBytes} bytes are already queued for node {peer.Name}. "
                 + $"Await each send, or raise {nameof(ClusterBackplaneOptions.MaxNodeBacklogBytes)}."
         );

@@ -149,7 +149,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
         else if (awaited.Count > 0)
         {
             backplane.Readiness.SetNotReadyReason(
-                $"it waits for an answer from {string.Join(", ", awaited.Select(uid => _members[uid]))}"
+                $"it is waiting for a reply from {string.Join(", ", awaited.Select(uid => _members[uid]))}"
             );
         }
         else

@@ -91,8 +91,8 @@ internal sealed class ClientDriver : IAsyncDisposable
             if (!_session.HasCapacity(_options.WaitingMax))
                 throw new ClusterClientException(
                     ErrorCodes.TooManyWaiting,
-                    $"{_options.WaitingMax} commands wait for a connection; "
-                        + "wait for answers first, or raise WaitingMax. Nothing was sent."
+                    $"{_options.WaitingMax} commands are already waiting for a connection; "
+                        + "wait for replies first, or raise WaitingMax. Nothing was sent."
                 );
             _session.Submit(command, _callerEffects);
             QueueFramesAndTimers(_callerEffects);
@@ -138,8 +138,8 @@ internal sealed class ClientDriver : IAsyncDisposable
             throw new ClusterClientException(_endError.Code, _endError.Message, _endError.InnerException);
         if (body.Length + ClientFrames.HeaderBytesMax > _session.FrameBytesMax)
             throw new ArgumentException(
-                $"The command '{kind}' takes {body.Length} bytes; "
-                    + $"the server accepts frames of {_session.FrameBytesMax}. Send less at a time."
+                $"The command '{kind}' is {body.Length} bytes long; "
+                    + $"the server accepts frames of up to {_session.FrameBytesMax} bytes. Send less at a time."
             );
     }
 

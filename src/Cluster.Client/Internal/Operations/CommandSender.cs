@@ -11,8 +11,8 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
     /// Sends a command and returns its successful reply. <paramref name="room"/> is empty if the command needs no room.
     /// </summary>
     /// <exception cref="ArgumentException">
-    /// A field cannot be serialized, which is thrown synchronously, or the command exceeds the frame size limit, which
-    /// fails the task.
+    /// Thrown synchronously if a field cannot be serialized. The task fails with this exception if the command exceeds
+    /// the frame size limit.
     /// </exception>
     public Task<CommandReply> SendAsync(
         CommandKind kind,
@@ -61,7 +61,7 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
         {
             command.IsAbandoned = true;
             throw new TimeoutException(
-                $"No answer to '{command.Kind}' within the CommandTimeout of {options.CommandTimeout}; "
+                $"No reply to '{command.Kind}' within the CommandTimeout of {options.CommandTimeout}; "
                     + "it may still take effect."
             );
         }

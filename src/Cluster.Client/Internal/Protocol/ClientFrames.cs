@@ -187,7 +187,7 @@ internal static class ClientFrames
                 continue;
             if (i + 1 == text.Length || !char.IsSurrogatePair(text[i], text[i + 1]))
                 throw new ArgumentException(
-                    $"The character {i} of a text is half of a surrogate pair, which is not valid Unicode; "
+                    $"Character {i} of a text is half of a surrogate pair, which is not valid Unicode; "
                         + "do not split a text inside a surrogate pair."
                 );
             i++;

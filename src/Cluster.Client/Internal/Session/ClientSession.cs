@@ -85,7 +85,7 @@ internal sealed class ClientSession
     public IReadOnlyList<ClusterServer> Servers { get; private set; } = [];
 
     /// <summary>
-    /// The user's name as the server reports it. Empty before the first welcome, or if the server does not report it.
+    /// The user's id as the server reports it. Empty before the first welcome, or if the server does not report it.
     /// </summary>
     public string User { get; private set; } = "";
 
@@ -223,7 +223,7 @@ internal sealed class ClientSession
         }
         catch (JsonException e)
         {
-            Disconnect($"The server sent a frame that is not understood: {e.Message}", effects);
+            Disconnect($"The server sent a frame that cannot be parsed: {e.Message}", effects);
             return;
         }
         switch (_frame.Op)
@@ -397,7 +397,7 @@ internal sealed class ClientSession
     private void EndIfUnrecoverable(string reason, List<ClientEffect> effects)
     {
         if (_fatalCode.Length > 0)
-            effects.Add(new ClientEffect.GiveUp(_fatalCode, $"{_hosts.Current} refused this client: {reason}"));
+            effects.Add(new ClientEffect.GiveUp(_fatalCode, $"{_hosts.Current} rejected this client: {reason}"));
         else if (_hosts.Rounds >= _connectRoundsMax && _lastByeCode == ErrorCodes.Expired)
             effects.Add(
                 new ClientEffect.GiveUp(

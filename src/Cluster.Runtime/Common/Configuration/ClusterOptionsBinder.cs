@@ -96,7 +96,7 @@ internal sealed class ClusterOptionsBinder
                     .Concat(target is ISettingsRoot ? [ISettingsRoot.Controllers] : [])
                     .Order(StringComparer.Ordinal);
                 _errors.Add(
-                    $"{child.Path} is no setting; {section.Path} has {string.Join(", ", validNames)}. "
+                    $"{child.Path} is not a known setting; {section.Path} has {string.Join(", ", validNames)}. "
                         + "Correct the name or remove it."
                 );
             }
@@ -133,8 +133,8 @@ internal sealed class ClusterOptionsBinder
         )
         {
             return AddError(
-                $"{section.Path} is '{section.Value}', which would be days; "
-                    + $"for so many hours give {hours / 24}.{hours % 24:00}:00:00."
+                $"{section.Path} is '{section.Value}', which would be read as days; "
+                    + $"for that many hours, give {hours / 24}.{hours % 24:00}:00:00."
             );
         }
         if (
@@ -154,7 +154,7 @@ internal sealed class ClusterOptionsBinder
         if (!IsSection(type))
             return children.Count > 0
                 ? AddError(
-                    $"{section.Path} is a section here; give it one value, of the kind {TypedValues.DescribeExpected(type)}."
+                    $"{section.Path} is a section here; give it a single value: {TypedValues.DescribeExpected(type)}."
                 )
                 : ReadValue(type, section);
 

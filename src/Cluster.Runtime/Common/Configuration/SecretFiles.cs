@@ -41,7 +41,7 @@ internal static class SecretFiles
         // The message leaves out the path, because the secret itself may have been given here by mistake.
         if (!File.Exists(path))
             throw new ClusterStartException(
-                $"{key} names no file that this process can see. Give the path of the file that holds the secret."
+                $"{key} does not name a file that this process can see. Give the path of the secret's file."
             );
         return ForeignFile.Read(path).Text.Trim() is { Length: > 0 } secret
             ? secret

@@ -28,7 +28,7 @@ internal sealed partial record ForeignFile(string Path, string Text)
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return length <= BytesMax
                 ? new(path, Decode(bytes[..length]))
-                : throw new ClusterStartException($"{path} has more than 1 MB. Check that it is the intended file.");
+                : throw new ClusterStartException($"{path} is larger than 1 MB. Check that it is the intended file.");
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -50,7 +50,7 @@ internal readonly record struct NodeLink(string Host, int Port)
         }
         catch (SocketException cause)
         {
-            return $"Cluster:Node:{key} is '{text}', at which this machine cannot listen: "
+            return $"Cluster:Node:{key} is '{text}', on which this machine cannot listen: "
                 + $"{cause.Message.TrimEnd('.')}. Give an address of this machine.";
         }
     }

@@ -48,7 +48,8 @@ internal static class DowningOptionsValidator
             yield return $"Referee is '{options.Referee}' with {options.WitnessList.Length} witnesses; "
                 + "give the name of a node, or Cluster:Downing:Witnesses, and not both.";
         else if (hasReferee && !hosts.IsEmpty && !hosts.Contains(options.Referee))
-            yield return $"Referee is '{options.Referee}', which is no member; give one of {string.Join(", ", hosts)}.";
+            yield return $"Referee is '{options.Referee}', which is not a member; "
+                + $"give one of {string.Join(", ", hosts)}.";
         else if (options.Referee.Contains('/', StringComparison.Ordinal))
             yield return $"Referee is '{options.Referee}'; "
                 + "give the name of a node, or move this address to Cluster:Downing:Witnesses.";

@@ -26,7 +26,7 @@ internal static partial class WitnessAddress
         )
             return "give http://host/, https://host/, tcp://host:port, file:///path or store";
         if (url.UserInfo.Length > 0)
-            return "give it without name and password";
+            return "give it without a user name and password";
         return IPAddress.TryParse(url.IdnHost, out var address) && IsLinkLocal(address)
             ? "give an address that is not link-local"
             : null;

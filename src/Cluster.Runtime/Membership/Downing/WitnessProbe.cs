@@ -60,7 +60,7 @@ internal static class WitnessProbe
             HttpRequestException
             {
                 HttpRequestError: not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError)
-            } http => $"no proper answer ({http.HttpRequestError})",
+            } http => $"invalid response ({http.HttpRequestError})",
             _ => cause.Message,
         };
 }

@@ -48,12 +48,13 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
             if (members.FindLast(row => row.Name == name) is not { } incarnation)
                 return new DrainAnswer(
                     false,
-                    $"{name} is no live member; members are {string.Join(", ", members.Select(row => row.Name))}."
+                    $"{name} is not a live member; members are {string.Join(", ", members.Select(row => row.Name))}."
                 );
             if (respectsChecker && incarnation.DrainBy == CheckerDeadline)
                 return new DrainAnswer(
                     false,
-                    $"A checker drains {name} until its health check passes again. The event log names the checker."
+                    $"A checker is draining {name} until its health check passes again. "
+                        + "The event log names the checker."
                 );
             return await membership.Table.DrainAsync(incarnation.Id, drainBy).WaitAsync(cancel).ConfigureAwait(false)
                 ? new DrainAnswer(true, "")

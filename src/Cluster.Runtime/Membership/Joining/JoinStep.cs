@@ -45,10 +45,10 @@ internal abstract record JoinStep
                 && monitor.SilentFor(sameName) < TimeSpan.FromSeconds(2);
             return isRunning
                 ? new Reject(
-                    $"Cluster:Node:Name is '{self.Name}', the name of a node that runs at {sameName.Address}. "
+                    $"Cluster:Node:Name is '{self.Name}', the name of a node that is running at {sameName.Address}. "
                         + "Stop that node, or give this one another name."
                 )
-                : new Wait($"the node that was called '{self.Name}' before has not ended yet");
+                : new Wait($"the previous node named '{self.Name}' has not stopped yet");
         }
         var members = snapshot.Members.ToList();
         if (members.Count == 0)
@@ -56,7 +56,9 @@ internal abstract record JoinStep
             var bootstrapping = snapshot.Incarnations.FirstOrDefault(row =>
                 row.State == IncarnationState.Bootstrapping && row.Id != self.Id
             );
-            return bootstrapping is null ? new Bootstrap() : new Wait($"{bootstrapping.Name} is making the cluster");
+            return bootstrapping is null
+                ? new Bootstrap()
+                : new Wait($"{bootstrapping.Name} is bootstrapping the cluster");
         }
         // This node joins only after it has seen a member's heartbeat in its own database. If that database is a copy,
         // the listed members run on the original, and their heartbeats never appear here. They would still admit this
@@ -69,7 +71,7 @@ internal abstract record JoinStep
 
         if (!secretFingerprints.Contains(snapshot.SecretFingerprint))
             return new Reject(
-                $"Cluster:Secret of this node is not that of {members[0].Name}, which runs. "
+                $"Cluster:Secret of this node differs from that of the running node {members[0].Name}. "
                     + "Give all nodes of a cluster the same secret."
             );
         if (settings.DifferenceTo(snapshot.Settings) is { } difference)

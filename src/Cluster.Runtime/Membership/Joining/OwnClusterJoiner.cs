@@ -125,7 +125,7 @@ internal sealed class OwnClusterJoiner(
                 _isLogged = true;
                 return new JoinOutcome(WaitReason: reason);
             case var unknown:
-                throw new System.Diagnostics.UnreachableException($"No way to carry out {unknown}.");
+                throw new System.Diagnostics.UnreachableException($"Unknown join step: {unknown}.");
         }
     }
 

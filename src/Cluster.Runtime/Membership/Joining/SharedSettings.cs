@@ -22,8 +22,8 @@ internal sealed record SharedSettings(ImmutableSortedDictionary<string, string> 
             var key = pair[..separator];
             var value = pair[(separator + 1)..];
             if (Values.TryGetValue(key, out var own) && own != value)
-                return $"{key} is {own} on this node and {value} in the cluster, where all nodes must have the same. "
-                    + $"Give this node {value}.";
+                return $"{key} is {own} on this node and {value} in the cluster, "
+                    + $"but all nodes must have the same value. Give this node {value}.";
         }
         return null;
     }

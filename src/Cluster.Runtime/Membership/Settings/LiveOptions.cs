@@ -43,6 +43,7 @@ internal sealed class LiveOptions
         return own;
     }
 
+    /// <summary>Returns the key of the setting that holds a node's <see cref="NodeMode"/>.</summary>
     public static string ModeKey(string node) => $"Cluster:{nameof(Modes)}:{node}";
 
     public static string PinKey(string shard) => $"Cluster:{nameof(Pins)}:{shard}";
@@ -54,7 +55,7 @@ internal sealed class LiveOptions
             .. Modes
                 .Keys.Concat(Pins.Values)
                 .Where(node => !PlainName.IsValid(node))
-                .Select(node => $"'{node}' is no name of a node; {PlainName.FixHint}."),
+                .Select(node => $"'{node}' is not a valid node name; {PlainName.FixHint}."),
             .. Pins
                 .Keys.Except(Enumerable.Range(0, RoomShards).Select(shard => $"{shard}"))
                 .Select(shard => $"{PinKey(shard)} does not name a shard; give 0 to {RoomShards - 1}."),

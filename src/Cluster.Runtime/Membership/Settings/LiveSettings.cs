@@ -59,13 +59,16 @@ internal sealed class LiveSettings
     public LiveSettings WithJoinedNode(string cluster, string node, LiveOptions own)
     {
         // Values that earlier nodes of the same cluster have supplied take precedence over the joining node's. The
-        // exception is the joining node's own mode.
+        // exception is the joining node's NodeMode (such as front end), which its own configuration decides.
         var earlier = cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None;
         var configured = NonDefaultValues(own).SetItems(earlier);
         var isSame = configured.SequenceEqual(Configured);
-        return isSame && (cluster == Cluster || configured.IsEmpty)
-            ? this
-            : new(isSame ? Version : Version + 1, cluster, configured, Overrides);
+        if (!isSame)
+            return new(Version + 1, cluster, configured, Overrides);
+        if (cluster == Cluster || configured.IsEmpty)
+            return this;
+        // Equal values under a new cluster id are stored without a new version.
+        return new(Version, cluster, configured, Overrides);
     }
 
     /// <summary>
@@ -87,7 +90,7 @@ internal sealed class LiveSettings
                 else if (configured.ContainsKey(key))
                     configured = configured.Remove(key);
                 else
-                    throw new ArgumentException($"{key} is not set, so there is nothing to take back.");
+                    throw new ArgumentException($"{key} is not set, so it cannot be reset.");
                 continue;
             }
             var withOnlyThisValue = new LiveSettings(0, "", None, None.Add(key, value));
@@ -98,11 +101,11 @@ internal sealed class LiveSettings
                 .FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
             if (int.TryParse(value, out var days) && parsed.Value == $"{days}.00:00:00")
                 throw new ArgumentException(
-                    $"{parsed.Key} is '{value}', which would be days; give a unit, such as 30s or 30m."
+                    $"{parsed.Key} is '{value}', which would be read as days; give a unit, such as 30s or 30m."
                 );
             overrides = overrides.SetItem(
                 parsed.Key
-                    ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
+                    ?? throw new ArgumentException($"{key} is unknown, or cannot be changed while nodes run."),
                 parsed.Value
             );
         }
@@ -128,7 +131,7 @@ internal sealed class LiveSettings
         var errors = hasMembers ? Errors : new LiveSettings(Version, "", None, Overrides).Errors;
         return errors.IsEmpty
             ? null
-            : $"This node cannot obey the cluster's settings, version {Version}: "
+            : $"This node cannot apply the cluster's settings, version {Version}: "
                 + $"{string.Join(' ', errors)} Start the release that wrote them, or reset each of these keys with: "
                 + "actorcluster settings reset KEY";
     }
@@ -137,7 +140,7 @@ internal sealed class LiveSettings
     public ImmutableArray<SettingDifferenceLine> DifferencesTo(LiveOptions own)
     {
         var effective = None.SetItems(OptionValues.Flatten(Options));
-        // A default value is included too if another node's configuration has overridden it.
+        // Also compare the keys that this node leaves at their default but another node has configured.
         var ownValues = NonDefaultValues(own)
             .SetItems(OptionValues.Flatten(own).Where(v => Configured.ContainsKey(v.Key)));
         return

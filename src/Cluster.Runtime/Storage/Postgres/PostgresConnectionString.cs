@@ -49,7 +49,7 @@ internal static partial class PostgresConnectionString
                 : IsKeywordFormat(text) ? FromPairs(PairsOfKeywords(text))
                 : new NpgsqlConnectionStringBuilder(text);
             if (string.IsNullOrEmpty(builder.Host))
-                throw new FormatException("it names no Host");
+                throw new FormatException("it has no Host");
             if (builder.RootCertificate == "system")
                 UseSystemCertificates(builder);
             // In a malformed string, other parts may be parsed as the host. The host is logged, and such parts may

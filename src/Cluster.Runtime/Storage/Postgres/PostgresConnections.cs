@@ -61,7 +61,7 @@ internal sealed class PostgresConnections : IDisposable
     public async Task<StoreSession> OpenAsync(SessionKind kind)
     {
         if (Volatile.Read(ref _abandonedCount) >= AbandonedMax)
-            throw new NpgsqlException($"{AbandonedMax} statements still wait for the database's answer.");
+            throw new NpgsqlException($"{AbandonedMax} statements are still waiting for the database's reply.");
         if (Hosts.Current is { HasFailed: false } known)
         {
             try

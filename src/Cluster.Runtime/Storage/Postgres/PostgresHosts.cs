@@ -12,7 +12,7 @@ namespace ActorCluster.Storage;
 internal sealed class PostgresHosts
 {
     public const string ReadOnlyMessage =
-        "The database takes no writes: it is a standby, or in recovery, or default_transaction_read_only is on. "
+        "The database does not accept writes: it is a standby or in recovery, or default_transaction_read_only is on. "
         + "Promote the standby, turn that setting off, or list the primary too (Host=db1,db2).";
 
     /// <summary>

@@ -98,7 +98,7 @@ internal sealed class PostgresLogin(string connectionString)
         {
             if (cancel.IsCancellationRequested)
                 throw new NpgsqlException(
-                    $"The callback of WithStorePassword gave no answer within {CallbackTimeout.TotalSeconds} s"
+                    $"The callback of WithStorePassword did not return within {CallbackTimeout.TotalSeconds} s"
                 );
             if (StoreErrors.DescribeWithCauses(cause) is var reason && _failures.IsNew(reason))
                 CallbackFailed(OneLine.Sanitize(reason));

@@ -49,7 +49,7 @@ internal static class PostgresRequirements
             return;
         throw new ClusterStartException(
             $"{StoreLocation.Describe(store)} has the encoding {encoding}, which cannot hold all names and texts. "
-                + "Use a database made by: CREATE DATABASE chat ENCODING 'UTF8' TEMPLATE template0"
+                + "Use a database created with: CREATE DATABASE chat ENCODING 'UTF8' TEMPLATE template0"
         );
     }
 }

@@ -27,7 +27,7 @@ internal static class StorePreparation
 
     /// <summary>Returns the error message for a database that has the table <see cref="RestoreMarkerTable"/>.</summary>
     public static string DescribeIncompleteRestore(StoreAddress store) =>
-        $"A restore into {StoreLocation.Describe(store)} has not come to its end. "
+        $"A restore into {StoreLocation.Describe(store)} has not finished. "
         + "Run the same restore again: it resumes where it stopped.";
 
     /// <summary>
@@ -122,7 +122,7 @@ internal static class StorePreparation
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
                 $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnlyMessage}",
             PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } =>
-                "a migration waits for a table that another session has locked",
+                "a migration is waiting for a table that another session has locked",
             _ => $"{StoreLocation.Describe(store)} does not answer: {StoreErrors.DescribeWithCauses(cause)}",
         };
 
@@ -156,10 +156,10 @@ internal static class StorePreparation
                 $"{location}: {text}. This version migrates the tables, "
                     + "so start its first node with the role that owns them.",
             PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege, MessageText: var text } =>
-                $"{location}: {text}. Let the user of Cluster:Store:Postgres make and write tables there: "
+                $"{location}: {text}. Let the user of Cluster:Store:Postgres create and write to tables there: "
                     + $"CREATE SCHEMA IF NOT EXISTS {store.Schema}; "
                     + $"GRANT CREATE, USAGE ON SCHEMA {store.Schema} TO ... "
-                    + "If another role has made or restored the tables, also: "
+                    + "If another role has created or restored the tables, also: "
                     + $"GRANT ALL ON ALL TABLES IN SCHEMA {store.Schema} TO ...; "
                     + $"GRANT ALL ON ALL SEQUENCES IN SCHEMA {store.Schema} TO ...",
             _ => null,

@@ -22,7 +22,7 @@ internal sealed class ApplicationResolver(ISplitBrainResolver inner) : ISplitBra
             var wait = inner.Wait(side);
             if (wait is null || (wait >= TimeSpan.Zero && wait <= WaitMax))
                 return wait;
-            FirstError ??= $"The resolver {Name} gave a wait of {wait}; give 0 to {WaitMax}, or null.";
+            FirstError ??= $"The resolver {Name} returned a wait of {wait}; return 0 to {WaitMax}, or null.";
         }
         catch (Exception cause)
         {
