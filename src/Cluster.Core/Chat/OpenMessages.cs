@@ -36,13 +36,16 @@ internal sealed class OpenMessages
     }
 
     /// <summary>
-    /// Decides on ending a message, for its writer, the room itself, or a user who may stop it. A retry has no effect.
+    /// Decides on ending a message. There are three cases: the writer (the caller that streams the text, which must be
+    /// the message's author) ends it, a user stops it, or the room itself ends it, with an empty user. A retry has no
+    /// effect.
     /// </summary>
     public RoomDecision End(EndStreamCommand end)
     {
         var isByWriter = end is { How: not StreamState.Stopped, User.Length: > 0 };
         if (!_authors.TryGetValue(end.MessageSeq, out var author))
         {
+            // The message is not open. That counts as success, except for a writer whose command is not a retry.
             var isRetry = end.Original?.Stream == end.How && end.Original.User == end.User;
             return !isByWriter || isRetry ? RoomRefusal.None : RoomRefusal.NotOpen;
         }

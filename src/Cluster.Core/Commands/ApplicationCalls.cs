@@ -56,7 +56,7 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
         {
             Interlocked.Decrement(ref _running);
             throw new ApplicationBusyException(
-                $"{runningMax} earlier calls have not ended. The code must return when its token is cancelled."
+                $"{runningMax} earlier calls are still running. The code must return when its token is cancelled."
             );
         }
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);

@@ -42,7 +42,7 @@ internal static class Rejections
 
     /// <summary>Creates the rejection for a database outage. Clients retry within a second, at random times.</summary>
     public static Rejection DatabaseUnavailable() =>
-        new(nameof(CallFailure.StoreUnavailable), "The database is unavailable; ask again.")
+        new(nameof(CallFailure.StoreUnavailable), "The database is unavailable; try again.")
         {
             RetryAfterMs = Random.Shared.Next(500, 1_000),
         };
@@ -59,7 +59,7 @@ internal static class Rejections
         {
             RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
             RoomRefusal.RoomExists when ConferenceKey.Is(room) => $"Conference {ConferenceKey.NameOf(room)} exists. "
-                + "Join it, or take another name; once it has ended, a host can schedule it again.",
+                + "Join it, or choose another name; once it has ended, a host can schedule it again.",
             RoomRefusal.RoomExists => $"Room {room} exists; join it.",
             RoomRefusal.TextTooLong => $"A message has at most {ChatRoom.TextCharactersMax} characters, "
                 + $"a title {ChatRoom.TitleCharactersMax}, "
@@ -84,7 +84,7 @@ internal static class Rejections
             RoomRefusal.LastOwner => "A room must keep at least one owner; make another user an owner first.",
             RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
             RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, "
-                + $"by {ChatRoom.ReactingMax} people each.",
+                + $"by {ChatRoom.ReactingMax} users each.",
             RoomRefusal.NoSuchFile => "There is no such file, or it is not for you. "
                 + "A file can be attached once, by the user who uploaded it, in the same room.",
             RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
@@ -94,9 +94,9 @@ internal static class Rejections
             RoomRefusal.NotOpen => "The message is not open: it has ended, or was not streamed.",
             RoomRefusal.StillOpen => "The message is still being written. Edit it once it has ended.",
             RoomRefusal.WrongPiece =>
-                "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each answer.",
+                "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each reply.",
             RoomRefusal.TooManyOpen =>
-                $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} of one user. "
+                $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} per user. "
                     + "Try again when one has ended.",
             _ => refusal.ToString(),
         };

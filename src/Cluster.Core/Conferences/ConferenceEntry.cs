@@ -50,7 +50,7 @@ public enum ConferenceEntryKind
 /// <param name="Seq">The sequence number, from 1 and without gaps.</param>
 /// <param name="At">When the conference accepted the event, by the clock of the node that hosted it.</param>
 /// <param name="Kind">The kind.</param>
-/// <param name="User">The user's name.</param>
+/// <param name="User">The user's id, not the display name.</param>
 public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntryKind Kind, string User)
 {
     /// <summary>The text of a message, or the reason for a placement or an assignment; otherwise empty.</summary>

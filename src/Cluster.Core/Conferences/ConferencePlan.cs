@@ -38,7 +38,7 @@ public sealed record ConferencePlan
         if ((Media & ~MediaKinds.All) != 0)
             return $"Media {(int)Media} is not a combination of audio, camera and screen.";
         if (Starts is { } starts && starts < DateTimeOffset.UnixEpoch)
-            return $"A conference cannot start at {starts:O}; give a time from 1970 on.";
+            return $"A conference cannot start at {starts:O}; use a time in 1970 or later.";
         return null;
     }
 }

@@ -43,7 +43,7 @@ public sealed record ConferenceView(
 }
 
 /// <summary>A participant in a conference.</summary>
-/// <param name="Name">The user's name.</param>
+/// <param name="Name">The user's id, not the display name.</param>
 /// <param name="IsHost">Whether the participant may admit, mute and remove others.</param>
 /// <param name="IsMuted">Whether the participant is muted.</param>
 /// <param name="HasHandUp">Whether the participant has raised their hand.</param>

@@ -15,7 +15,7 @@ internal static class MediaNames
                 throw new MediaException(
                     MediaFailure.Refused,
                     $"A name of {name?.Length ?? 0} characters is invalid; "
-                        + $"give 1 to {CharactersMax}, none of them a control character."
+                        + $"use 1 to {CharactersMax}, none of them a control character."
                 );
         }
     }

@@ -14,23 +14,23 @@ internal static class MediaOptionsValidator
             yield return $"Cluster:Media has both Janus ({options.Janus}) and Sockets ({options.Sockets}); "
                 + "a node has one media server. Remove one.";
         if (options.Sockets.Length > 0 && options.Secret.Length == 0)
-            yield return "Cluster:Media:Secret is empty; give what the Janus behind Cluster:Media:Sockets has "
+            yield return "Cluster:Media:Secret is empty; use the value that the Janus at Cluster:Media:Sockets has "
                 + "as api_secret, admin_secret and admin_key.";
         if (options.PublicAddress.Length > 0 && !IsAddress(options.PublicAddress))
             yield return $"Cluster:Media:PublicAddress is '{options.PublicAddress}'; "
-                + "give an IP address at which browsers reach this machine, for example 203.0.113.7. "
+                + "use an IP address at which browsers reach this machine, for example 203.0.113.7. "
                 + "Janus cannot receive media at 127.0.0.1.";
         if (!TryReadPorts(options.UdpPorts, out _))
             yield return $"Cluster:Media:UdpPorts is '{options.UdpPorts}'; "
-                + $"give the first and the last port, {PortMin} to 65535, for example 20000-40000.";
+                + $"specify the first and the last port, {PortMin} to 65535, for example 20000-40000.";
         foreach (var error in options.RelayAddress.Length > 0 ? FindRelayErrors(options) : [])
             yield return error;
         foreach (var url in options.IceServerList.Where(url => !IsIceServer(url)))
             yield return $"Cluster:Media:IceServers has '{url}'; "
-                + "give stun: or turn: and a host, for example turn:turn.example.com:3478.";
+                + "use stun: or turn: and a host, for example turn:turn.example.com:3478.";
         if (options.TurnSecret.Length == 0 && options.IceServerList.Any(IceServer.IsTurn))
             yield return "Cluster:Media:TurnSecret is empty; "
-                + "give the secret that the TURN servers of Cluster:Media:IceServers have "
+                + "use the shared secret of the TURN servers in Cluster:Media:IceServers "
                 + "(coturn: static-auth-secret).";
     }
 
@@ -47,10 +47,10 @@ internal static class MediaOptionsValidator
     {
         if (!IsAddress(options.RelayAddress) && options.RelayAddress is not ("127.0.0.1" or "::1"))
             yield return $"Cluster:Media:RelayAddress is '{options.RelayAddress}'; "
-                + "give an IP address of this machine, for example 10.8.0.2.";
+                + "use an IP address of this machine, for example 10.8.0.2.";
         if (!TryReadPorts(options.RelayPorts, out var relay) || relay.Last - relay.First < 2)
             yield return $"Cluster:Media:RelayPorts is '{options.RelayPorts}'; "
-                + $"give three ports or more from {PortMin} on, for example 40001-44000.";
+                + $"use at least three ports, starting at {PortMin} or above, for example 40001-44000.";
         else if (
             TryReadPorts(options.UdpPorts, out var browsers)
             && relay.First <= browsers.Last

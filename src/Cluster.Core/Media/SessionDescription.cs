@@ -41,7 +41,7 @@ internal sealed record SessionDescription(
                 || line[1] != '='
                 || line.Any(c => c is < ' ' or > '~')
             )
-                throw Invalid("has a line that is none of SDP");
+                throw Invalid("has a line that is not valid SDP");
             var outputLine = line;
             if (line.StartsWith("o=", StringComparison.Ordinal))
                 session = string.Join(' ', line.Split(' ').Take(2));
@@ -59,7 +59,7 @@ internal sealed record SessionDescription(
         if (session.Length == 0 || sections.Count == 0)
             throw Invalid("has no origin or no media section");
         if (sections.Any(s => s.Mid.Length == 0) || sections.DistinctBy(s => s.Mid).Count() < sections.Count)
-            throw Invalid("has a media section without a mid of its own");
+            throw Invalid("has a media section without a unique mid");
         return new(output.ToString(), session, sections.ToImmutable());
     }
 
@@ -69,7 +69,7 @@ internal sealed record SessionDescription(
     {
         if (kinds.Count != Sections.Length)
             throw Invalid(
-                $"has {Sections.Length} media sections, and {kinds.Count} kinds were given. Give one for each"
+                $"has {Sections.Length} media sections, and {kinds.Count} kinds were given. Pass one per section"
             );
         for (var i = 0; i < kinds.Count; i++)
         {

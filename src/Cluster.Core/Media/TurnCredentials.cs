@@ -8,7 +8,7 @@ namespace ActorCluster.Media;
 /// Time-limited credentials for a TURN server that shares a secret with the cluster (coturn: <c>use-auth-secret</c>).
 /// The TURN server stores nothing.
 /// </summary>
-/// <param name="Username">The expiry in Unix seconds, and a hash of the user's name.</param>
+/// <param name="Username">The expiry in Unix seconds, and a hash of the user's id.</param>
 /// <param name="Password">
 /// An HMAC of <paramref name="Username"/>, which proves that its issuer knows the secret.
 /// </param>

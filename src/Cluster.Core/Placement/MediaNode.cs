@@ -27,7 +27,7 @@ internal sealed record MediaNode(
     /// <summary>The media server's capacity, in the units of <see cref="MediaUse"/>.</summary>
     public double Units => Capacity * MediaUse.UnitsPerCapacity;
 
-    /// <summary>Whether the rooms that are placed on this node still exist.</summary>
+    /// <summary>Whether the node is up and has a media server, so that any rooms placed on it still exist.</summary>
     public bool HasRooms => IsUp && Server != MediaServerState.None;
 
     /// <summary>
@@ -45,7 +45,7 @@ internal sealed record MediaNode(
             { ExclusionReason: not null } => ExclusionReason,
             { IsUp: false } => "is not up",
             { Server: MediaServerState.None } => "has no media server",
-            { Server: MediaServerState.Drains } => "drains",
+            { Server: MediaServerState.Drains } => "is draining",
             _ => null,
         };
 }

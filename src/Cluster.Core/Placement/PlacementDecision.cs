@@ -44,7 +44,7 @@ public sealed record PlacementDecision
     public override string ToString()
     {
         var text = new StringBuilder(
-            string.Create(CultureInfo.InvariantCulture, $"{Conference}: {Node ?? "refused"}, {Reason}")
+            string.Create(CultureInfo.InvariantCulture, $"{Conference}: {Node ?? "rejected"}, {Reason}")
         );
         foreach (var node in Candidates)
         {

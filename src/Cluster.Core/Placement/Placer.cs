@@ -39,7 +39,7 @@ internal static class Placer
                 conference,
                 size.ForSeveralServers(),
                 zones,
-                view.Excluding(node => node.HasRelays ? null : "has no relays"),
+                view.Excluding(node => node.HasRelays ? null : "has no media relays"),
                 policy,
                 random
             );
@@ -62,13 +62,14 @@ internal static class Placer
         var decidingPolicy = node is null ? WeightedParticipants.Instance : policy;
         node ??= WeightedParticipants.Instance.Choose(question);
         var chosen = view.Nodes.First(n => n.Name == node && n.Obstacle is null);
+        var basis = FormattableString.Invariant($"{size.Source}; {size.Units:0} units");
         return decision with
         {
             Node = node,
             IncarnationId = chosen.IncarnationId,
             HasRelays = chosen.HasRelays,
             Reason = FormattableString.Invariant(
-                $"by {decidingPolicy.Name} for {size.Participants} people {size.Source} ({size.Units:0} units){note}"
+                $"chosen by {decidingPolicy.Name} for {size.Participants} participants ({basis}){note}"
             ),
         };
     }
@@ -96,10 +97,10 @@ internal static class Placer
             name = policy.Name;
             var node = policy.Choose(question);
             if (node is null)
-                return (null, $"; {name} left the choice");
+                return (null, $"; {name} chose no node, so the default policy decided");
             return question.Candidates.Any(c => c.Node == node)
                 ? (node, "")
-                : (null, $"; {name} named '{node}', which is no candidate");
+                : (null, $"; {name} named '{node}', which is not a candidate");
         }
         catch (Exception cause)
         {
@@ -112,9 +113,10 @@ internal static class Placer
         if (decision.Candidates.IsEmpty)
             return "no node is up. Start one";
         var needs = FormattableString.Invariant(
-            $"{size.Participants} people {size.Source} need {size.RequiredUnits:0} units, and no node can take them"
+            $"{size.Participants} participants ({size.Source}) need {size.RequiredUnits:0} units"
         );
         var nodes = string.Join("; ", decision.Candidates.Select(c => $"{c.Node} {c.Obstacle}"));
-        return $"{needs}: {nodes}. Add a node, or raise Cluster:Node:Capacity where a machine has more than two cores";
+        return $"{needs}, and no node can take them: {nodes}. "
+            + "Add a node, or raise Cluster:Node:Capacity on larger machines (1 stands for two cores)";
     }
 }

@@ -33,7 +33,7 @@ public interface IPresence
     Task<IReadOnlyList<PersonPresence>> OfAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default);
 
     /// <summary>Sets a user's status on all their devices, until it is set again.</summary>
-    /// <param name="user">The user's name.</param>
+    /// <param name="user">The user's id, not the display name.</param>
     /// <param name="show">The user's availability.</param>
     /// <param name="text">
     /// A status text of at most 100 UTF-16 code units, without control characters; empty by default.
@@ -48,7 +48,7 @@ public interface IPresence
     /// Counts a user as connected to this node until the result is disposed. Use it for connections that your
     /// application manages; the gateway tracks its own.
     /// </summary>
-    /// <param name="user">The user's name. Call this method once for each of their connections.</param>
+    /// <param name="user">The user's id. Call this method once for each of their connections.</param>
     /// <exception cref="ArgumentException">The name is invalid.</exception>
     IDisposable Hold(string user);
 }

@@ -1,7 +1,7 @@
 namespace ActorCluster.Presence;
 
 /// <summary>The presence of a user as others may see it.</summary>
-/// <param name="User">The user's name.</param>
+/// <param name="User">The user's id, not the display name.</param>
 /// <param name="IsOnline">Whether the user is connected to a node and not invisible.</param>
 public sealed record PersonPresence(string User, bool IsOnline)
 {

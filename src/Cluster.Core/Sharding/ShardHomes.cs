@@ -53,7 +53,7 @@ internal sealed class ShardHomes(StoreAddress store, EventWriter eventLog)
             null => $"{before.Node} is down",
             { State: IncarnationState.Down } gone => $"{before.Node} is down: {gone.DownReason}",
             { Mode: NodeMode.FrontEnd } => $"{before.Node} is a front end",
-            { DrainBy: not null } => $"{before.Node} drains",
+            { DrainBy: not null } => $"{before.Node} is draining",
             _ => $"{before.Node} had more than its share, or was stopping",
         };
     }

@@ -142,7 +142,7 @@ internal sealed class Authorizer(
         {
             if (calls.IsTimeToReport())
                 log.PolicyFailed(cause);
-            throw new CallFailedException(CallFailure.Unavailable, "Your permissions could not be checked; ask again.");
+            throw new CallFailedException(CallFailure.Unavailable, "Your permissions could not be checked; try again.");
         }
     }
 }

@@ -22,7 +22,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
 
     private TrustedCalls Calls { get; } = new(host, filters);
 
-    private FileCalls Files => new(files ?? throw new NotSupportedException("This node keeps no files."));
+    private FileCalls Files => new(files ?? throw new NotSupportedException("This node does not store files."));
 
     public Task<RoomReply> CreateAsync(
         string room,
@@ -59,7 +59,7 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         var lacksTarget = whom is null;
         if (Enum.IsDefined(act) && ManageCommand.ConcernsTheRoom(act) != lacksTarget)
             throw new ArgumentException(
-                $"{act} {(whom is null ? "concerns a user; name one" : "concerns the room; pass null as whom")}.",
+                $"{act} {(whom is null ? "needs a user as whom" : "applies to the room; pass null as whom")}.",
                 nameof(whom)
             );
         var command = new ManageCommand(

@@ -57,8 +57,9 @@ public sealed record OutgoingMessage(string Room, string User, string Text)
     public int Files { get; init; }
 
     /// <summary>
-    /// The attached files, with their names, types and sizes. The list omits a file that an earlier attempt has already
-    /// attached. It also omits a file that the sender cannot attach, in which case the room rejects the message.
+    /// The attached files, with their names, types and sizes. If the command is a retry, the list omits files that an
+    /// earlier attempt has already attached. It also omits a file that the sender cannot attach, in which case the room
+    /// rejects the message.
     /// </summary>
     public IReadOnlyList<MessageFile> Attachments { get; init; } = ValueList<MessageFile>.Empty;
 }

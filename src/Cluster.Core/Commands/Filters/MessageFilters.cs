@@ -71,7 +71,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         }
         catch (ApplicationBusyException)
         {
-            return new Rejection(nameof(CallFailure.Busy), "Too many messages are being checked; ask again.")
+            return new Rejection(nameof(CallFailure.Busy), "Too many messages are being checked; try again.")
             {
                 RetryAfterMs = 1_000,
             };

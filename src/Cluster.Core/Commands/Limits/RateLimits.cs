@@ -58,7 +58,7 @@ internal sealed class RateLimits(int perUser, int perRoom, TimeProvider time)
         _userRates.Refund(user);
         return Busy(
             roomWaitMs,
-            $"{RoomKey.Describe(room, capitalize: true)} takes {perRoom} messages a minute; try again shortly."
+            $"{RoomKey.Describe(room, capitalize: true)} allows {perRoom} messages a minute; try again shortly."
         );
     }
 

@@ -19,7 +19,7 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until)
     public override async Task<Result<(string Token, DateTimeOffset Expires)>> HandleAsync(RequestContext context)
     {
         if (context.GuestLinks is not { } links)
-            return new Rejection("NoGuests", "This server admits no guests (AllowsGuests).");
+            return new Rejection("NoGuests", "This server does not allow guests (AllowsGuests).");
         var expires = Until ?? links.Now + GuestLink.DefaultLifetime;
         if (expires <= links.Now || expires > links.Now + GuestLink.LifetimeMax)
             return Rejection.OutOfRange(

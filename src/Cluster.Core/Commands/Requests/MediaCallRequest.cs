@@ -14,7 +14,7 @@ internal sealed record MediaCallRequest(string Room, MediaRequest Call) : Reques
     {
         var reply = context.Media is { } media
             ? await media.CallAsync(ConferenceKey.NameOf(Room!), context.Caller.User, Call).ConfigureAwait(false)
-            : MediaReply.Failed(MediaFailure.Refused, "This server carries no media.");
+            : MediaReply.Failed(MediaFailure.Refused, "This server does not support audio or video.");
         return reply.Failure is { } failure ? new Rejection($"Media{failure}", reply.Text) : Result.Of(reply);
     }
 }

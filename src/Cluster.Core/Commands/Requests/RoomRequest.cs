@@ -213,7 +213,7 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     public static Rejection? CheckClusterSupport(string capability, IRoomHost host)
     {
         if (host.State == HostState.NotServing)
-            return new Rejection(nameof(CallFailure.Unavailable), "This node is not ready; ask again.")
+            return new Rejection(nameof(CallFailure.Unavailable), "This node is not ready; try again.")
             {
                 RetryAfterMs = 500,
             };

@@ -14,11 +14,11 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
     public override Rejection? Validate(Caller caller)
     {
         if (!Enum.IsDefined(Show))
-            return Rejection.OutOfRange("show", "There is no such availability.");
+            return Rejection.OutOfRange("show", "The availability value is unknown.");
         if (Rejection.ValidateLine(Text, "text") is not null || Text.Length > TextCharactersMax)
             return Rejection.Invalid(
                 "text",
-                $"A status has a text of {TextCharactersMax} characters at most, without control characters."
+                $"A status text is limited to {TextCharactersMax} characters, with no control characters."
             );
         return null;
     }

@@ -43,6 +43,7 @@ internal sealed record AppendRequest(string Room, long MessageSeq, long Number, 
         var user = context.Caller.User;
         var reply = await ExecuteAsync(context, new AppendCommand(user, MessageSeq, piece) { WaitsUntilStored = true })
             .ConfigureAwait(false);
+        // NotOpen may mean that an earlier attempt has completed the message. The end command recognizes that retry.
         if (IsLast && reply.Refusal is RoomRefusal.None or RoomRefusal.NotOpen)
             reply = await ExecuteAsync(
                     context,
@@ -67,10 +68,10 @@ internal sealed record AppendRequest(string Room, long MessageSeq, long Number, 
             return Result.Of(piece);
         if (
             await context.Host.Store.DraftAsync(Room!, MessageSeq, context.Caller.User).ConfigureAwait(false)
-            is not { } stored
+            is not { } zeroOrOneDraft
         )
             return Rejections.DatabaseUnavailable();
-        if (stored is not [var draft] || draft.Version >= Number)
+        if (zeroOrOneDraft is not [var draft] || draft.Version >= Number)
             return Result.Of(piece with { Text = "" });
         if (draft.With(piece) is not { } grown)
             return Rejections.Of(RoomRefusal.WrongPiece, Room!);

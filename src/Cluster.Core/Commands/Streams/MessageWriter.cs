@@ -146,7 +146,7 @@ internal sealed class MessageWriter(
                     return _buffer.IsTruncated ? RoomRefusal.TextTooLong : RoomRefusal.None;
                 if (_buffer.IdleTime > s_sourceSilenceMax)
                     throw new TimeoutException(
-                        $"The source of a streamed message gave no text for {s_sourceSilenceMax.TotalMinutes} minutes."
+                        $"A streamed message's source produced no text for {s_sourceSilenceMax.TotalMinutes} minutes."
                     );
             }
         }

@@ -75,7 +75,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
         {
             if (_calls.IsTimeToReport())
                 log.DirectoryFailed(cause);
-            throw new CallFailedException(CallFailure.Unavailable, "The user directory is unavailable; ask again.");
+            throw new CallFailedException(CallFailure.Unavailable, "The user directory is unavailable; try again.");
         }
     }
 }

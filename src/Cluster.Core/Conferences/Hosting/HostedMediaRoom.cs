@@ -100,14 +100,14 @@ internal sealed class HostedMediaRoom
             ? await _connections.CallAsync(call).ConfigureAwait(false)
             : throw new MediaException(
                 MediaFailure.Unavailable,
-                $"The media node has not received the newest events of conference {_name} yet. Ask again."
+                $"The media node has not received the newest events of conference {_name} yet. Try again."
             );
     }
 
     /// <inheritdoc cref="RelayLeases.RenewAsync" />
     public Task<RelayReply> CallAsync(RelayCall call) =>
         _leases?.RenewAsync(call)
-        ?? throw new MediaException(MediaFailure.Refused, "The sending node's media server has no relays.");
+        ?? throw new MediaException(MediaFailure.Refused, "The sending node's media server has no media relays.");
 
     /// <summary>Ends the room because its media server is gone.</summary>
     public void MarkLost() => _lost.Cancel();

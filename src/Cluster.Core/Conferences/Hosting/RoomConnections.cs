@@ -55,7 +55,7 @@ internal sealed class RoomConnections(
             throw conference.IsClosed
                 ? new MediaException(
                     MediaFailure.NotThere,
-                    $"The media room of conference {name} is ending; ask again."
+                    $"The media room of conference {name} is ending; try again."
                 )
                 : new MediaException(MediaFailure.Refused, $"You are not in conference {name} any more.");
         }

@@ -43,7 +43,7 @@ internal sealed class MediaCaller(
 
     private static readonly MediaReply s_placementPending = MediaReply.Failed(
         MediaFailure.Unavailable,
-        "A node is being chosen for this conference, or none has a media server (Cluster:Media:Janus). Ask again."
+        "A node is being chosen for this conference, or none has a media server (Cluster:Media:Janus). Try again."
     );
 
     public ImmutableArray<IceServer> IceServersFor(string user) => IceServer.For(options, user, time.GetUtcNow());
@@ -83,7 +83,7 @@ internal sealed class MediaCaller(
         {
             return MediaReply.Failed(
                 MediaFailure.Unavailable,
-                $"The media server did not reply within {ReplyTimeout.TotalSeconds} s. Ask again."
+                $"The media server did not reply within {ReplyTimeout.TotalSeconds} s. Try again."
             );
         }
     }
@@ -105,7 +105,7 @@ internal sealed class MediaCaller(
                 MediaReply.NotOnStage,
             _ when state.Media is { IncarnationId: 0, Reason: { Length: > 0 } reason } => MediaReply.Failed(
                 MediaFailure.Unavailable,
-                $"No node carries this conference: {reason}"
+                $"No node can host this conference: {reason}"
             ),
             _ when state.ServerOf(user) is { IncarnationId: 0, Reason: var reason } => reason.Length > 0
                 ? MediaReply.Failed(MediaFailure.Full, $"There is no capacity for your audio and video: {reason}.")
@@ -118,7 +118,7 @@ internal sealed class MediaCaller(
             ? await MediaKeeperActor.At(node.System!, address).Ask<MediaReply>(call, ReplyTimeout).ConfigureAwait(false)
             : MediaReply.Failed(
                 MediaFailure.Unavailable,
-                $"Node {server.Node} is gone, and another one is being chosen. Ask again."
+                $"Node {server.Node} is gone, and another one is being chosen. Try again."
             );
 
     private static MediaKinds ToFlag(MediaKind kind) =>

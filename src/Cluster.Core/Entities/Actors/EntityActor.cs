@@ -297,7 +297,7 @@ internal abstract class EntityActor : PersistentActor
         if (_replies.Count >= PendingMax)
             return new EntityFailure(
                 CallFailure.Busy,
-                $"{Description} has {PendingMax} unanswered calls. Retry later."
+                $"{Description} has {PendingMax} pending calls. Retry later."
             );
         return null;
     }

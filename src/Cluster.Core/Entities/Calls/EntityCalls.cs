@@ -239,6 +239,6 @@ internal sealed class EntityCalls(
             return (CallFailure.Unavailable, missingHosts);
         if (node.State == HostState.StoreUnavailable)
             return (CallFailure.StoreUnavailable, "The database is unavailable.");
-        return (CallFailure.Timeout, $"{NameOf(call)} did not answer.");
+        return (CallFailure.Timeout, $"{NameOf(call)} did not reply.");
     }
 }

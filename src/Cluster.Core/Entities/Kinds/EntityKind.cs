@@ -118,7 +118,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         }
         catch (Exception cause)
         {
-            throw new InvalidDataException($"Upgrade has failed for the event '{stored.Name}': {cause.Message}", cause);
+            throw new InvalidDataException($"Upgrade failed for the event '{stored.Name}': {cause.Message}", cause);
         }
     }
 }

@@ -28,7 +28,7 @@ internal static class EntityLimits
         ArgumentNullException.ThrowIfNull(name, parameter);
         if (!IsName(name))
             throw new ArgumentException(
-                $"Give 1 to {NameCharactersMax} characters (UTF-16 code units), "
+                $"Use 1 to {NameCharactersMax} characters (UTF-16 code units), "
                     + "without control characters or unpaired surrogates.",
                 parameter
             );

@@ -138,7 +138,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         catch (Exception cause)
         {
             throw new InvalidDataException(
-                $"The rules have failed for the event '{row.Content.Name}': {Shortened(cause.Message)}",
+                $"The rules failed for the event '{row.Content.Name}': {Shortened(cause.Message)}",
                 cause
             );
         }
@@ -201,7 +201,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                     );
             var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
             var decision = kind.Rules.Decide(_state, command, context)
-                ?? throw new InvalidDataException("Decide has returned null.");
+                ?? throw new InvalidDataException("Decide returned null.");
             return decision.Events.Count == 0
                 ? new JsonTurn(new JsonResult(Head) { Rejection = decision.Rejection }, [])
                 : Accept(decision.Events, call, nowUnixMs);
@@ -211,7 +211,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             var reason =
                 cause is InvalidDataException
                     ? cause.Message
-                    : $"The rules have thrown {cause.GetType().Name}: {cause.Message}";
+                    : $"The rules threw {cause.GetType().Name}: {cause.Message}";
             return Failed(reason) with { Cause = cause };
         }
     }
@@ -231,7 +231,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         for (var i = 0; i < rows.Length; i++)
         {
             var (written, readBack) = kind.Events.Write(
-                events[i] ?? throw new InvalidDataException("Decide has returned a null event.")
+                events[i] ?? throw new InvalidDataException("Decide returned a null event.")
             );
             state = Apply(state, readBack);
             rows[i] = new JsonEvent(written, nowUnixMs, call?.User);
@@ -263,7 +263,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         timer is not null && DueOf(timer) == DueOf(_timer) && kind.Commands.AreSame(timer.Command, _timer!.Command);
 
     private TState Apply(TState state, TEvent domainEvent) =>
-        kind.Rules.Apply(state, domainEvent) ?? throw new InvalidDataException("Apply has returned null.");
+        kind.Rules.Apply(state, domainEvent) ?? throw new InvalidDataException("Apply returned null.");
 
     private void RecordEvent(JsonEvent row)
     {

@@ -69,7 +69,7 @@ internal sealed partial class TimerPoller(
     [LoggerMessage(
         2370,
         LogLevel.Warning,
-        "The timer of entity {Entity} has failed, and is tried again in a minute: {Reason}"
+        "The timer of entity {Entity} failed, and will be retried in a minute: {Reason}"
     )]
     private static partial void TimerFailed(ILogger log, string entity, string reason);
 

@@ -114,7 +114,7 @@ internal sealed class CallFailedException(CallFailure kind, string message, Exce
         catch (CallFailedException failure)
         {
             return new ProbeFailure(
-                $"its rooms do not answer yet: {failure.Message}",
+                $"its rooms are not responding yet: {failure.Message}",
                 failure.Kind == CallFailure.StoreUnavailable
             );
         }

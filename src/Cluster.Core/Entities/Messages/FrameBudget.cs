@@ -22,7 +22,7 @@ internal static class FrameBudget
 
     /// <summary>
     /// The text length that is assumed for a message that does not implement <see cref="ISized"/>. Such a message has
-    /// at most a key and a user's name.
+    /// at most a key and a user's id.
     /// </summary>
     private const int NameCharactersMax = 256;
 

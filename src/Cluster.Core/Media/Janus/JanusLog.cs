@@ -15,7 +15,7 @@ internal static partial class JanusLog
     [LoggerMessage(
         1402,
         LogLevel.Warning,
-        "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Next try in {Pause}",
+        "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Retrying in {Pause}",
         EventName = "Away"
     )]
     public static partial void Unavailable(this ILogger log, int rooms, string reason, TimeSpan pause);
@@ -32,13 +32,13 @@ internal static partial class JanusLog
     [LoggerMessage(1406, LogLevel.Debug, "Janus: {Line}", EventName = "Says")]
     public static partial void ProcessOutput(this ILogger log, string line);
 
-    [LoggerMessage(1407, LogLevel.Error, "The listener of media room {Room} failed, and has missed an event")]
+    [LoggerMessage(1407, LogLevel.Error, "The listener of media room {Room} failed and missed an event")]
     public static partial void ListenerFailed(this ILogger log, Exception cause, string room);
 
     [LoggerMessage(
         1408,
         LogLevel.Error,
-        "The supervisor of Janus failed; this node carries no media until it is restarted",
+        "The supervisor of Janus failed; this node cannot host media until it is restarted",
         EventName = "Failed"
     )]
     public static partial void SupervisorFailed(this ILogger log, Exception cause);

@@ -10,13 +10,15 @@ namespace ActorCluster.Media.Janus;
 internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDisposable
 {
     private const string DisabledMessage =
-        "This node carries no media. Set Cluster:Media:Janus to the Janus executable, for example janus.";
+        "This node has no media server. Set Cluster:Media:Janus to the Janus executable, for example janus.";
 
     private readonly JanusRooms _rooms = new();
     private readonly JanusSupervisor? _supervisor;
     private readonly RelayPorts? _ports;
     private readonly ILogger _log;
-    private readonly bool _allowsLoopback;
+
+    /// <summary>Whether clients may offer loopback ICE candidates: only if the server is on loopback.</summary>
+    private readonly bool _allowsLoopbackCandidates;
 
     /// <param name="options">This node's media settings.</param>
     /// <param name="data">The node's data folder.</param>
@@ -25,7 +27,8 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
     public JanusMediaServer(MediaOptions options, string data, ILogger log, JanusTimes? times = null)
     {
         _log = log;
-        _allowsLoopback = IPAddress.TryParse(options.PublicAddress, out var address) && IPAddress.IsLoopback(address);
+        _allowsLoopbackCandidates =
+            IPAddress.TryParse(options.PublicAddress, out var address) && IPAddress.IsLoopback(address);
         if (!options.IsOn)
             return;
         if (options.RelayAddress.Length > 0)
@@ -76,12 +79,12 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                 if (options.SendersMax is < 1 or > 100)
                     throw new MediaException(
                         MediaFailure.Refused,
-                        $"SendersMax is {options.SendersMax}; give 1 to 100."
+                        $"SendersMax is {options.SendersMax}; use 1 to 100."
                     );
                 if (options.VideoKbitMax is < 64 or > 20_000)
                     throw new MediaException(
                         MediaFailure.Refused,
-                        $"VideoKbitMax is {options.VideoKbitMax}; give 64 to 20,000."
+                        $"VideoKbitMax is {options.VideoKbitMax}; use 64 to 20,000."
                     );
 
                 // If a room of this name was still ending, OpenAsync finishes that and returns false. The next
@@ -91,12 +94,12 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                     var janus = _supervisor?.Instance
                         ?? throw new MediaException(
                             MediaFailure.Unavailable,
-                            Status.Trouble ?? "Janus has just started. Ask again."
+                            Status.Trouble ?? "Janus has just started. Try again."
                         );
                     var janusRoom = _rooms.GetOrAdd(room, name => new JanusRoom(
                         name,
                         janus,
-                        _allowsLoopback,
+                        _allowsLoopbackCandidates,
                         _ports,
                         _log
                     ));
@@ -241,7 +244,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
             throw new MediaException(
                 MediaFailure.Unavailable,
                 $"Janus did not reply within {MediaTimes.CallMax.TotalSeconds} s. "
-                    + "The request may have taken effect; ask again."
+                    + "The request may have taken effect; try again."
             );
         }
     }

@@ -17,7 +17,7 @@ internal sealed class TimedPolicy(IPlacementPolicy policy, TimeSpan limit) : IPl
     public string? Choose(PlacementQuestion question)
     {
         if (!_lastCall.IsCompleted)
-            throw new TimeoutException("it has not answered the question before this one yet");
+            throw new TimeoutException("its previous call is still running");
         _lastCall = Task.Factory.StartNew(
             () => policy.Choose(question),
             CancellationToken.None,
@@ -26,6 +26,6 @@ internal sealed class TimedPolicy(IPlacementPolicy policy, TimeSpan limit) : IPl
         );
         return Task.WaitAny([_lastCall], limit) == 0
             ? _lastCall.GetAwaiter().GetResult()
-            : throw new TimeoutException($"it has not answered within {limit.TotalMilliseconds:0} ms");
+            : throw new TimeoutException($"it did not return within {limit.TotalMilliseconds:0} ms");
     }
 }

@@ -4,8 +4,7 @@ namespace ActorCluster.Placement;
 /// <param name="Participants">The number of participants, 1 or more.</param>
 /// <param name="Units">Their total load, in the units of <see cref="MediaUse"/>.</param>
 /// <param name="Source">
-/// Where the size comes from, as a phrase for the decision's stored reason. For an existing room, "as before" means its
-/// earlier expected size, and "as are there" its actual participants.
+/// Where the size comes from, as a phrase that the decision's stored reason shows in parentheses.
 /// </param>
 internal sealed record ExpectedSize(int Participants, double Units, string Source)
 {
@@ -44,11 +43,11 @@ internal sealed record ExpectedSize(int Participants, double Units, string Sourc
     /// </summary>
     public static ExpectedSize FromRoom(MediaRoom room, DateTimeOffset now) =>
         room.OpenedAt is null
-            ? new(room.ExpectedParticipants, room.ReservedUnits, "as before")
+            ? new(room.ExpectedParticipants, room.ReservedUnits, "as previously expected")
             {
                 RequiredUnits = room.GuaranteedUnitsAt(now, now),
             }
-            : new(Math.Max(1, room.PeakParticipants), room.UnitsAt(now, now), "as are there")
+            : new(Math.Max(1, room.PeakParticipants), room.UnitsAt(now, now), "peak so far")
             {
                 RequiredUnits = room.GuaranteedUnitsAt(now, now),
             };

@@ -51,8 +51,8 @@ internal sealed record TypicalSize(int Count, double Participants, double Units)
         var weight = Math.Min(ofSeries.Count, WindowSize);
         var participants = Mix(ofSeries.Participants, ofAll.Participants);
         var units = Mix(ofSeries.Units, ofAll.Units);
-        var fallbackSource = ofAll.Count > 0 ? "as in other conferences" : "a guess";
-        var source = ofSeries.Count > 0 ? $"as in {series}" : fallbackSource;
+        var fallbackSource = ofAll.Count > 0 ? "estimated from other conferences" : "default estimate";
+        var source = ofSeries.Count > 0 ? $"estimated from the series {series}" : fallbackSource;
         return new(Math.Max(1, (int)Math.Round(participants)), units, source);
 
         double Mix(double own, double all) => ((weight * own) + all) / (weight + 1);

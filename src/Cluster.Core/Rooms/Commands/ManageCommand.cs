@@ -29,7 +29,7 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
     public override Rejection? Validate(RoomKind kind)
     {
         if (!Enum.IsDefined(Act))
-            return Rejection.OutOfRange("act", "There is no such act.");
+            return Rejection.OutOfRange("act", "There is no such action.");
         if (Act is RoomAct.Title or RoomAct.Topic)
             return Rejection.ValidateLine(Text, "text");
         if (ConcernsTheRoom(Act) || ChatNames.IsUser(Whom))
@@ -37,7 +37,7 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
         var act = $"{Act}".ToLowerInvariant();
         return Rejection.Invalid(
             "whom",
-            $"The act '{act}' needs a user name of 1 to {ChatNames.CharactersMax} characters in 'whom'."
+            $"The action '{act}' needs a user name of 1 to {ChatNames.CharactersMax} characters in 'whom'."
         );
     }
 }

@@ -45,7 +45,8 @@ internal sealed class RoomCodecs
     /// <param name="read">Reads the command.</param>
     /// <param name="capability">
     /// The capability for a command that an earlier release does not know; otherwise null. The command is rejected
-    /// until all members announce this capability, because a node that meets an unknown event cannot load the room.
+    /// until all members announce this capability, because it stores an event that an older node cannot read, so that
+    /// node could not load the room.
     /// </param>
     public void Command<T>(
         int kind,
@@ -98,7 +99,7 @@ internal sealed class RoomCodecs
         new($"No codec is registered for {value.GetType().Name}.");
 
     private static InvalidDataException FromNewerRelease(string description) =>
-        new($"A room knows no {description}; update this node.");
+        new($"This release does not know the room {description}; update this node.");
 
     internal sealed record CommandCodec(
         int Kind,

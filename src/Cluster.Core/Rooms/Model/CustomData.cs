@@ -98,7 +98,7 @@ internal static class CustomData
         {
             return Rejection.Invalid(
                 "data",
-                "data has a comment, a trailing comma or half a surrogate pair; give strict JSON."
+                "data has a comment, a trailing comma or half a surrogate pair; send strict JSON."
             );
         }
     }

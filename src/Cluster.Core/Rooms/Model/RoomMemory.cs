@@ -176,7 +176,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     {
         if (!command.HasIdempotencyKey)
             return $"Command number {executed.Sequence} was already used for another command. "
-                + "This client shares its token with a second one; reconnect without the token.";
+                + "This client shares its token with another client; reconnect without the token.";
         if (executed.Fingerprint != 0)
             return "This idempotency key was used for another request. Give each request a key of its own.";
         return $"This idempotency key was used for item {executed.Seq}, which has been edited or deleted since. "

@@ -44,7 +44,7 @@ internal sealed record JanusLocation(string Program, string Folder, string Secre
         return Encoding.UTF8.GetByteCount(path) <= bytesMax
             ? null
             : $"{path} is too long for a Unix socket's path; at most {bytesMax} bytes are allowed. "
-                + "Choose a shorter folder for Cluster:Data.";
+                + "Choose a shorter folder for Cluster:Media:Sockets if it is set, or else for Cluster:Data.";
     }
 
     /// <summary>

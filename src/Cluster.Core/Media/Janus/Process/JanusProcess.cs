@@ -116,7 +116,7 @@ internal sealed class JanusProcess : IAsyncDisposable
         const int CommandNotFound = 127;
         return _process.ExitCode == CommandNotFound
             ? $"Janus could not be started ({_lastLine}). "
-                + "Install it, for example by apt-get install janus, or correct Cluster:Media:Janus."
-            : $"Janus ended with code {_process.ExitCode}. Its last output was '{_lastLine}'.";
+                + "Install it, for example with apt-get install janus, or correct Cluster:Media:Janus."
+            : $"Janus exited with code {_process.ExitCode}. Its last output was '{_lastLine}'.";
     }
 }

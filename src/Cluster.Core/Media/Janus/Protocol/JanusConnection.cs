@@ -88,7 +88,7 @@ internal sealed class JanusConnection : IAsyncDisposable
         if (_pending.Count >= PendingMax)
             throw new MediaException(
                 MediaFailure.Unavailable,
-                $"{PendingMax} requests to Janus are already pending. Ask again later."
+                $"{PendingMax} requests to Janus are already pending. Try again later."
             );
         var transaction = Interlocked.Increment(ref _lastTransaction).ToString(CultureInfo.InvariantCulture);
         request.Json["transaction"] = transaction;
@@ -196,7 +196,7 @@ internal sealed class JanusConnection : IAsyncDisposable
         else if (message.Transaction.Length == 0)
             _onEvent(message);
         else if (!_pending.TryGetValue(message.Transaction, out var pending))
-            _log.IgnoredMessage("a reply to no pending request");
+            _log.IgnoredMessage("a reply that matches no pending request");
         else if (!pending.TryAccept(message))
             _log.IgnoredMessage("a reply for another session");
     }

@@ -38,7 +38,7 @@ internal static class JanusErrors
     }
 
     private static MediaException IncompleteReply() =>
-        new(MediaFailure.Unavailable, "Janus sent an incomplete reply. Ask again.");
+        new(MediaFailure.Unavailable, "Janus sent an incomplete reply. Try again.");
 
     public static MediaFailure KindOf(long code) =>
         code switch

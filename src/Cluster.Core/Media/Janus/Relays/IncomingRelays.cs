@@ -38,7 +38,7 @@ internal sealed class IncomingRelays(JanusRoom room, JanusInstance janus, RelayP
     )
     {
         var endpoint = ports?.Endpoint
-            ?? throw new MediaException(MediaFailure.Refused, "This node has no relays (Cluster:Media:RelayAddress).");
+            ?? throw new MediaException(MediaFailure.Refused, "Media relays are off (Cluster:Media:RelayAddress).");
         await _gate.WaitAsync(cancel).ConfigureAwait(false);
         try
         {

@@ -59,7 +59,7 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusInstance janus, RelayP
         if (isUnreachable)
             throw new MediaException(
                 MediaFailure.Refused,
-                $"UDP does not reach {probeEndpoint}. Open Cluster:Media:RelayPorts between the nodes."
+                $"UDP packets do not reach {probeEndpoint}. Open Cluster:Media:RelayPorts between the nodes."
             );
     }
 

@@ -85,7 +85,7 @@ internal sealed class JanusRoom
             lock (_lock)
             {
                 if (_state == State.Ended)
-                    throw new MediaException(MediaFailure.Unavailable, "Janus ended just now. Open the room again.");
+                    throw new MediaException(MediaFailure.Unavailable, "Janus has just exited. Open the room again.");
                 _state = State.Open;
                 _listener = listener;
                 Notify(new MediaSending(_name, [.. Feeds.Streams.Keys]));
@@ -175,7 +175,7 @@ internal sealed class JanusRoom
         if (Participants.Find(stream.Person)?.Sender is not { } sender || sender.MidOf(stream.Kind) is not { } mid)
             throw new MediaException(
                 MediaFailure.NotThere,
-                $"{stream.Person} sends no {stream.Kind} in media room {_name}."
+                $"{stream.Person} is not sending {stream.Kind} in media room {_name}."
             );
         (await _janus.AdministerAsync(Plugin.Mute(sender.Feed, mid, isMuted), cancel).ConfigureAwait(false)).OrThrow();
 

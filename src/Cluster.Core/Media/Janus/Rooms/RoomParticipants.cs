@@ -24,7 +24,7 @@ internal sealed class RoomParticipants(Func<string, JanusParticipant> create)
                 if (_participants.Count >= Max)
                     throw new MediaException(
                         MediaFailure.Full,
-                        $"{Max:N0} people are in this media room. Remove those who left."
+                        $"{Max:N0} participants are in this media room. Remove those who have left."
                     );
                 return _participants[name] = create(name);
             }

@@ -120,7 +120,7 @@ internal static class ChatNames
         return NameForm.Normalize(name) is { Length: > 0 } form
             ? form
             : throw new ArgumentException(
-                $"{noun} name '{name}' has nothing to see in it; give one that can be read.",
+                $"{noun} name '{name}' has no visible characters; use a readable name.",
                 argument
             );
     }
@@ -129,21 +129,21 @@ internal static class ChatNames
     {
         ArgumentNullException.ThrowIfNull(name);
         if (name.Length == 0)
-            return $"{noun} name '' has 0 characters; give 1 to {CharactersMax}.";
+            return $"{noun} name '' has 0 characters; use 1 to {CharactersMax}.";
         if (name.Any(char.IsControl))
             return $"{noun} name '{name}' has a control character; remove it.";
         if (HasUnpairedSurrogate(name))
-            return $"{noun} name '{name}' has half a surrogate pair; give a name of whole characters.";
+            return $"{noun} name '{name}' has half a surrogate pair; use only whole characters.";
         if (name.Length <= CharactersMax)
             return null;
         if (name.Length > BytesMax || Encoding.UTF8.GetByteCount(name) > BytesMax)
         {
             var beginning = new StringInfo(name).SubstringByTextElements(0, 10);
             return $"{noun} name '{beginning}…' has {name.Length} characters (UTF-16 code units) and is too long; "
-                + $"give 1 to {CharactersMax}, and {BytesMax} bytes at most.";
+                + $"use 1 to {CharactersMax}, and at most {BytesMax} bytes.";
         }
         return new StringInfo(name).LengthInTextElements is > CharactersMax and var length
-            ? $"{noun} name '{name}' has {length} characters; give 1 to {CharactersMax}."
+            ? $"{noun} name '{name}' has {length} characters; use 1 to {CharactersMax}."
             : null;
     }
 

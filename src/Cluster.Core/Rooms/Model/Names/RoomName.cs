@@ -19,7 +19,7 @@ public static class RoomName
             ChatNames.TryNormalize(id)
                 ?? throw new ArgumentException(
                     $"'{id}' cannot be the id of a private room; "
-                        + $"give 1 to {ChatNames.CharactersMax} characters, of which at least one is visible.",
+                        + $"use 1 to {ChatNames.CharactersMax} characters, of which at least one is visible.",
                     nameof(id)
                 )
         );
