@@ -163,7 +163,7 @@ internal sealed class NodeClient(ParseResult parseResult)
             catch (Exception cause) when (cause is IOException or TimeoutException)
             {
                 throw new UnfinishedException(
-                    "the node or its proxy has broken off the download, so no file is written. "
+                    "the node or its proxy interrupted the download, so no file was written. "
                         + "Check their logs, and run the command again with the node's own "
                         + $"--url. {cause.GetBaseException().Message}"
                 );
@@ -260,9 +260,11 @@ internal sealed class NodeClient(ParseResult parseResult)
                 json is null
                 && response.StatusCode is >= HttpStatusCode.BadGateway and <= HttpStatusCode.GatewayTimeout
             )
-                throw new HttpRequestException($"its proxy has got no answer from a node ({(int)response.StatusCode})");
+                throw new HttpRequestException(
+                    $"its proxy received no response from a node ({(int)response.StatusCode})"
+                );
             var notANode =
-                $"{node} answers {(int)response.StatusCode}, and the response is not from a node's admin API. "
+                $"{node} returned {(int)response.StatusCode}, and the response is not from a node's admin API. "
                 + "The node's program must call MapClusterCentre.";
             throw new RejectionException($"{json?["reason"] ?? notANode}");
         }
@@ -274,7 +276,7 @@ internal sealed class NodeClient(ParseResult parseResult)
             var advice = body is null
                 ? "Specify a running node with --url."
                 : "The node may have carried out the request anyway.";
-            throw new RejectionException($"{node} does not answer: {reason}. {advice}");
+            throw new RejectionException($"{node} does not respond: {reason}. {advice}");
         }
     }
 

@@ -43,7 +43,7 @@ internal static class Tool
                 .Where(t => t.Type == TokenType.Argument)
                 .Select(t => t.Value.Split('=')[0]);
             if (operands.FirstOrDefault(arg => arg.StartsWith("--", StringComparison.Ordinal)) is { } flag)
-                throw new RejectionException($"there is no flag {flag} here. See: actorcluster --help");
+                throw new RejectionException($"{flag} is not a flag of this command. See: actorcluster --help");
             if (parsed.UnmatchedTokens.Any(arg => arg.AsSpan().ContainsAny('=', '@')))
                 throw new RejectionException("there are too many arguments; put a connection string in quotes.");
             if (parsed.Errors is [.., var parseError])

@@ -27,7 +27,7 @@ internal static class SampleIdentity
             context.Response.StatusCode = StatusCodes.Status403Forbidden;
             context.Response.ContentType = "text/plain; charset=utf-8";
             return context.Response.WriteAsync(
-                "?user= is believed from this machine only, and this request came through a proxy "
+                "?user= is accepted only from this machine, and this request came through a proxy "
                     + $"(header {header}). Connect without the proxy, or sign in.\n"
             );
         }

@@ -37,7 +37,7 @@ internal static class SampleSecret
                 // Wait for free space instead of failing. The later stages of a node's start also wait on a full disk.
                 if (!hasReported)
                     Console.Error.WriteLine(
-                        $"The start waits: {path} cannot be written, the disk is full. Free some space."
+                        $"Startup is waiting: {path} cannot be written, because the disk is full. Free some space."
                     );
                 hasReported = true;
             }

@@ -12,8 +12,8 @@ namespace ActorCluster.Cli.Verbs;
 internal static class BackupVerbs
 {
     private const string StaleStandbyNote =
-        "The backup is of a standby that had replayed no commit lately, "
-        + "so its data may be much older than the backup's timestamp. Making it therefore deletes no older backup. "
+        "The backup is of a standby that had not replayed a commit recently, "
+        + "so its data may be much older than the backup's timestamp. Older backups are therefore not deleted. "
         + "If nodes were running at that time, check the replication.";
 
     private static readonly Argument<string> BackupsFolder = new("FOLDER")
@@ -177,7 +177,7 @@ internal static class BackupVerbs
         await new LongOperation(
             parseResult,
             restore.Progress,
-            "Start no node yet. Run restore again: it goes on where it stopped."
+            "Do not start a node yet. Run restore again: it resumes where it stopped."
         )
         {
             HasBegun = () => restore.AreTablesRestored,

@@ -43,7 +43,7 @@ internal static class FileRepairVerbs
     private static readonly Argument<string[]> s_ids = new("ID")
     {
         Description =
-            $"The ids of files that the verb check reports, or {FilePutBack.All} for the files of all stores "
+            $"The ids of files that the check command reports, or {FilePutBack.All} for the files of all stores "
             + "that were given up with files forget.",
         Arity = ArgumentArity.OneOrMore,
     };

@@ -13,10 +13,10 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class FileVerbSupport
 {
-    public const string ResumeAdvice = "Run it again: it goes on where it stopped.";
+    public const string ResumeAdvice = "Run it again: it resumes where it stopped.";
 
     public const string WarningsLagNote =
-        "The nodes' warnings about this may take a minute to end, or longer for large files.";
+        "The nodes' warnings about this may take a minute to clear, or longer for large files.";
 
     public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the change." };
 
@@ -61,7 +61,7 @@ internal static class FileVerbSupport
                     if (!parseResult.GetValue(SameStore))
                         await CheckForStaleCopiesAsync(verb, parseResult, contents).ConfigureAwait(false);
                     var exitCode = await run(parseResult, contents, cancel).ConfigureAwait(false);
-                    await AuditAsync(parseResult, auditText, exitCode == 0 ? "done." : "done, but for some files.")
+                    await AuditAsync(parseResult, auditText, exitCode == 0 ? "done." : "done, except for some files.")
                         .ConfigureAwait(false);
                     return exitCode;
                 }

@@ -127,7 +127,8 @@ internal static class FilesVerb
         {
             throw new RejectionException(
                 $"{use.Files:N0} files would be lost, and nothing in {use.Store} is deleted. "
-                    + $"{error ?? "That store answers, so it is not gone: move its files instead."} Confirm with --yes."
+                    + $"{error ?? "That store is reachable, so it is not gone: move its files instead."} "
+                    + "Confirm with --yes."
             );
         }
 
@@ -136,7 +137,7 @@ internal static class FilesVerb
         {
             await NoteAsync(
                     parseResult,
-                    "The store still answers. "
+                    "The store is still reachable. "
                         + "If this was a mistake, restore its files with: actorcluster files put-back"
                 )
                 .ConfigureAwait(false);

@@ -21,11 +21,12 @@ internal static class ImportVerb
         var files = new Argument<string[]>("file") { Arity = ArgumentArity.OneOrMore };
         var node = new Option<string>("--node")
         {
-            Description = "Adds the settings of this host. Default: the host that factory.xml names.",
+            Description = "Also shows the settings of the named node. Default: the node that factory.xml names.",
         };
         var verb = new Command(
             "import",
-            "Shows the settings that cam.ini, loadbalance.xml and factory.xml become. Starts and changes nothing."
+            "Shows the cluster settings derived from cam.ini, loadbalance.xml and factory.xml. "
+                + "It does not start a node or change anything."
         )
         {
             files,
@@ -44,7 +45,7 @@ internal static class ImportVerb
             );
             List<string> warnings = [.. imported.Warnings];
             if (folderError is not null)
-                warnings.Add($"A node on this machine would refuse to start: {folderError}");
+                warnings.Add($"A node on this machine would fail to start: {folderError}");
             var result = new JsonObject
             {
                 ["settings"] = new JsonObject(

@@ -78,7 +78,7 @@ internal sealed class AdminActions(
             "feed-retry" => new FeedOperations(node).Prepare(StuckRequest.Retry, arguments),
             "feed-skip" => new FeedOperations(node).Prepare(StuckRequest.Skip, arguments),
             _ => throw new ArgumentException(
-                $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, "
+                $"There is no action '{action}'; the actions are drain, undrain, forget, mode, settings, switch, move, "
                     + "submit, cancel, retry, erase, feed-retry and feed-skip."
             ),
         };
@@ -93,7 +93,7 @@ internal sealed class AdminActions(
             row.Name.Equals(arguments.Required(name), StringComparison.OrdinalIgnoreCase)
         )
         ?? throw new ArgumentException(
-            $"{arguments[name]} is no live member; members are "
+            $"{arguments[name]} is not a live member; members are "
                 + $"{string.Join(", ", Snapshot.Members.Select(row => row.Name).DefaultIfEmpty("none"))}."
         );
 
@@ -187,7 +187,7 @@ internal sealed class AdminActions(
                 )
                 : SetAsync(
                     _ => [Pair(LiveOptions.PinKey(shard), to.Name)],
-                    $"Shard {shard} goes to {to.Name} with all its rooms, "
+                    $"Shard {shard} moves to {to.Name} with all its rooms, "
                         + $"and stays there until the setting {LiveOptions.PinKey(shard)} is reset."
                 )
         );
@@ -216,7 +216,7 @@ internal sealed class AdminActions(
             name = statuses is [var only] ? only.Name : ControllerRegistry.NodeController;
         var status = statuses.FirstOrDefault(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new ArgumentException(
-                $"There is no controller '{name}'; there are "
+                $"There is no controller '{name}'; the controllers are "
                     + $"{string.Join(", ", statuses.Select(s => s.Name).DefaultIfEmpty("none"))}."
             );
         return ($"switch {status.Name} to {to}", async () =>
@@ -273,7 +273,7 @@ internal sealed class AdminActions(
             batchCount = await node
                 .AdminConnection.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelBatchSize))
                 .ConfigureAwait(false);
-        return new(total > 0, $"{total} jobs that waited are cancelled.");
+        return new(total > 0, $"{total} waiting jobs were cancelled.");
     }
 
     private PreparedAction ChangeJob(string action, Guid id, Func<Guid, CancellationToken, Task<bool>> change) =>

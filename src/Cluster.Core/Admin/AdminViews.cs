@@ -42,7 +42,7 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
             },
             "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
             _ => throw new ArgumentException(
-                $"There is no view '{view}'; there are overview, nodes, usage, history, tasks, rooms, conferences, "
+                $"There is no view '{view}'; the views are overview, nodes, usage, history, tasks, rooms, conferences, "
                     + "jobs, feed, events, settings, audit, erasures and bundle."
             ),
         };

@@ -79,11 +79,11 @@ internal sealed class FeedOperations(NodeState node)
             .ConfigureAwait(false);
         var handler = handlers.Find(candidate => candidate.Name == name)
             ?? throw new ArgumentException(
-                $"There is no feed handler '{name}'; there are "
+                $"There is no feed handler '{name}'; the handlers are "
                     + $"{string.Join(", ", handlers.Select(candidate => candidate.Name).DefaultIfEmpty("none"))}."
             );
         if (FindHostOf(handler) is not { } host)
-            return $"Feed handler {name} runs on no node at the moment.";
+            return $"Feed handler {name} is not running on any node.";
         return host.Has(FeedFeature.Capability)
             ? null
             : $"Feed handler {name} runs on {host.Name}, which has 0.2.1 installed. "
@@ -117,13 +117,13 @@ internal sealed class FeedOperations(NodeState node)
             )
                 return new(
                     false,
-                    $"The request is withdrawn, as the node that runs {handler} does not answer. Try again."
+                    $"The request was withdrawn, because the node that runs {handler} does not respond. Try again."
                 );
             await Task.Delay(s_pollInterval).ConfigureAwait(false);
         }
 
         if (request == StuckRequest.Retry)
-            return new(true, state is null ? $"{eventName} is no longer stuck." : $"{eventName} is tried again now.");
+            return new(true, state is null ? $"{eventName} is no longer stuck." : $"{eventName} is being retried.");
         if (state != StuckRequest.Skipped)
             return new(false, $"{eventName} was no longer stuck, and is not skipped.");
         await connection.TransactAsync(db => _table.DeleteSkippedAsync(db, handler, id)).ConfigureAwait(false);

@@ -83,6 +83,8 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     /// <summary>
     /// Returns the numbers of shards, conferences and jobs that one node still hosts. The shard count comes from the
     /// node's shard regions, not from the database. <c>drains</c> is true if the node is to hand over its work.
+    /// <c>empty</c> is true if the node hosts nothing or is not a member. A member none of whose regions has reported
+    /// does not count as empty, because its number of shards is unknown.
     /// </summary>
     public async Task<JsonObject> ReadLoadAsync(string name)
     {
@@ -154,6 +156,10 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         return findings.Any() ? "warning" : "up";
     }
 
+    /// <summary>
+    /// Returns the value of the <c>drains</c> column: the drain's deadline, "by a checker" if a failing checker has
+    /// requested the drain, or an empty string if the node is not up or no drain was requested.
+    /// </summary>
     private static string DescribeDrain(Incarnation incarnation)
     {
         if (incarnation.State != IncarnationState.Up || incarnation.DrainBy is null)
@@ -161,6 +167,11 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         return incarnation.DrainBy == Drains.CheckerDeadline ? "by a checker" : ViewFormat.Time(incarnation.DrainBy);
     }
 
+    /// <summary>
+    /// Returns a controller's row. <c>term</c> is its fencing token, <c>since</c> the time at which it started on its
+    /// node, <c>before</c> its previous node, <c>why</c> the reason why it moved or is waiting, and <c>next</c> the
+    /// next three candidates to run it.
+    /// </summary>
     private JsonObject Row(SingletonStatus status, Home? home)
     {
         var row = sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name)
@@ -180,7 +191,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
             ["since"] = ViewFormat.Time(home?.Since),
             ["before"] = home?.PreviousNode ?? "",
             ["why"] = waitsForItsNode
-                ? $"it waits for {row.Node}, or for a switch: see Cluster:Failover"
+                ? $"it waits for {row.Node} to return; to move it, run actorcluster switch (see Cluster:Failover)"
                 : home?.Reason ?? "",
             ["next"] = string.Join(", ", status.Succession.Where(name => name != row.Node).Take(3)),
         };

@@ -51,7 +51,7 @@ internal static class RetiredNode
         }
 
         return changedCount > 0
-            ? new(true, $"{name} is forgotten.")
+            ? new(true, $"The records of {name} were removed.")
             : new(false, $"The cluster has no record of a node called {name}.");
     }
 

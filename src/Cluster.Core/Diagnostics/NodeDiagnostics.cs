@@ -230,7 +230,7 @@ internal sealed class NodeDiagnostics(
             && ownTypes.FirstOrDefault(type => _roundsWithoutCoordinator.GetValueOrDefault(type) >= restartAfter)
                 is { } regionName
         )
-            Restart($"its region {regionName} finds no coordinator");
+            Restart($"its region {regionName} cannot find a coordinator");
 
         // If a shard runs on two nodes, both must restart, because it is unknown which of them is the shard's rightful
         // owner.
@@ -289,7 +289,8 @@ internal sealed class NodeDiagnostics(
         return new(
             Finding.NoCoordinator,
             isOwn,
-            $"The region {type} on {membership.Self.Name} finds no coordinator, so its shards cannot start. {advice}"
+            $"The region {type} on {membership.Self.Name} cannot find a coordinator, "
+                + $"so its shards cannot start. {advice}"
         );
     }
 
@@ -301,7 +302,7 @@ internal sealed class NodeDiagnostics(
         new(
             Finding.AliveTwice,
             IsFault: true,
-            $"Entities of {duplicate.Type} are alive twice, on {members.Find(m => m.Id == duplicate.First)!.Name} "
+            $"Entities of {duplicate.Type} are running twice, on {members.Find(m => m.Id == duplicate.First)!.Name} "
                 + $"and on {members.Find(m => m.Id == duplicate.Second)!.Name}. "
                 + (
                     duplicate.IsSameShard

@@ -89,6 +89,6 @@ internal sealed class Checker(string name, CheckerOptions options, ScriptRunner 
         var found = Process.GetProcessesByName(ProcessName(Options.Process, CurrentSystem.Platform));
         foreach (var process in found)
             process.Dispose();
-        return found.Length > 0 ? null : $"no process {Options.Process} runs";
+        return found.Length > 0 ? null : $"no process {Options.Process} is running";
     }
 }

@@ -26,8 +26,9 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
         foreach (var checker in checkers.Where(c => c.Options.Does == CheckerDeed.Leave))
         {
             var hasFailed = false;
-            for (; await checker.CheckAsync(stop).ConfigureAwait(false) is { } failure; hasFailed = true)
+            while (await checker.CheckAsync(stop).ConfigureAwait(false) is { } failure)
             {
+                hasFailed = true;
                 reportWait(Describe(checker, failure));
                 await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false);
             }

@@ -57,7 +57,7 @@ internal sealed class ScriptRunner(string node, TimeSpan timeout)
     /// </summary>
     public static string? Validate(string key, IReadOnlyList<string> commandLine) =>
         commandLine is [var program, ..] && !(Path.IsPathFullyQualified(program) && File.Exists(program))
-            ? $"{key} begins with '{OneLine.Sanitize(program.Split(' ')[0])}' and names no file; "
+            ? $"{key} begins with '{OneLine.Sanitize(program.Split(' ')[0])}', which is not the full path of a file; "
                 + $"give the full path of a program as {key}:0, and its arguments as {key}:1 and so on."
             : null;
 
@@ -95,7 +95,7 @@ internal sealed class ScriptRunner(string node, TimeSpan timeout)
                 .WaitAsync(timeout, stop)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (process.HasExited)
-                return process.ExitCode == 0 ? null : $"{name} has ended with {process.ExitCode}";
+                return process.ExitCode == 0 ? null : $"{name} exited with code {process.ExitCode}";
             process.Kill(entireProcessTree: true);
             return $"{name} did not end within {timeout} (Cluster:Hooks:Timeout)";
         }

@@ -102,7 +102,7 @@ internal sealed class MailChannel(MailOptions options) : IChannel
             SmtpResponse response
         ) =>
             Rejection ??=
-                $"the server refuses receiver {message.To.IndexOf(mailbox) + 1} "
+                $"the server rejected recipient {message.To.IndexOf(mailbox) + 1} "
                 + $"with {(int)response.StatusCode} {response.StatusCode}";
 
         protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new IOException(Rejection);

@@ -183,7 +183,7 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
             {
                 receiverPause.RecordFailure(cause);
                 _failures[channel.Name] = timeout.IsCancellationRequested
-                    ? $"no answer within {s_sendTimeout}"
+                    ? $"no response within {s_sendTimeout}"
                     : OneLine.Sanitize(cause.Message, 200);
             }
         }

@@ -42,7 +42,8 @@ public sealed class NotifyOptions
             yield return $"Pause is {Pause}; give 00:00:01 to 01:00:00.";
         foreach (var (key, events) in new[] { (nameof(Mail), Mail.Events), (nameof(Webhook), Webhook.Events) })
             if (CommaList.Split(events.ToLowerInvariant()).Except(ClusterEvent.Kinds).Any())
-                yield return $"{key}:Events is '{events}'; give some of {string.Join(", ", ClusterEvent.Kinds)}.";
+                yield return $"{key}:Events is '{events}'; "
+                    + $"give one or more of {string.Join(", ", ClusterEvent.Kinds)}.";
     }
 }
 
@@ -95,11 +96,12 @@ public sealed class MailOptions
         if (To.Length == 0)
             yield break;
         if (Receivers.Length == 0 || !Receivers.All(IsAddress))
-            yield return $"Mail:To is '{OneLine.Sanitize(To)}'; give addresses like ops@example.com, separated by commas.";
+            yield return $"Mail:To is '{OneLine.Sanitize(To)}'; "
+                + "give addresses like ops@example.com, separated by commas.";
         if (From.Length > 0 && !IsAddress(From))
             yield return $"Mail:From is '{OneLine.Sanitize(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
-            yield return "Mail:Server names no server; "
+            yield return "Mail:Server is missing or invalid; "
                 + "give smtp://host:port or smtps://host:port, with any credentials in Mail:User and Mail:Password.";
         if (RootCertificate.Length > 0 && ReadRoots().Count == 0)
             yield return $"Mail:RootCertificate is '{RootCertificate}'; give a readable file with a certificate.";

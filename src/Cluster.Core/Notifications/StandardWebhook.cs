@@ -48,14 +48,17 @@ internal static class StandardWebhook
             >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest =>
                 " Redirects are not followed; configure the final URL.",
             HttpStatusCode.Gone =>
-                " It is retried all the same; if the receiver is gone for good, remove it from the settings.",
+                " It is retried anyway; if the receiver is permanently gone, remove it from the settings.",
             _ => "",
         };
         var pause =
             wait > TimeSpan.Zero
                 ? $" The next attempt waits {(int)Math.Ceiling(wait.TotalSeconds)} s for its Retry-After."
                 : "";
-        throw new WebhookRejectedException($"The receiver answers with {(int)response.StatusCode}.{hint}{pause}", wait);
+        throw new WebhookRejectedException(
+            $"The receiver responded with {(int)response.StatusCode}.{hint}{pause}",
+            wait
+        );
     }
 }
 

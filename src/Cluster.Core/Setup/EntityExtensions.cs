@@ -54,9 +54,9 @@ public static class EntityExtensions
         var name = kind.Trim().ToLowerInvariant();
         string? error = null;
         if (!PlainName.IsValid(name))
-            error = $"is no name; {PlainName.FixHint}";
+            error = $"is not a valid name; {PlainName.FixHint}";
         else if (s_reserved.Contains(name))
-            error = "is one of ActorCluster's own; rename it";
+            error = "is reserved by ActorCluster; rename it";
         else if (kinds.Kinds.Any(other => other.Name == name))
             error = "was added twice; rename one";
         else if (kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same)

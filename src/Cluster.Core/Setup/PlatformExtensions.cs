@@ -63,7 +63,7 @@ public static class PlatformExtensions
 
     /// <summary>
     /// Adds the check <c>actorcluster</c> with the tag <c>ready</c>. It is unhealthy, with the reason, while clients
-    /// must not be sent to this node, and degraded while the node drains.
+    /// must not be sent to this node, and degraded while the node is draining.
     /// </summary>
     public static IHealthChecksBuilder AddClusterNode(this IHealthChecksBuilder checks)
     {
@@ -89,7 +89,7 @@ public static class PlatformExtensions
                 node.Readiness switch
                 {
                     (false, var reason) => new HealthCheckResult(context.Registration.FailureStatus, reason),
-                    _ when node.IsDraining => HealthCheckResult.Degraded("the node drains"),
+                    _ when node.IsDraining => HealthCheckResult.Degraded("the node is draining"),
                     var (_, reason) => HealthCheckResult.Healthy(reason),
                 }
             );

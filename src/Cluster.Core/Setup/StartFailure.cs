@@ -68,7 +68,7 @@ internal static partial class StartFailure
             or CryptographicException => $"The node cannot start: {message}. "
                 + "Check the files that its settings name, such as those in Kestrel:Certificates.",
             IOException or SocketException => $"The node cannot listen for clients: {message}. "
-                + "Give --urls another address, or stop what listens there.",
+                + "Give --urls another address, or stop the process that listens there.",
             FormatException or InvalidOperationException and not ObjectDisposedException =>
                 $"The web server cannot start: {message}. Correct --urls, or the settings in Kestrel.",
             _ => null,

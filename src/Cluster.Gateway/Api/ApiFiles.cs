@@ -40,7 +40,7 @@ internal static class ApiFiles
     }
 
     private static FileUrlService RequireFileService(ApiCall call) =>
-        call.Gateway.Files ?? throw new ApiProblem("NotHosted", "This server keeps no files.");
+        call.Gateway.Files ?? throw new ApiProblem("NotHosted", "This server does not store files.");
 
     private static void ThrowIfRejected(FileRejection? rejection)
     {

@@ -80,7 +80,7 @@ internal sealed class ApiInput(HttpRequest request)
         {
             null or "" or "false" or "0" => false,
             "true" or "1" => true,
-            _ => throw ApiProblem.Invalid($"{name} is true or false."),
+            _ => throw ApiProblem.Invalid($"{name} must be true or false."),
         };
 
     /// <summary>
@@ -197,7 +197,7 @@ internal sealed class ApiInput(HttpRequest request)
         {
             bytes.Write(buffer, 0, length);
             if (bytes.Length > GatewayLimits.FrameBytes)
-                throw new ApiProblem("BodyTooLarge", $"A body has at most {GatewayLimits.FrameBytes} bytes.");
+                throw new ApiProblem("BodyTooLarge", $"The body may have at most {GatewayLimits.FrameBytes} bytes.");
         }
         // This prevents CSRF: a form on another site can post without a preflight, but not with this content type.
         if ((bytes.Length > 0 || HttpMethods.IsPost(request.Method)) && !request.HasJsonContentType())

@@ -40,7 +40,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     {
         var start = UserCall.ValueOrThrow(await subscriber.FindStartAsync(key, from).ConfigureAwait(false));
         if (stop.IsCancellationRequested || !gateway.AcceptsClients)
-            throw ApiProblem.Retryable("Unavailable", "This node cannot serve now; try again.");
+            throw ApiProblem.Retryable("Unavailable", "This node cannot serve requests now; try again.");
 
         var subscription = new EventSubscription(subscriber, key, RoomFrames.AddressFor(subscriber.User, key), start);
         subscription.Open();

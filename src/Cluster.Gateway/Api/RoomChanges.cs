@@ -73,5 +73,5 @@ internal sealed class RoomChanges
     private static CommandId IdOf(string user, string sent) =>
         sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key
             ? CommandIds.Of(SHA256.HashData(Encoding.UTF8.GetBytes($"{user}\n{key}")))
-            : throw ApiProblem.Invalid($"An idempotency key has 1 to {KeyCharactersMax} characters.");
+            : throw ApiProblem.Invalid($"An idempotency key must have 1 to {KeyCharactersMax} characters.");
 }

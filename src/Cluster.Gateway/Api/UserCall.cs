@@ -39,7 +39,7 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
         if (!gateway.AcceptsClients)
             throw ApiProblem.Retryable(
                 "Unavailable",
-                $"Node {gateway.NodeName} cannot serve now; try again, or try another node."
+                $"Node {gateway.NodeName} cannot serve requests now; try again, or try another node."
             );
         var credentials = Credentials.FromRequest(context, gateway.Options);
         if (credentials.User is null)

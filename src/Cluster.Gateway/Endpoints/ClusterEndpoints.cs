@@ -61,7 +61,7 @@ public static class ClusterEndpoints
             .MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", methods, context =>
                 getGateway().Files is { } files
                     ? files.ServeAsync(context, (string)context.Request.RouteValues["token"]!)
-                    : RejectAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")
+                    : RejectAsync(context, StatusCodes.Status404NotFound, "This server does not store files.")
             )
             .AllowAnonymous();
 
@@ -144,7 +144,7 @@ public static class ClusterEndpoints
         if (node.Readiness is (false, var reason))
             return Unavailable(reason);
         if (node.IsDraining)
-            return Unavailable("the node drains");
+            return Unavailable("the node is draining");
         if (node.IsBackEnd)
             return Unavailable("the node is a back end");
         return Results.Text("""{"status":200}""", "application/json");

@@ -95,7 +95,7 @@ public static class ClusterSwitchEndpoint
             await RejectAsync(
                     context,
                     StatusCodes.Status503ServiceUnavailable,
-                    $"{ConcurrentMax} switches wait at this node already; nothing was begun. "
+                    $"{ConcurrentMax} switches are already waiting on this node; this one was not started. "
                         + $"Try again in {RetryAfterSeconds} s, or try another node."
                 )
                 .ConfigureAwait(false);

@@ -18,7 +18,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     public static readonly FileRejection NoSuchFile = new(
         404,
         nameof(RoomRefusal.NoSuchFile),
-        "There is no such file, or it is not for you."
+        "There is no such file, or you do not have access to it."
     );
 
     private static readonly FileRejection s_damaged = new(
@@ -30,7 +30,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     private static readonly FileRejection s_unreadable = new(
         503,
         "StoreUnavailable",
-        "The file cannot be read now; ask again.",
+        "The file cannot be read now; try again.",
         Retry: true
     );
 

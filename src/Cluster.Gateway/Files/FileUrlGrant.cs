@@ -43,13 +43,13 @@ internal sealed record FileUrlGrant(string User, string Room, string File, long 
     /// </summary>
     public static FileUrlGrant? Check(string token, TokenSeal seal, DateTimeOffset now, out string reason)
     {
-        reason = "This address was not issued by this cluster; ask for the file again.";
+        reason = "This URL was not issued by this cluster; request the file again.";
         if (
             seal.Open(token) is not { } payload
             || Encoding.UTF8.GetString(payload).Split('\n') is not [var until, var bytes, var user, var room, var file]
         )
             return null;
-        reason = "This address is too old; ask for the file again.";
+        reason = "This URL has expired; request the file again.";
         return long.Parse(until, CultureInfo.InvariantCulture) < now.ToUnixTimeMilliseconds()
             ? null
             : new FileUrlGrant(user, room, file, long.Parse(bytes, CultureInfo.InvariantCulture));

@@ -82,7 +82,7 @@ internal sealed class FileUrlService(
         if (host.State != HostState.Serving)
         {
             var code = host.State == HostState.StoreUnavailable ? "StoreUnavailable" : "Unavailable";
-            return new(503, code, "This node cannot serve now; try again.", Retry: true);
+            return new(503, code, "This node cannot serve requests now; try again.", Retry: true);
         }
 
         try

@@ -34,7 +34,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
 
         throw new ApiProblem(
             "TooManyRooms",
-            $"A connection is in at most {GatewayLimits.RoomsPerSession} conferences; leave one first."
+            $"A connection can be in at most {GatewayLimits.RoomsPerSession} conferences; leave one first."
         );
     }
 

@@ -66,7 +66,7 @@ internal sealed class HubCommands(ApiLimits limits)
                 return json => HistoryFrames.Write(json, page);
             default:
                 throw ApiProblem.Invalid(
-                    $"The hub has no {command.Name}; it needs a client of the WebSocket protocol."
+                    $"The hub does not support {command.Name}; use a client of the WebSocket protocol."
                 );
         }
     }

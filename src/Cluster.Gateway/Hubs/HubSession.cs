@@ -49,7 +49,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
     public static HubSession Of(HubCallerContext context) =>
         context.Items.TryGetValue(typeof(HubSession), out var session)
             ? (HubSession)session!
-            : throw ApiProblem.Retryable("Unavailable", "This node cannot serve now; connect again.");
+            : throw ApiProblem.Retryable("Unavailable", "This node cannot serve requests now; connect again.");
 
     public UserCall NewCall() => new(gateway, credentials);
 
@@ -61,7 +61,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         LeaveStream();
         throw new ApiProblem(
             "TooManyRooms",
-            $"A connection listens to at most {GatewayLimits.RoomsPerSession} rooms; end a stream first."
+            $"A connection can listen to at most {GatewayLimits.RoomsPerSession} rooms; end a stream first."
         );
     }
 

@@ -301,7 +301,7 @@ internal static class CommandBindings
 
     private static string? RequireWatchableUsers(ClientFrame.Command frame) =>
         frame.Users.Length > GatewayLimits.WatchedMax || !frame.Users.All(ChatNames.IsUser)
-            ? $"{GatewayLimits.WatchedMax} users at most, each with a name that can be one"
+            ? $"{GatewayLimits.WatchedMax} users at most, each with a valid name"
             : null;
 
     private static void WriteOnline(Utf8JsonWriter json, IReadOnlyList<PersonPresence> presences, QueryContext context)

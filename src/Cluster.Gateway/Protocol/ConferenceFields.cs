@@ -18,15 +18,15 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
     {
         error = "";
         if (!TryReadMedia(root, command == "schedule" ? MediaKinds.All : MediaKinds.None, out var media))
-            error = "media is a list of audio, camera and screen.";
+            error = "media must be a list of audio, camera and screen.";
         else if (command is "schedule" or "reschedule")
             return ParsePlan(root, media, out error);
         else if (!TryReadText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act)
-            error = $"act is one of {s_actionNames}.";
+            error = $"act must be one of {s_actionNames}.";
         else if (!TryReadText(root, "whom", out var whom))
             error = "whom must be a string.";
         else if (whom.Length > 0 && !GatewayLimits.IsUserName(whom))
-            error = $"whom has 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
+            error = $"whom must have 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
         else
             return new ConferenceFields(null, act, whom, media);
         return null;
@@ -36,8 +36,8 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
     {
         // Each of the three early returns below reports this error.
         error =
-            "starts is a time in ms since 1970, expected and peopleMax are numbers, "
-            + "lobby and webinar are true or false.";
+            "starts must be a time in ms since 1970, expected and peopleMax must be numbers, "
+            + "and lobby and webinar must be true or false.";
         if (
             !TryReadNumber(root, "starts", -1, out var starts)
             || !TryReadNumber(root, "expected", 0, out var expected)

@@ -157,7 +157,7 @@ internal sealed class FieldCheck
         {
             ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text must be a string.",
             ("off" or "invited" or "streamed" or "last" or "onlyMessages", not JsonValueKind.True) when IsSet(name) =>
-                $"{name} is true or false.",
+                $"{name} must be true or false.",
             ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>
                 InputMistakes.CheckTimestamp(name, number),
             _ => null,

@@ -40,7 +40,7 @@ internal static class Guests
     public static Credentials Authenticate(string authorization, GuestLinks? links)
     {
         if (links is null)
-            return Credentials.Rejected("This server admits no guests (AllowsGuests).");
+            return Credentials.Rejected("This server does not allow guests (AllowsGuests).");
         if (
             authorization.Split(' ', '.')
                 is not ["Bearer", var token, { Length: >= SecretCharactersMin } secret, var encoded]
@@ -57,7 +57,7 @@ internal static class Guests
             is not { Length: <= NameCharactersMax } name
         )
             return Credentials.Rejected(
-                $"A guest's name has 1 to {NameCharactersMax} characters and no control characters."
+                $"A guest's name must have 1 to {NameCharactersMax} characters and no control characters."
             );
 
         var tag = Base64Url.EncodeToString(

@@ -50,7 +50,7 @@ internal sealed class SessionToken(Func<ImmutableArray<string>> secrets)
         if (_seal.Open(token) is not { Length: >= FixedBytes } payload || payload[0] != Version)
             reason = "The token was not issued by this cluster; connect again without a token.";
         else if (Encoding.UTF8.GetString(payload.AsSpan(FixedBytes)) != user)
-            reason = $"The token was issued to another user than {user}; connect again without a token.";
+            reason = $"The token was issued to a user other than {user}; connect again without a token.";
         else if (BinaryPrimitives.ReadInt64BigEndian(payload.AsSpan(ExpiryOffset)) < now.ToUnixTimeMilliseconds())
             reason = "The session was disconnected for more than an hour; connect again without a token.";
         else

@@ -121,11 +121,11 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     public bool AcceptsClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
 
     /// <summary>The error message for clients while this node does not accept them.</summary>
-    public string NotServingMessage => $"Node {NodeName} cannot serve now; try the next host.";
+    public string NotServingMessage => $"Node {NodeName} cannot serve requests now; try the next host.";
 
     /// <summary>The error message for clients while this node is at its connection limit.</summary>
     public string FullMessage =>
-        $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); "
+        $"Node {NodeName} has {ConnectionsMax} connections, which is its limit (Cluster:Limits:Connections); "
         + "try the next host.";
 
     /// <summary>The dispatcher for all clients of this node, which therefore share its rate limits.</summary>
@@ -213,7 +213,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
         // StopAsync may have run before this session was added.
         if (_isStopped)
-            await RedirectAsync(session, "The node stops.").ConfigureAwait(false);
+            await RedirectAsync(session, "The node is stopping.").ConfigureAwait(false);
         await session.RunAsync().ConfigureAwait(false);
     }
 

@@ -15,7 +15,7 @@ internal sealed class EntityStreams(GatewaySession session)
 {
     private static readonly Rejection s_tooMany = new(
         "TooManyEntities",
-        $"One connection follows at most {GatewayLimits.EntitiesPerSession} entities; stop following one first."
+        $"A connection can follow at most {GatewayLimits.EntitiesPerSession} entities; stop following one first."
     );
 
     private static readonly Rejection s_idInUse = new(

@@ -3,7 +3,9 @@ using System.Net.WebSockets;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Reads complete WebSocket messages into pooled buffers.</summary>
+/// <summary>
+/// Reads frames into pooled buffers. A frame of the client protocol is one complete WebSocket message.
+/// </summary>
 internal static class FrameReader
 {
     private const int InitialBufferBytes = 4 * 1024;

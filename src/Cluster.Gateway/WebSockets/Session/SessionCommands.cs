@@ -25,8 +25,10 @@ internal sealed class SessionCommands(GatewaySession session)
     public static string NotHostedMessage(string? room)
     {
         if (room is null)
-            return "This server hosts no presence.";
-        return ConferenceKey.Is(room) ? "This server hosts no conferences." : "This server hosts no chat rooms.";
+            return "This server does not host presence.";
+        return ConferenceKey.Is(room)
+            ? "This server does not host conferences."
+            : "This server does not host chat rooms.";
     }
 
     /// <summary>
@@ -100,7 +102,7 @@ internal sealed class SessionCommands(GatewaySession session)
         if (Volatile.Read(ref _pendingCount) >= GatewayLimits.PendingCommands)
             return new Rejection(
                 "TooManyUnanswered",
-                $"{GatewayLimits.PendingCommands} commands are unanswered; wait for answers first."
+                $"{GatewayLimits.PendingCommands} commands are pending; wait for their replies first."
             );
         if (key is null && command.Room is not null && binding is { Address: not AddressRequirement.None })
             return CommandBindings.BadRoomName;

@@ -66,7 +66,12 @@ internal static class SessionQueries
     private static async Task<byte[]> AttachAsync(GatewaySession session, ClientFrame.Command command, string key)
     {
         if (session.Gateway.Files is not { } files)
-            return ServerFrames.Error(command.Id, Rejection.BadCommand, "This server keeps no files.", retry: false);
+            return ServerFrames.Error(
+                command.Id,
+                Rejection.BadCommand,
+                "This server does not store files.",
+                retry: false
+            );
         var request = new UploadRequest(key, command.Fields.Name, command.Fields.Bytes, files.BytesMax);
         var (name, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
         return rejection is null

@@ -19,7 +19,7 @@ internal sealed class SessionSubscriptions(GatewaySession session)
 
     private static readonly Rejection s_tooMany = new(
         "TooManyRooms",
-        $"One connection follows at most {GatewayLimits.RoomsPerSession} rooms; leave one, or open another connection."
+        $"A connection can follow at most {GatewayLimits.RoomsPerSession} rooms; leave one, or open another connection."
     );
 
     private readonly Lock _lock = session.Lock;

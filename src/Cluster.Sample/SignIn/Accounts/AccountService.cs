@@ -84,7 +84,7 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
         if (match == PasswordVerificationResult.Failed || account == _dummyAccount)
         {
             throttle.RecordFailure(source, nameKey);
-            return new Rejection(Status401Unauthorized, "WrongPassword", "No account has this name and this password.");
+            return new Rejection(Status401Unauthorized, "WrongPassword", "The name or the password is wrong.");
         }
         throttle.Forget(source, nameKey);
         if (profileRepository.Find(account.Name) is { Locked: true })

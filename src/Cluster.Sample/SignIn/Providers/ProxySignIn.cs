@@ -41,7 +41,7 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
                 ? SampleIdentity.FromQueryOnLoopback(context, next)
                 : Reject(
                     context,
-                    $"The header {proxy.Header} is believed from the proxy alone, "
+                    $"The header {proxy.Header} is accepted only from the proxy, "
                         + $"and this request came from {address}. "
                         + "Connect through the proxy, or leave the header out; SignIn:Proxy:From names the proxy."
                 );

@@ -48,7 +48,7 @@ internal sealed class AdminRoutes(
                 return new(
                     Status400BadRequest,
                     "BadCommand",
-                    $"find has at most {FindCharactersMax} characters, and no control characters."
+                    $"find may have at most {FindCharactersMax} characters, and no control characters."
                 );
             await Results
                 .Json(profileRepository.List(find, after), AccountJson.Default.AccountPage)

@@ -38,7 +38,7 @@ internal sealed record Rejection([property: JsonIgnore] int Status, string Code,
         new(
             Status429TooManyRequests,
             "TooManyTries",
-            $"Too many tries. Wait {Math.Ceiling(wait.TotalSeconds):0} seconds, then try again."
+            $"Too many attempts. Wait {Math.Ceiling(wait.TotalSeconds):0} seconds, then try again."
         )
         {
             Wait = wait,

@@ -6,8 +6,8 @@ namespace ActorCluster.Sample.SignIn;
 internal static class SafeOrigin
 {
     /// <summary>
-    /// Returns whether the request comes from a page of another site. Browsers always send an origin with a POST; other
-    /// programs send none.
+    /// Returns whether the request comes from a page with another host or port. A request without an <c>Origin</c>
+    /// header is not foreign, because browsers always send that header with a POST, and other programs do not.
     /// </summary>
     public static bool IsForeign(HttpRequest request) =>
         request.Headers.Origin.ToString() is { Length: > 0 } origin
