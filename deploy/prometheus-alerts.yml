@@ -14,7 +14,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} is no member, or cannot reach the database."
+          summary: "{{ $labels.instance }} is not a member, or cannot reach the database."
 
       - alert: ActorClusterMembersUnreachable
         expr: actorcluster_members_heard < on (job) group_left count by (job) (actorcluster_node_serving == 1)

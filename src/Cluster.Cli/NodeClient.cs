@@ -208,7 +208,7 @@ internal sealed class NodeClient(ParseResult parseResult)
             !Uri.TryCreate(withScheme, UriKind.Absolute, out var url)
             || url is not { Scheme: "http" or "https", UserInfo: "" }
         )
-            throw new RejectionException("--url must be a URL such as http://camserver1:8080.");
+            throw new RejectionException("--url must be a URL such as http://node1:8080.");
         var node = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
         var hasClusterPath = url.AbsolutePath.TrimEnd('/').EndsWith("/cluster", StringComparison.Ordinal);
         return (node, hasClusterPath ? $"{node}/api" : $"{node}/cluster/api");

@@ -204,7 +204,7 @@ public class ClusterClientTests
         Assert.Equal(
             (
                 ErrorCodes.TooManyWaiting,
-                "2 commands wait for a connection; wait for answers first, or raise WaitingMax. Nothing was sent."
+                "2 commands are already waiting for a connection; wait for replies first, or raise WaitingMax. Nothing was sent."
             ),
             (refused.Code, refused.Message)
         );

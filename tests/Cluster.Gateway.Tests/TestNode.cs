@@ -76,7 +76,7 @@ internal sealed class TestNode : IAsyncDisposable
     {
         Host.Readiness = new NodeReadiness(false, "the node is stopping");
         Cluster.Nodes = Cluster.Nodes.RemoveAll(node => node.Name == Name);
-        return _app.Services.GetRequiredService<IClientTransport>().StopAsync("The node stops.");
+        return _app.Services.GetRequiredService<IClientTransport>().StopAsync("The node is stopping.");
     }
 
     /// <summary>Leaves, and ends the server; a second call waits for the first.</summary>

@@ -69,8 +69,8 @@ internal static class CentrePages
         await page.LooksGoodAsync("jobs");
 
         await page.ClickAsync("#parts >> text=Feed");
-        await ActAsync(page.Row("stuck", "webhook-crm", "room/team-1", "The receiver answers with 4"), "Retry");
-        await page.Locator("#outcome", new() { HasText = "is tried again now" }).WaitForAsync();
+        await ActAsync(page.Row("stuck", "webhook-crm", "room/team-1", "The receiver responded with 4"), "Retry");
+        await page.Locator("#outcome", new() { HasText = "is being retried" }).WaitForAsync();
         await page.LooksGoodAsync("feed");
         await ActAsync(page.Row("stuck", "room/team-1"), "Skip");
         await page.Locator("#outcome", new() { HasText = "is skipped" }).WaitForAsync();

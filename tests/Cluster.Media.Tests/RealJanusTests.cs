@@ -100,7 +100,7 @@ public sealed class RealJanusTests : IAsyncLifetime
             process.Kill();
 
         await UntilAsync(() => _heard.Last() is MediaRoomLost, "the loss of the room");
-        Assert.Contains("ended with code 137", ((MediaRoomLost)_heard.Last()).Reason, StringComparison.Ordinal);
+        Assert.Contains("exited with code 137", ((MediaRoomLost)_heard.Last()).Reason, StringComparison.Ordinal);
         await UntilAsync(() => _server.Status.IsHealthy && _server.ProcessId != killed, "another Janus");
         await _server.OpenRoomAsync("raku", new(), _heard.Enqueue);
     }

@@ -81,7 +81,7 @@ internal static class SignInPages
             )
         ).NewPageAsync();
         await page.GotoAsync($"{Url}/sign-in.html");
-        await Expect(page.Locator("#notice")).ToContainTextAsync("The header X-User is believed from the proxy alone");
+        await Expect(page.Locator("#notice")).ToContainTextAsync("The header X-User is accepted only from the proxy");
         Console.WriteLine("who sends a header of the proxy's is told why he is refused");
     }
 

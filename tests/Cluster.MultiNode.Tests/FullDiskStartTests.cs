@@ -45,7 +45,7 @@ public sealed class FullDiskStartTests
 
     private static int Complaints(SampleNode node) =>
         node.Lines.Count(l =>
-            l.Contains("The start waits: ", StringComparison.Ordinal)
+            l.Contains("Startup is waiting: ", StringComparison.Ordinal)
             && l.Contains("full", StringComparison.OrdinalIgnoreCase)
         );
 }

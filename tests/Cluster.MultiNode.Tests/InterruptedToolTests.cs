@@ -97,7 +97,7 @@ public sealed class InterruptedToolTests : IAsyncDisposable
             _cluster.Store,
             "--without-files",
         ]);
-        Assert.True(code != 0 && said.Contains("has not come to its end", StringComparison.Ordinal), said);
+        Assert.True(code != 0 && said.Contains("has not finished", StringComparison.Ordinal), said);
         await SucceedsAsync(restore);
         _cluster.Nodes[0] = _cluster.Add("node1", "--Cluster:Files:Folder", Folder("new"));
         await _cluster.StartAsync();

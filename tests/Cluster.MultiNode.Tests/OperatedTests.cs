@@ -86,21 +86,27 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("message 2", "jobs", "--id", id);
         Assert.Equal((1, "The job is done.\n"), await RunAsync("jobs", "cancel", id));
         await FeedVerbsAsync();
-        await SaysAsync("goes to 127.0.0.1", "move", "lobby", "--to", "127.0.0.1");
+        await SaysAsync("moves to 127.0.0.1", "move", "lobby", "--to", "127.0.0.1");
         await SaysAsync("lobby", "rooms", "--node", "127.0.0.1");
         await SaysAsync("node-controller runs on 127.0.0.1", "switch", "--to", "127.0.0.1");
         await SaysAsync("is draining", "drain", "127.0.0.1", "--within", "600");
         await SaysAsync("accepts work again", "undrain", "127.0.0.1");
         await SaysAsync("have version", "settings", "set", "affinity", "user");
         await SaysAsync("""{"key":"Cluster:Affinity","value":"User","from":"operator"}""", "settings", "--json");
-        await SaysAsync("is no setting", "settings", "set", "Secret", SampleCluster.Secret);
+        await SaysAsync("is not a known setting", "settings", "set", "Secret", SampleCluster.Secret);
         await SaysAsync("conferences: none", "conferences");
         await SaysAsync("drain 127.0.0.1 within 00:10:00", "audit");
         await SaysAsync("ann.zip", "user", "export", "ann", _cluster.Folder.At("ann.zip"));
         using (var export = ZipFile.OpenRead(_cluster.Folder.At("ann.zip")))
             Assert.Equal(["profile.json", "messages.json"], export.Entries.Select(entry => entry.Name));
         Assert.NotEqual(0, (await RunAsync("user", "erase", "Ann", "--yes")).Item1);
-        await SaysAsync("Nothing is stored of a user 'Ann'", "user", "export", "Ann", _cluster.Folder.At("nobody.zip"));
+        await SaysAsync(
+            "No data is stored for the user 'Ann'",
+            "user",
+            "export",
+            "Ann",
+            _cluster.Folder.At("nobody.zip")
+        );
         await SaysAsync("Add --yes", "user", "erase", "ann");
         await SaysAsync("User ann is erased", "user", "erase", "ann", "--yes");
         await SaysAsync("Done", "user", "erasures");
@@ -113,7 +119,7 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("room/lobby", "feed");
         var id = $"{JsonNode.Parse((await RunAsync("feed", "--json")).Said)!["stuck"]![0]!["event"]}";
         Assert.Equal(
-            (0, $"Event {id} (room/lobby, seq 2) is tried again now.\n"),
+            (0, $"Event {id} (room/lobby, seq 2) is being retried.\n"),
             await RunAsync("feed", "retry", "webhook-crm", id)
         );
         Assert.Equal(64, (await RunAsync("feed", "skip", "crm", id)).Code);

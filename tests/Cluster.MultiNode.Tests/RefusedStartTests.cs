@@ -40,7 +40,7 @@ public sealed class RefusedStartTests
                 "--Cluster:Store:Sqlite",
                 ""
             ),
-            "Cluster:Colour is no setting; Cluster has Affinity, Backup, Checkers, Controllers, Data,",
+            "Cluster:Colour is not a known setting; Cluster has Affinity, Backup, Checkers, Controllers, Data,",
             "Cluster:Limits:Connections is 'many'; give a whole number.",
             "Cluster:Limits:AskTimeout is 00:00:00; give 10 ms to 5 min.",
             "Cluster:Node:Capacity is 500; give 0.01 to 100.",
@@ -149,7 +149,7 @@ public sealed class RefusedStartTests
                 "--Cluster:Store:Postgres",
                 $"{server.ConnectionString};Username=guest;Password=guest-of-tests"
             ),
-            "Let the user of Cluster:Store:Postgres make and write tables there"
+            "Let the user of Cluster:Store:Postgres create and write to tables there"
         );
         await RefusesAsync(
             cluster.Add("node1", "--Cluster:Store:Postgres", $"{server.ConnectionString};Database=nowhere"),
@@ -157,7 +157,7 @@ public sealed class RefusedStartTests
         );
         await RefusesAsync(
             cluster.Add("node1", "--Cluster:Store:Postgres", "Database=chat"),
-            "Cluster:Store:Postgres: the connection string cannot be read: it names no Host. Give Host="
+            "Cluster:Store:Postgres: the connection string cannot be read: it has no Host. Give Host="
         );
     }
 
@@ -170,10 +170,13 @@ public sealed class RefusedStartTests
         await cluster.StartAsync();
         await using var talk = await Talk.BeginAsync(cluster, 4);
 
-        await RefusesAsync(cluster.Add("node1"), "Cluster:Node:Name is 'node1', the name of a node that runs at ");
+        await RefusesAsync(
+            cluster.Add("node1"),
+            "Cluster:Node:Name is 'node1', the name of a node that is running at "
+        );
         await RefusesAsync(
             cluster.Add("stranger", "--Cluster:Secret", "not the secret at all"),
-            "Cluster:Secret of this node is not that of node1, which runs. Give all nodes of a cluster the same secret."
+            "Cluster:Secret of this node differs from that of the running node node1. Give all nodes of a cluster the same secret."
         );
 
         await talk.GoesOnAsync("beside the refused newcomers", TimeSpan.FromSeconds(10), 20);

@@ -48,7 +48,7 @@ public sealed class SampleIdentityTests
         Assert.Equal((null, 403), (context.User.Identity?.Name, context.Response.StatusCode));
         context.Response.Body.Position = 0;
         Assert.StartsWith(
-            $"?user= is believed from this machine only, and this request came through a proxy (header {header}).",
+            $"?user= is accepted only from this machine, and this request came through a proxy (header {header}).",
             await new StreamReader(context.Response.Body).ReadToEndAsync(TestContext.Current.CancellationToken),
             StringComparison.Ordinal
         );

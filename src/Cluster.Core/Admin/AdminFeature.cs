@@ -47,7 +47,7 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IPreparationStep? Schema(NodeContext context) => Secrets.IsEmpty ? this : null;
+    public override IPreparationStep? SchemaStep(NodeContext context) => Secrets.IsEmpty ? this : null;
 
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {

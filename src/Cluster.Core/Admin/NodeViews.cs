@@ -51,7 +51,9 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 var isUp = incarnation.State == IncarnationState.Up;
                 row["shards"] = shards.Count(home => isUp && home.IncarnationId == incarnation.Id);
                 row["conferences"] = loads.Rooms.Count(room => isUp && room.Uses(incarnation.Id));
-                row["mediaLoad"] = loads.Nodes.FirstOrDefault(n => n.IncarnationId == incarnation.Id && n.HasRooms)
+                row["mediaLoad"] = loads.Nodes.FirstOrDefault(n =>
+                    n.IncarnationId == incarnation.Id && n.HasMediaServer
+                )
                     is { } server
                     ? Math.Round(loads.LoadOf(server), 2)
                     : null;

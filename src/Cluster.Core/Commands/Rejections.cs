@@ -85,7 +85,7 @@ internal static class Rejections
             RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
             RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, "
                 + $"by {ChatRoom.ReactingMax} users each.",
-            RoomRefusal.NoSuchFile => "There is no such file, or it is not for you. "
+            RoomRefusal.NoSuchFile => "There is no such file, or you do not have access to it. "
                 + "A file can be attached once, by the user who uploaded it, in the same room.",
             RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
             RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",

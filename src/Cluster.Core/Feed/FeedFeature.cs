@@ -149,7 +149,7 @@ internal sealed class FeedFeature(
     /// Creates the cursors of new handlers before this node serves, so that they receive everything that is sent
     /// through this node.
     /// </summary>
-    public override IPreparationStep? Schema(NodeContext context) => _setups.Count > 0 ? this : null;
+    public override IPreparationStep? SchemaStep(NodeContext context) => _setups.Count > 0 ? this : null;
 
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {

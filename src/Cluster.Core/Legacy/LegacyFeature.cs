@@ -16,7 +16,7 @@ internal sealed class LegacyFeature(NodeState node, ChatHost host) : NodeFeature
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IPreparationStep Schema(NodeContext context) =>
+    public override IPreparationStep SchemaStep(NodeContext context) =>
         _takeOver = ClassicRoom.CreateTakeOver(
             node.Store,
             progress => node.WaitsFor = progress,

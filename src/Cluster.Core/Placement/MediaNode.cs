@@ -28,7 +28,7 @@ internal sealed record MediaNode(
     public double Units => Capacity * MediaUse.UnitsPerCapacity;
 
     /// <summary>Whether the node is up and has a media server, so that any rooms placed on it still exist.</summary>
-    public bool HasRooms => IsUp && Server != MediaServerState.None;
+    public bool HasMediaServer => IsUp && Server != MediaServerState.None;
 
     /// <summary>
     /// The reason why the node is excluded from the current decision, such as a move away from it; otherwise null.

@@ -17,7 +17,7 @@ internal sealed record PlacementView(
 )
 {
     /// <summary>Whether a room still exists. It ends with its node's incarnation, and with the media server.</summary>
-    public bool Has(MediaRoom room) => Nodes.Any(n => n.IncarnationId == room.IncarnationId && n.HasRooms);
+    public bool Has(MediaRoom room) => Nodes.Any(n => n.IncarnationId == room.IncarnationId && n.HasMediaServer);
 
     /// <summary>Returns a node's load, where 1 is its full capacity.</summary>
     public double LoadOf(MediaNode node) =>
@@ -118,7 +118,7 @@ internal sealed record PlacementView(
 
     private IEnumerable<(string Zone, MediaRoom Room)> PlacedExcept(string? conference) =>
         Nodes
-            .Where(node => node.HasRooms)
+            .Where(node => node.HasMediaServer)
             .Join(
                 Rooms.Where(room => room.Conference != conference),
                 node => node.IncarnationId,

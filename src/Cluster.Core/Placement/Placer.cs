@@ -47,7 +47,7 @@ internal static class Placer
             return decision with
             {
                 Reason = RejectionReason(decision, size),
-                LacksServer = !view.Nodes.Any(n => n.HasRooms),
+                LacksServer = !view.Nodes.Any(n => n.HasMediaServer),
             };
 
         var question = new PlacementQuestion

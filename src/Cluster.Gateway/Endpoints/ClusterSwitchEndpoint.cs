@@ -19,7 +19,7 @@ public static class ClusterSwitchEndpoint
     private const string RetryAfterSeconds = "10";
 
     /// <summary>
-    /// Maps <c>POST /cluster/singletons/{name}/switch</c> with the body <c>{"to":"camserver2","term":7}</c>. It moves a
+    /// Maps <c>POST /cluster/singletons/{name}/switch</c> with the body <c>{"to":"node2","term":7}</c>. It moves a
     /// controller, and responds when the move has completed or has definitely failed. A term is one run of a controller
     /// on one node. Take its number from <c>singletons</c> in <c>/cluster/status</c>: the request ends only that term,
     /// so a retry does not move the controller again.

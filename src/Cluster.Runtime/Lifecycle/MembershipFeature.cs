@@ -28,7 +28,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     /// </summary>
     public abstract Task<MembershipAgent> CreateAsync(NodeContext context);
 
-    public override IPreparationStep Schema(NodeContext context) => _databaseCheck;
+    public override IPreparationStep SchemaStep(NodeContext context) => _databaseCheck;
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {

@@ -33,7 +33,7 @@ internal abstract class NodeFeature
     public virtual Task BeforeDatabaseAsync(NodeContext context) => Task.CompletedTask;
 
     /// <summary>Returns the feature's work in the transaction that applies the migrations; null for none.</summary>
-    public virtual IPreparationStep? Schema(NodeContext context) => null;
+    public virtual IPreparationStep? SchemaStep(NodeContext context) => null;
 
     /// <summary>Runs after the database was migrated, and before the node registers in the membership table.</summary>
     public virtual Task BeforeJoiningAsync(NodeContext context) => Task.CompletedTask;

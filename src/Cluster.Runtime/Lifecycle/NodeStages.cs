@@ -163,7 +163,7 @@ internal sealed class NodeStages
                 _node.Store,
                 [.. _features.SelectMany(feature => feature.Migrations), .. _applicationMigrations],
                 context.ReportDatabaseWait,
-                [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()],
+                [.. _features.Select(feature => feature.SchemaStep(context)).OfType<IPreparationStep>()],
                 context.Stopping
             )
             .ConfigureAwait(false);

@@ -124,7 +124,9 @@ public sealed class OperatorTests(ITestOutputHelper output)
         store.Execute("""UPDATE ac_setting SET version = 7, ordered = '{"Cluster:Jobs:Colour":"red"}'""");
 
         Assert.Equal(ExitCodes.Rejected, await net.Start("bob").Ended);
-        await net.NotedAsync("cannot obey the cluster's settings, version 7: Cluster:Jobs:Colour is no setting");
+        await net.NotedAsync(
+            "cannot apply the cluster's settings, version 7: Cluster:Jobs:Colour is not a known setting"
+        );
 
         Assert.Equal(
             8,

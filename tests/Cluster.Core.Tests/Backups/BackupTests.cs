@@ -78,7 +78,7 @@ public sealed class BackupTests(ITestOutputHelper output)
         last.Manifest.Write(last.Folder);
         server.Execute("DROP SCHEMA actorcluster CASCADE");
         await RefusedAsync(
-            "and the manifest says",
+            "but the manifest says",
             "restore",
             last.Folder,
             "--store",
@@ -107,7 +107,7 @@ public sealed class BackupTests(ITestOutputHelper output)
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await TestCluster.UntilAsync(
             "three are made",
-            () => net.Notes.Count(n => n.Contains("A backup is made", StringComparison.Ordinal)),
+            () => net.Notes.Count(n => n.Contains("A backup was made", StringComparison.Ordinal)),
             made => made >= 3
         );
         await ann.StopAsync();
@@ -173,7 +173,7 @@ public sealed class BackupTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("0 0 3 30 2 ?", "which never comes")]
+    [InlineData("0 0 3 30 2 ?", "which never occurs")]
     [InlineData("at three", "which cannot be read")]
     [InlineData("", "which cannot be read")]
     public void A_calendar_that_is_none_is_refused(string schedule, string why) =>

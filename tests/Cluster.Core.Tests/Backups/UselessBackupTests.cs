@@ -34,7 +34,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
         await WarnsAsync("The backups in Cluster:Backup:Folder have vanished");
 
-        int Made() => net.Notes.Count(note => note.Contains("A backup is made", StringComparison.Ordinal));
+        int Made() => net.Notes.Count(note => note.Contains("A backup was made", StringComparison.Ordinal));
 
         Task WarnsAsync(string text) =>
             TestCluster.UntilAsync(

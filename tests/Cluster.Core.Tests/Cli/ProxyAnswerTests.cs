@@ -8,8 +8,8 @@ namespace ActorCluster.Tests.Cli;
 public sealed class ProxyAnswerTests
 {
     [Theory]
-    [InlineData(502, "its proxy has got no answer from a node (502)")]
-    [InlineData(504, "its proxy has got no answer from a node (504)")]
+    [InlineData(502, "its proxy received no response from a node (502)")]
+    [InlineData(504, "its proxy received no response from a node (504)")]
     [InlineData(404, "must call MapClusterCentre")]
     public async Task The_tool_tells_a_proxy_without_nodes_from_a_server_without_the_control_centre(
         int status,

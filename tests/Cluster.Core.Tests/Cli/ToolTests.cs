@@ -23,7 +23,7 @@ public sealed class ToolTests(ITestOutputHelper output)
     [InlineData("explain --nodes 20", "--nodes is 20; give 2 to 7.")]
     [InlineData("explain --resolver static-quorum --quorum 4", "QuorumSize is 4; give 1 to 3")]
     [InlineData("explain --nodes three", "three")]
-    [InlineData("jobs submit announce --typo", "there is no flag --typo")]
+    [InlineData("jobs submit announce --typo", "--typo is not a flag of this command")]
     [InlineData("nodes --secret-file nowhere", "nowhere cannot be read")]
     [InlineData("check --store sqlite:nowhere.db", "nowhere.db cannot be read")]
     [InlineData("check --store Host=db;Password=secret", "specify the database as sqlite:FILE")]

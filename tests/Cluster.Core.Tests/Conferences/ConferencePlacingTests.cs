@@ -38,7 +38,7 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         var node = (await StartAsync("berlin"))[0];
         Assert.Equal("", (await BeginAsync(node, "seen", new() { Expected = 30 })).Node);
         Assert.Contains(
-            "30 people as announced need 2010 units",
+            "30 participants (as announced) need 2010 units",
             (await node.Get<IMediaCalls>().CallAsync("seen", "eve", s_publish)).Text,
             StringComparison.Ordinal
         );

@@ -36,7 +36,7 @@ public sealed class ControllerNamesTests
     [InlineData(
         "Controllers:nightly-report:Host",
         "ann",
-        "Cluster:Controllers:nightly-report:Host is no setting; Cluster:Controllers:nightly-report has Hosts, Mode. Correct the name or remove it."
+        "Cluster:Controllers:nightly-report:Host is not a known setting; Cluster:Controllers:nightly-report has Hosts, Mode. Correct the name or remove it."
     )]
     [InlineData(
         "Controllers:nightly-report:Hosts",
@@ -46,7 +46,7 @@ public sealed class ControllerNamesTests
     [InlineData(
         "Controllers:daily-report:Hosts",
         "ann",
-        "Cluster:Controllers:daily-report is for no controller of this program; it has nightly-report. Correct the name or remove it."
+        "Cluster:Controllers:daily-report matches no controller of this program; it has nightly-report. Correct the name or remove it."
     )]
     public void A_setting_that_cannot_be_is_told_with_the_mend(string key, string value, string fault) =>
         Assert.Equal(fault, Assert.Throws<ClusterStartException>(() => Node((key, value))).Message);

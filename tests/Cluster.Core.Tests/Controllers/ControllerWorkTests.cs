@@ -50,7 +50,7 @@ public sealed class ControllerWorkTests
         _clock.Advance(TimeSpan.FromSeconds(0.2));
 
         Assert.StartsWith(
-            "Controller c: its work goes on 0.1 s after term 7 was over, and another node may begin.",
+            "Controller c: its work is still running 0.1 s after term 7 ended, and another node may start the controller.",
             await _processEnded.Task.WaitAsync(Patience),
             StringComparison.Ordinal
         );

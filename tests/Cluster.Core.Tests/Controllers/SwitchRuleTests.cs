@@ -17,10 +17,10 @@ public sealed class SwitchRuleTests
     [InlineData("bob", "bob", 7, "done 7 ")]
     [InlineData("bob", "bob", 6, "done 7 ")] // A repeat: the first one has done it.
     [InlineData("ann", "bob", 6, "not 7 The term of c is 7, held by ann; 6 is over.")]
-    [InlineData("ann", "eve", 7, "not 7 eve is no live member; members are ann, bob, carl, dora.")]
+    [InlineData("ann", "eve", 7, "not 7 eve is not a live member; members are ann, bob, carl, dora.")]
     [InlineData("ann", "dora", 7, "not 7 dora may not run c now; ann, bob, carl may.")]
     [InlineData("ann", "carl", 7, "not 7 carl does not answer; nothing was changed.")]
-    [InlineData("ann>carl", "bob", 7, "not 7 c is on its way to carl.")]
+    [InlineData("ann>carl", "bob", 7, "not 7 c is already moving to carl.")]
     public void Only_the_term_that_was_named_ends(string row, string to, long term, string answer) =>
         Assert.Equal(
             answer,
@@ -35,8 +35,8 @@ public sealed class SwitchRuleTests
     [InlineData("ann>bob", 7, "")]
     [InlineData("nobody>bob", 7, "")]
     [InlineData("bob", 8, "done 8 ")]
-    [InlineData("carl", 8, "not 8 c went to carl: bob was lost meanwhile, or does not have it.")]
-    [InlineData("ann", 7, "not 7 c stays with ann: bob was lost meanwhile.")]
+    [InlineData("carl", 8, "not 8 c went to carl: bob went down meanwhile, or does not have that controller.")]
+    [InlineData("ann", 7, "not 7 c stays on ann: bob went down meanwhile.")]
     public void What_became_of_a_wish_is_read_from_the_row(string row, long token, string answer) =>
         Assert.Equal(answer, Text(SwitchRule.Outcome("c", "bob", 7, Row(row, token))));
 

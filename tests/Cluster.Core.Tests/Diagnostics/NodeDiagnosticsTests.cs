@@ -24,7 +24,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
             await ann.System.ActorSelection("/system/sharding/roomCoordinator").ResolveOne(TestCluster.DefaultTimeout)
         );
 
-        await net.NotedAsync("ann Error: The region room on ann finds no coordinator");
+        await net.NotedAsync("ann Error: The region room on ann cannot find a coordinator");
         await TestCluster.UntilAsync("ann serves anew", () => (ann.Lives, ann.IsServing), found => found == (2, true));
         await net.SayInRoomsAsync(ann);
     }
@@ -37,7 +37,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         foreach (var node in nodes)
             await (await RegionAsync(node, shard: node.Name)).Ask("order-17", TestCluster.DefaultTimeout);
 
-        await NotReadyAsync(nodes[0], "Entities of order are alive twice");
+        await NotReadyAsync(nodes[0], "Entities of order are running twice");
         await TestCluster.UntilAsync(
             "check says it",
             () => ToolTests.RunAsync("check", "--store", net.Store),

@@ -104,10 +104,7 @@ public sealed class EntityTests(ITestOutputHelper output)
         var unreadable = await Assert.ThrowsAsync<EntityException>(() => wallets.GetAsync("newer"));
         var unheard = await Assert.ThrowsAsync<EntityException>(() => ListenAsync(wallets, "newer", count: 1));
 
-        Assert.Equal(
-            "Entity wallet/good: The rules have thrown InvalidOperationException: no decision",
-            thrown.Message
-        );
+        Assert.Equal("Entity wallet/good: The rules threw InvalidOperationException: no decision", thrown.Message);
         Assert.False(thrown.MayHaveTakenEffect || thrown.IsTransient);
         Assert.All([unreadable, unheard], failure =>
             Assert.Contains("No event is named 'future'", failure.Message, StringComparison.Ordinal)
@@ -201,8 +198,8 @@ public sealed class EntityTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("Room", "is one of ActorCluster's own")]
-    [InlineData("my wallets", "is no name")]
+    [InlineData("Room", "is reserved by ActorCluster")]
+    [InlineData("my wallets", "is not a valid name")]
     [InlineData(" WALLET ", "was added twice")]
     [InlineData("purse", "has the same three types as 'wallet'")]
     public async Task A_kind_that_cannot_be_told_from_another_stops_the_start(string kind, string cause)

@@ -21,12 +21,12 @@ public sealed class JsonMemoryTests
     private long _number;
 
     [Theory]
-    [InlineData("decide", "The rules have thrown InvalidOperationException: no decision")]
-    [InlineData("apply", "The rules have thrown InvalidOperationException: no note")]
+    [InlineData("decide", "The rules threw InvalidOperationException: no decision")]
+    [InlineData("apply", "The rules threw InvalidOperationException: no note")]
     [InlineData("unlisted", "The event UnlistedEvent has no name")]
     [InlineData("lossy", "The event Lossy does not read back as it was written")]
     [InlineData("unwritable", "The event Unwritable cannot be serialized")]
-    [InlineData("null", "Decide has returned a null event")]
+    [InlineData("null", "Decide returned a null event")]
     [InlineData("large event", "The event Noted has 33011 bytes of JSON; the limit is 32768")]
     [InlineData("large state", "bytes of JSON; the limit is 102400")]
     [InlineData("many", "The command has 101 events; the limit is 100")]

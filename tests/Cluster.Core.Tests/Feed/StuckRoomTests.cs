@@ -173,7 +173,11 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         var node = (await net.StartInOrderAsync("ann"))[0];
         await SayAsync(node.Rooms, "lobby", new string('会', 8_000), "second");
         var id = (await receiver.AnswerAsync("413 Content Too Large", "Retry-After: 3600"))["webhook-id"];
-        await node.ShowsAsync("stuck", "attempts cause", "1 WebhookRejectedException: The receiver answers with 413.");
+        await node.ShowsAsync(
+            "stuck",
+            "attempts cause",
+            "1 WebhookRejectedException: The receiver responded with 413."
+        );
 
         await node.DoAsync("feed-retry", "handler=webhook-crm", $"event={id}");
         Assert.Equal(id, (await receiver.AnswerAsync("413 Content Too Large", "Retry-After: 3600"))["webhook-id"]);
@@ -198,7 +202,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={id}");
 
         Assert.False(outcome.Done);
-        Assert.StartsWith("Feed handler bot runs on no node", outcome.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("Feed handler bot is not running on any node", outcome.Reason, StringComparison.Ordinal);
         Assert.Equal([$"{id}"], await node.SeeAsync("stuck", "event"));
     }
 
@@ -218,7 +222,7 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={unknownToIt.Id}");
 
         Assert.False(outcome.Done);
-        Assert.StartsWith("The request is withdrawn", outcome.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("The request was withdrawn", outcome.Reason, StringComparison.Ordinal);
         Assert.Equal(
             StuckRequest.None,
             await node.Node.AdminConnection.ReadAsync(db => table.RequestOfAsync(db, "bot", unknownToIt.Id))

@@ -42,7 +42,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
             ["files", "put-back", site.Backups],
             1,
             file.Id,
-            "No backup that was searched has a sound copy"
+            "No backup that was searched has an intact copy"
         );
         using var export = new MemoryStream();
         await site.Node.Get<IUserData>().ExportAsync("ann", export);

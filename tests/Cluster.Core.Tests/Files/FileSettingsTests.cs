@@ -43,7 +43,7 @@ public sealed class FileSettingsTests
     }
 
     [Theory]
-    [InlineData("S3", "", "there is database.")]
+    [InlineData("S3", "", "the available stores are: database.")]
     [InlineData("s3", "chat", "AddS3FileStore")]
     public void A_store_that_is_not_there_stops_the_start(string store, string bucket, string advice)
     {

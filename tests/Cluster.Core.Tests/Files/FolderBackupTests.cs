@@ -219,7 +219,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
             point == new FaultPoint("delete", remnant) ? new UnauthorizedAccessException("Denied.") : null
         );
 
-        await site.ExpectToolAsync(["backup", site.Backups], 0, "made:", $"{remnant} is no whole backup");
+        await site.ExpectToolAsync(["backup", site.Backups], 0, "made:", $"{remnant} is not a complete backup");
     }
 
     [Fact]
@@ -333,7 +333,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
             ["files", "put-back", site.Backups],
             0,
             "put back: 1 files",
-            $"{bare} is not searched",
+            $"{bare} was not searched",
             damaged
         );
 
@@ -506,7 +506,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         await NewSite(change: Elsewhere).RunAsync("restore", backup);
 
-        Assert.Contains($"kept: {backup}, because a restore reads it", said, StringComparison.Ordinal);
+        Assert.Contains($"kept: {backup}, because a restore is reading it", said, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -18,7 +18,12 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var site = await NewSite(change: given => options = given).StartAsync();
         var (first, twin, large) = (await site.SendAsync(5), await site.SendAsync(5), await site.SendAsync(300_000));
         var deleted = await site.SendAsync(7);
-        await site.ExpectToolAsync(["files", "forget", "folder", "--yes"], 0, "The store still answers", "put-back");
+        await site.ExpectToolAsync(
+            ["files", "forget", "folder", "--yes"],
+            0,
+            "The store is still reachable",
+            "put-back"
+        );
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await site.SendAsync(6);
         options.Store = "database"; // The tool's default.
@@ -172,7 +177,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         await site.AskAsync("DELETE FROM ac_file_part");
         Directory.Move(Share, $"{Share} away");
 
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "may have a sound copy", "'folder'");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], 0, "may have an intact copy", "'folder'");
         await site.ExpectToolAsync(["files", "put-back"], 1, file.Id);
         await site.TidyLaterAsync();
 

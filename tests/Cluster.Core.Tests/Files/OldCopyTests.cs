@@ -70,7 +70,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
 
         _options.Folder = Share;
         await heir.StartAsync();
-        await heir.WarnsAsync("has no note of that");
+        await heir.WarnsAsync("has no record of that");
         await heir.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await Record.ExceptionAsync(heir.TidyLaterAsync);
         Assert.Equal(2, Objects.Length);

@@ -45,7 +45,7 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
         File.Delete(path);
         Assert.Null(await site.Rooms.DownloadAsync("lobby", inMine));
 
-        await site.WarnsAsync($"copy files/{inMine} of a backup to the key {Path.GetFileName(path)}");
+        await site.WarnsAsync($"copy files/{inMine} from a backup to the key {Path.GetFileName(path)}");
 
         File.Copy(Path.Combine(Directory.GetDirectories(site.Backups, "*Z").Max()!, "files", inMine), path);
         await site.ExpectAsync(inMine, 6);

@@ -61,7 +61,10 @@ public sealed class SlowExportTests(ITestOutputHelper output) : FolderSites(outp
         call.Shutdown(SocketShutdown.Send);
 
         var (code, said) = await tool;
-        Assert.True(code == 1 && said.Contains("broken off", StringComparison.Ordinal), $"{code}: {said}");
+        Assert.True(
+            code == 1 && said.Contains("interrupted the download", StringComparison.Ordinal),
+            $"{code}: {said}"
+        );
         Assert.Equal([secret], Directory.GetFiles(folder));
     }
 

@@ -274,7 +274,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         Assert.True(snapshots.Count >= 2, $"{snapshots.Count} commits");
         foreach (var snapshot in snapshots)
-            await snapshot.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "sound");
+            await snapshot.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "intact");
 
         Exception? TakeSnapshot(FaultPoint point)
         {

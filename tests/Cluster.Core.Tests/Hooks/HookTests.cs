@@ -47,14 +47,14 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
 
         File.WriteAllText($"{_folder}/ann-Drain", "");
         await bob.ShowsAsync("nodes", "name drains", "ann by a checker");
-        await bob.ShowsAsync("events", "text", "The checker Drain on ann fails: test has ended with 1");
+        await bob.ShowsAsync("events", "text", "The checker Drain on ann fails: test exited with code 1");
         await TestNet.UntilAsync(
             "bob leads",
             () => Noted,
             noted => noted.EndsWith("bob starts, ann yields1, bob leads2", StringComparison.Ordinal)
         );
         Assert.StartsWith(
-            "A checker drains ann",
+            "A checker is draining ann",
             (await bob.TryAsync("undrain", "node=ann")).Reason,
             StringComparison.Ordinal
         );
@@ -62,7 +62,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         await TestNet.UntilAsync("ann takes her share", () => !ann.Get<IGatewayNode>().IsDraining);
 
         File.WriteAllText($"{_folder}/ann-Leave", "");
-        await net.NotedAsync("The start waits: The checker Leave on ann fails");
+        await net.NotedAsync("Startup is waiting: The checker Leave on ann fails");
         await bob.ServesWithAsync();
         File.Delete($"{_folder}/ann-Leave");
         await TestNet.ServeAsync(ann, bob);
@@ -153,7 +153,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         Environment.SetEnvironmentVariable("HOOK_TESTS_SECRET", "x");
         Assert.Null(await script.RunAsync(Note("$(id); \"a b\" *")));
         Assert.Equal("ann $(id); \"a b\" *", Noted);
-        Assert.Equal("printenv has ended with 1", await script.RunAsync(["/usr/bin/printenv", "HOOK_TESTS_SECRET"]));
+        Assert.Equal("printenv exited with code 1", await script.RunAsync(["/usr/bin/printenv", "HOOK_TESTS_SECRET"]));
     }
 
     [Fact]
@@ -161,7 +161,7 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     {
         using var self = Process.GetCurrentProcess();
         Assert.Null(await LookAsync(new() { Process = self.ProcessName }));
-        Assert.Equal("no process nobody-has runs", await LookAsync(new() { Process = "nobody-has" }));
+        Assert.Equal("no process nobody-has is running", await LookAsync(new() { Process = "nobody-has" }));
         Assert.Null(await LookAsync(new() { Disk = _folder, FreeMegabytes = 1 }));
         Assert.EndsWith(
             "MB free",

@@ -36,7 +36,7 @@ public sealed class ImportTests
             told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}")
         );
         Assert.Equal(
-            ["cam.dbPassword", "(not shown)", "", "none of CAMServer's keys for a cluster"],
+            ["cam.dbPassword", "(not shown)", "", "not one of CAMServer's cluster keys"],
             told["keys"]![5]!.AsObject().Select(field => $"{field.Value}")
         );
     }
@@ -70,7 +70,7 @@ public sealed class ImportTests
             told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}")
         );
         Assert.Equal(16, told["keys"]!.AsArray().Count);
-        Assert.Contains("times never go below ours", $"{told["keys"]![0]!["why"]}", StringComparison.Ordinal);
+        Assert.Contains("the defaults are minimums", $"{told["keys"]![0]!["why"]}", StringComparison.Ordinal);
     }
 
     [Theory]
@@ -122,7 +122,7 @@ public sealed class ImportTests
         Cam,
         "Host=camserver2",
         "Host=camserver9",
-        "line 5, column 1: cam.enabledSingleProcessingHost is 'camserver9', which is none of"
+        "line 5, column 1: cam.enabledSingleProcessingHost is 'camserver9', which is not in"
     )]
     [InlineData(Cam, "1:8080", "1:80800", "line 2, column 1: cam.clusterHosts has 'camserver1:80800'")]
     [InlineData(Cam, "2:8080", "2:8080 ; production", "line 2, column 1: cam.clusterHosts ends with 'production'")]
@@ -167,7 +167,7 @@ public sealed class ImportTests
     public void A_start_says_what_is_missing_and_the_section_comes_before_the_file()
     {
         Assert.Contains(
-            "'cam9', is none of the imported hosts: camserver1, camserver2",
+            "'cam9', is not one of the imported hosts: camserver1, camserver2",
             Refusal("Node:Name=cam9"),
             StringComparison.Ordinal
         );
@@ -186,7 +186,7 @@ public sealed class ImportTests
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
     public void A_file_without_an_end_is_refused() =>
-        Assert.Contains("more than 1 MB", Refusal("Import:FactoryXml=/dev/zero"), StringComparison.Ordinal);
+        Assert.Contains("larger than 1 MB", Refusal("Import:FactoryXml=/dev/zero"), StringComparison.Ordinal);
 
     private static string Refusal(params string[] settings) =>
         Assert.Throws<ClusterStartException>(() => Options(settings)).Message;
@@ -222,7 +222,7 @@ public sealed class ImportTests
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
     public Task The_tool_fails_on_what_a_node_would_refuse() =>
-        ToolFailsAsync("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a path of Windows");
+        ToolFailsAsync("cam.clusterHosts=a:8080\ncam.serverDatePath=\\\\disk\\data", "a Windows path");
 
     private static async Task ToolFailsAsync(string text, string told)
     {

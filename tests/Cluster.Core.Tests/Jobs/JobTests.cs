@@ -86,7 +86,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         var waiting = await jobs.SubmitAsync(Kind);
         Assert.False((await Assert.ThrowsAsync<JobException>(() => jobs.SubmitAsync(Kind))).MayHaveTakenEffect);
         Assert.Equal(waiting, await jobs.SubmitAsync(Kind, id: waiting));
-        Assert.Equal("1 jobs that waited are cancelled.", (await nodes[0].TryAsync("cancel", $"kind={Kind}")).Reason);
+        Assert.Equal("1 waiting jobs were cancelled.", (await nodes[0].TryAsync("cancel", $"kind={Kind}")).Reason);
     }
 
     [Fact]
@@ -220,7 +220,7 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
             350
         );
         Assert.Contains(
-            "passed over",
+            "were skipped",
             $"{store.Execute($"SELECT said FROM {one.Store.Table("ac_event")}")}",
             StringComparison.Ordinal
         );

@@ -78,7 +78,7 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
     {
         using var standby = server.Standby();
         Assert.Matches(
-            "^.*it is a standby, or in recovery.*$",
+            "^.*it is a standby or in recovery.*$",
             (await Assert.ThrowsAsync<LeaseException>(LeaseAt(standby.ConnectionString).Acquire)).Message
         );
     }

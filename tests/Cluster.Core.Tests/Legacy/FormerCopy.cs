@@ -60,7 +60,7 @@ internal sealed class FormerCopy : IDisposable
         ClusterSchema.PrepareAsync(
             Address,
             ClassicRoom.CreateTakeOver(Address, static _ => { }, Log, TimeProvider.System),
-            waits ?? (why => Assert.Fail($"The start waits: {why}"))
+            waits ?? (why => Assert.Fail($"Startup is waiting: {why}"))
         );
 
     public DbConnection Open()

@@ -58,7 +58,7 @@ public sealed class SqliteTakeOverTests() : TakeOverTests(postgres: null)
     )]
     [InlineData(
         "UPDATE journal SET kind='room.closed.v1' WHERE entity='room/busy' AND entity_seq=2100",
-        "event 2100 of room/busy: A room knows no event 'room.closed.v1'"
+        "event 2100 of room/busy: This release does not know the room event 'room.closed.v1'"
     )]
     [InlineData(
         "DELETE FROM journal WHERE entity='room/busy' AND entity_seq=2100",
@@ -66,11 +66,11 @@ public sealed class SqliteTakeOverTests() : TakeOverTests(postgres: null)
     )]
     [InlineData(
         "DELETE FROM journal WHERE entity='room/lobby' AND entity_seq<3",
-        "event 3 of room/lobby: 2 events before it are gone, and no sound snapshot holds them"
+        "event 3 of room/lobby: 2 events before it are gone, and no intact snapshot has them"
     )]
     [InlineData(
         "UPDATE journal SET kind='room.message.v1' WHERE entity='room/crowd' AND entity_seq=66",
-        "event 67 of room/crowd: Its events make 55 members, and its last client was told of 54"
+        "event 67 of room/crowd: Its events result in 55 members, but its last reply to a client reported 54"
     )]
     public async Task A_damaged_event_is_named_and_nothing_taken_over(string damage, string named)
     {
@@ -132,7 +132,7 @@ public sealed class SqliteTakeOverTests() : TakeOverTests(postgres: null)
         store.Change("DELETE FROM ac_taken_over");
 
         Assert.Contains(
-            "holds rooms of the classic engine, and others that were written since",
+            "holds rooms of the classic engine, and also rooms that this engine has written",
             (await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync())).Message,
             StringComparison.Ordinal
         );

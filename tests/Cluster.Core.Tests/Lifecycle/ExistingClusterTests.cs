@@ -281,7 +281,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
             () => second.GetRequiredService<NodeState>().End,
             end => end is not null
         );
-        Assert.Contains("uses another database", end!.Reason, StringComparison.Ordinal);
+        Assert.Contains("uses a database other than", end!.Reason, StringComparison.Ordinal);
         await TestCluster.UntilAsync("it stops", () =>
             second.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested
         );

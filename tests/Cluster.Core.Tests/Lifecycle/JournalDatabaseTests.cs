@@ -83,7 +83,7 @@ public sealed class JournalDatabaseTests
             akka.WithClusterStore(ExistingClusterTests.Section())
         );
 
-        Assert.StartsWith("WithClusterStore comes too late.", rejected.Message, StringComparison.Ordinal);
+        Assert.StartsWith("WithClusterStore is called too late.", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public sealed class JournalDatabaseTests
             );
 
         Assert.StartsWith(
-            "Cluster:Limts is no setting",
+            "Cluster:Limts is not a known setting",
             Assert.Throws<ClusterStartException>(() => akka.WithChatRooms()).Message,
             StringComparison.Ordinal
         );

@@ -10,7 +10,7 @@ public sealed class MediaOptionsTests
     [Theory]
     [InlineData("vpn0", "40001-44000", "Cluster:Media:RelayAddress is 'vpn0'")]
     [InlineData("0.0.0.0", "40001-44000", "Cluster:Media:RelayAddress is '0.0.0.0'")]
-    [InlineData("10.8.0.2", "40001-40002", "give three ports or more")]
+    [InlineData("10.8.0.2", "40001-40002", "use at least three ports")]
     [InlineData("10.8.0.2", "39000-44000", "overlaps Cluster:Media:UdpPorts")]
     public void A_wrong_setting_of_relays_is_named(string address, string ports, string fault) =>
         Assert.Contains(
@@ -57,9 +57,9 @@ public sealed class MediaOptionsTests
         Assert.Equal(
             [
                 "Cluster:Media has both Janus (janus) and Sockets (/run/janus); a node has one media server. Remove one.",
-                "Cluster:Media:Secret is empty; give what the Janus behind Cluster:Media:Sockets has as api_secret, admin_secret and admin_key.",
-                "Cluster:Media:IceServers has 'http://b'; give stun: or turn: and a host, for example turn:turn.example.com:3478.",
-                "Cluster:Media:TurnSecret is empty; give the secret that the TURN servers of Cluster:Media:IceServers have (coturn: static-auth-secret).",
+                "Cluster:Media:Secret is empty; use the value that the Janus at Cluster:Media:Sockets has as api_secret, admin_secret and admin_key.",
+                "Cluster:Media:IceServers has 'http://b'; use stun: or turn: and a host, for example turn:turn.example.com:3478.",
+                "Cluster:Media:TurnSecret is empty; use the shared secret of the TURN servers in Cluster:Media:IceServers (coturn: static-auth-secret).",
             ],
             faults
         );

@@ -32,13 +32,13 @@ public sealed class SessionDescriptionTests
         "v=0\r\no=- 1 1 IN IP4 127.0.0.1\r\nm=application 9 UDP/DTLS/SCTP webrtc-datachannel\r\na=mid:0\r\n",
         "neither audio nor video"
     )]
-    [InlineData("v=0\r\no=- 1 1 IN IP4 127.0.0.1\r\nm=audio 9 UDP/TLS/RTP/SAVPF 111\r\n", "without a mid of its own")]
+    [InlineData("v=0\r\no=- 1 1 IN IP4 127.0.0.1\r\nm=audio 9 UDP/TLS/RTP/SAVPF 111\r\n", "without a unique mid")]
     [InlineData(
         "v=0\r\no=- 1 1 IN IP4 127.0.0.1\r\nm=audio 9 X 1\r\na=mid:0\r\nm=video 9 X 2\r\na=mid:0\r\n",
-        "without a mid of its own"
+        "without a unique mid"
     )]
-    [InlineData("v=0\r\n{\"janus\":\"destroy\"}\r\n", "a line that is none of SDP")]
-    [InlineData("v=0\r\ns=\u0001\r\n", "a line that is none of SDP")]
+    [InlineData("v=0\r\n{\"janus\":\"destroy\"}\r\n", "a line that is not valid SDP")]
+    [InlineData("v=0\r\ns=\u0001\r\n", "a line that is not valid SDP")]
     public void What_is_no_offer_is_refused_with_the_reason(string sdp, string reason) =>
         Refused(reason, () => Read(sdp));
 

@@ -23,7 +23,7 @@ public sealed class JoinStepTests
     [InlineData("me:starting", "found")]
     [InlineData("me:starting bob:starting", "found")] // The store lets one of them.
     [InlineData("ann:down me:starting", "found")]
-    [InlineData("ann:bootstrapping me:starting", "wait: ann is making the cluster")]
+    [InlineData("ann:bootstrapping me:starting", "wait: ann is bootstrapping the cluster")]
     [InlineData("ann:up bob:up me:starting", "join ann")]
     [InlineData("ann:down bob:up me:starting", "join bob")]
     [InlineData(
@@ -43,7 +43,7 @@ public sealed class JoinStepTests
             monitor.Observe(rows = rows.WithHeartbeat(second, _ => true), _ => true, TimeSpan.FromSeconds(second));
 
         Assert.Equal(
-            "refuse: Cluster:Node:Name is 'me', the name of a node that runs at akka.ssl.tcp://collab@me:8091. Stop that node, or give this one another name.",
+            "refuse: Cluster:Node:Name is 'me', the name of a node that is running at akka.ssl.tcp://collab@me:8091. Stop that node, or give this one another name.",
             Next(rows, monitor)
         );
     }
@@ -52,11 +52,11 @@ public sealed class JoinStepTests
     public void The_name_of_a_silent_node_is_waited_for()
     {
         var (rows, monitor) = (Rows.Of("me:up me:starting"), new PeerMonitor());
-        Assert.Equal("wait: the node that was called 'me' before has not ended yet", Next(rows, monitor)); // Nothing is known of it yet.
+        Assert.Equal("wait: the previous node named 'me' has not stopped yet", Next(rows, monitor)); // Nothing is known of it yet.
         for (var second = 100; second <= 109; second++)
             monitor.Observe(rows, _ => true, TimeSpan.FromSeconds(second));
 
-        Assert.Equal("wait: the node that was called 'me' before has not ended yet", Next(rows, monitor));
+        Assert.Equal("wait: the previous node named 'me' has not stopped yet", Next(rows, monitor));
     }
 
     [Fact]
@@ -66,13 +66,13 @@ public sealed class JoinStepTests
     [InlineData(
         "other",
         "",
-        "refuse: Cluster:Secret of this node is not that of ann, which runs. Give all nodes of a cluster the same secret."
+        "refuse: Cluster:Secret of this node differs from that of the running node ann. Give all nodes of a cluster the same secret."
     )]
     [InlineData("former", "", "join ann")] // While the secret is rotated.
     [InlineData(
         "mark",
         "Cluster:Downing:Strategy=keep-oldest",
-        "refuse: Cluster:Downing:Strategy is keep-majority on this node and keep-oldest in the cluster, where all nodes must have the same. Give this node keep-oldest."
+        "refuse: Cluster:Downing:Strategy is keep-majority on this node and keep-oldest in the cluster, but all nodes must have the same value. Give this node keep-oldest."
     )]
     public void A_node_that_differs_from_the_cluster_is_refused(string mark, string settings, string step) =>
         Assert.Equal(step, Next(Rows.Of("ann:up me:starting") with { SecretFingerprint = mark, Settings = settings }));

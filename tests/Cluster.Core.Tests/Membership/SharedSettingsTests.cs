@@ -22,7 +22,7 @@ public sealed class SharedSettingsTests
     [Fact]
     public void A_difference_is_told_with_its_mend() =>
         Assert.Equal(
-            "Shards is 256 on this node and 128 in the cluster, where all nodes must have the same. Give this node 128.",
+            "Shards is 256 on this node and 128 in the cluster, but all nodes must have the same value. Give this node 128.",
             s_own.DifferenceTo("Shards=128;Strategy=keep-majority")
         );
 }

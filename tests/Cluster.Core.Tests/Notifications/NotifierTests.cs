@@ -103,7 +103,7 @@ public sealed class NotifierTests(ITestOutputHelper output)
             [ClusterEvent.New(ClusterEvent.Checker, "ann", "<b>東京</b>\r\nBcc: eve@example.com")],
             default
         );
-        Assert.StartsWith("the server refuses receiver 2 with 550", warning, StringComparison.Ordinal);
+        Assert.StartsWith("the server rejected recipient 2 with 550", warning, StringComparison.Ordinal);
         var mail = Assert.Single(inbox.Mails);
         Assert.Equal(
             ("[ActorCluster] <b>東京</b>  Bcc: eve@example.com", 0, "text/plain"),

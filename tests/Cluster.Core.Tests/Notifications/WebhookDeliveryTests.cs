@@ -81,13 +81,13 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
     [InlineData("429 Too Many Requests|Retry-After:", "429.")]
     [InlineData(
         "410 Gone",
-        "410. It is retried all the same; if the receiver is gone for good, remove it from the settings."
+        "410. It is retried anyway; if the receiver is permanently gone, remove it from the settings."
     )]
     public async Task A_rejection_says_what_follows(string answer, string message)
     {
         var failure = await Assert.ThrowsAnyAsync<HttpRequestException>(() => PostAsync(Secret, "{}", answer));
 
-        Assert.Equal($"The receiver answers with {message}", failure.Message);
+        Assert.Equal($"The receiver responded with {message}", failure.Message);
     }
 
     [Fact]

@@ -232,7 +232,7 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         }
         var next = await nodes[1].ExplainAsync(new PlacementRequest("all-hands-6"));
         Assert.Equal((25, 0.0), (next.People, next.Candidates.Sum(c => c.Load)));
-        Assert.Contains("as in all-hands", next.Reason, StringComparison.Ordinal);
+        Assert.Contains("estimated from the series all-hands", next.Reason, StringComparison.Ordinal);
     }
 
     [Fact]

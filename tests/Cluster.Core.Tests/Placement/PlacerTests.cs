@@ -23,7 +23,7 @@ public sealed class PlacerTests
     {
         var refused = Decide("a:0.9 b:0!drains", 30);
         Assert.Equal(
-            "30 people as announced need 2010 units, and no node can take them: a has 165 of 1650 units free; b drains. Add a node, or raise Cluster:Node:Capacity where a machine has more than two cores",
+            "30 participants (as announced) need 2010 units, and no node can take them: a has 165 of 1650 units free; b is draining. Add a node, or raise Cluster:Node:Capacity on larger machines (1 stands for two cores)",
             refused.Reason
         );
     }
@@ -49,10 +49,10 @@ public sealed class PlacerTests
     public void A_decision_explains_itself_line_by_line() =>
         Assert.Equal(
             """
-            c: b, by weighted-participants for 5 people as announced (160 units)
+            c: b, chosen by weighted-participants for 5 participants (as announced; 160 units)
               a: load 0.50, 1 conference; would have load 0.60
             * b: load 0.20, 1 conference; would have load 0.30
-              d: load 0.00, 0 conferences; drains
+              d: load 0.00, 0 conferences; is draining
             """,
             Decide("a:0.5 b:0.2 d:0!drains", 5).ToString()
         );
@@ -60,18 +60,21 @@ public sealed class PlacerTests
     [Theory]
     [InlineData(
         "x",
-        "x: b, by weighted-participants for 5 people as announced (160 units); mine named 'x', which is no candidate"
+        "x: b, chosen by weighted-participants for 5 participants (as announced; 160 units); mine named 'x', which is not a candidate"
     )]
     [InlineData(
         "d",
-        "x: b, by weighted-participants for 5 people as announced (160 units); mine named 'd', which is no candidate"
+        "x: b, chosen by weighted-participants for 5 participants (as announced; 160 units); mine named 'd', which is not a candidate"
     )]
-    [InlineData(null, "x: b, by weighted-participants for 5 people as announced (160 units); mine left the choice")]
+    [InlineData(
+        null,
+        "x: b, chosen by weighted-participants for 5 participants (as announced; 160 units); mine chose no node, so the default policy decided"
+    )]
     [InlineData(
         "throw",
-        "x: b, by weighted-participants for 5 people as announced (160 units); mine failed: out of order"
+        "x: b, chosen by weighted-participants for 5 participants (as announced; 160 units); mine failed: out of order"
     )]
-    [InlineData("a", "x: a, by mine for 5 people as announced (160 units)")]
+    [InlineData("a", "x: a, chosen by mine for 5 participants (as announced; 160 units)")]
     public void A_policy_of_ones_own_costs_no_conference(string? says, string line)
     {
         var decision = Placer.Decide(

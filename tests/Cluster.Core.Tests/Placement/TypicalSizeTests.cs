@@ -25,7 +25,7 @@ public sealed class TypicalSizeTests
     [Fact]
     public void Before_any_conference_has_ended_a_team_is_expected() =>
         Assert.Equal(
-            (10, "a guess"),
+            (10, "default estimate"),
             (
                 TypicalSize.Expect("new", TypicalSize.Unknown, TypicalSize.Unknown, s_nothing).Participants,
                 TypicalSize.Expect("new", TypicalSize.Unknown, TypicalSize.Unknown, s_nothing).Source

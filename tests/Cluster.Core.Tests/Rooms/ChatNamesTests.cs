@@ -29,7 +29,7 @@ public class ChatNamesTests
     [InlineData("\u0301")]
     public void A_room_has_a_name_that_can_be_seen(string name) =>
         Assert.Contains(
-            "nothing to see",
+            "no visible characters",
             Assert.Throws<ArgumentException>(() => ChatNames.ValidateRoom(name)).Message,
             StringComparison.Ordinal
         );

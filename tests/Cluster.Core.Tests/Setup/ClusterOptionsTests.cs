@@ -34,7 +34,7 @@ public sealed class ClusterOptionsTests
     [InlineData(
         "Node:Nmae",
         "x",
-        "Cluster:Node:Nmae is no setting; Cluster:Node has Bind, Capacity, Clients, DisableLan, FrozenMax, Link, Mode, Name, Roles, Zone. Correct the name or remove it."
+        "Cluster:Node:Nmae is not a known setting; Cluster:Node has Bind, Capacity, Clients, DisableLan, FrozenMax, Link, Mode, Name, Roles, Zone. Correct the name or remove it."
     )]
     [InlineData("Node:Capacity", "much", "Cluster:Node:Capacity is 'much'; give a number, for example 1.5.")]
     [InlineData("Node:Capacity", "NaN", "Cluster:Node:Capacity is NaN; give 0.01 to 100.")]
@@ -53,7 +53,7 @@ public sealed class ClusterOptionsTests
         "camserver1",
         "Cluster:Node has a value, but is a section: set the keys below it, for example Cluster:Node:Name."
     )]
-    [InlineData("Data:Folder", "x", "Cluster:Data is a section here; give it one value, of the kind a text.")]
+    [InlineData("Data:Folder", "x", "Cluster:Data is a section here; give it a single value: a text.")]
     [InlineData(
         "Limits:PassivateAfter",
         "5 moons",
@@ -64,7 +64,7 @@ public sealed class ClusterOptionsTests
     [InlineData(
         "Store:Sqlite",
         "Host=db1;Password=geheim",
-        "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres."
+        "Cluster:Store:Sqlite is a PostgreSQL connection string. Move it to Cluster:Store:Postgres."
     )]
     [InlineData(
         "Secret",

@@ -7,7 +7,7 @@ namespace ActorCluster.Tests.Hosting;
 public sealed class DutyOptionsTests
 {
     [Theory]
-    [InlineData("Schedules:x:Cron=0 0 0 30 2 ?", "which never comes")]
+    [InlineData("Schedules:x:Cron=0 0 0 30 2 ?", "which never occurs")]
     [InlineData("Schedules:x:Cron=nightly", "which cannot be read")]
     [InlineData("Schedules:x:Zone=Mars/Base", "does not know")]
     [InlineData("Hooks:NodeStart=/bin/echo a; rm b", "give the full path of a program as Cluster:Hooks:NodeStart:0")]
@@ -15,7 +15,7 @@ public sealed class DutyOptionsTests
     [InlineData("Checkers:x:Disk=/|Checkers:x:Store=true", "has 2 of")]
     [InlineData("Checkers:x:Does=reboot", "Tell or Drain or Leave")]
     [InlineData("Notify:Mail:To=a@example.com\r\nBcc: b@example.com", "give addresses")]
-    [InlineData("Notify:Mail:Events=all", "give some of")]
+    [InlineData("Notify:Mail:Events=all", "give one or more of")]
     [InlineData("Notify:Webhook:Url=file:///tmp/x", "give an http or https URL")]
     [InlineData("Secret=0123456789abcdef|Notify:Webhook:Secret=0123456789abcdef", "is the cluster's secret")]
     [InlineData(

@@ -86,7 +86,7 @@ public sealed class MigrationTests(ITestOutputHelper output)
         await using (await HoldAsync(server, "ANALYZE"))
         {
             bob = net.Start("bob", server.ConnectionString);
-            await net.NotedAsync("a migration waits for a table that another session has locked");
+            await net.NotedAsync("a migration is waiting for a table that another session has locked");
             for (var user = 0; user < 20; user++)
                 await ann.Rooms.JoinAsync("room0", $"user{user}");
         }

@@ -36,11 +36,11 @@ public sealed class StoreLocationTests
     [Theory]
     [InlineData(
         "Username=chat",
-        "the connection string cannot be read: it names no Host. Give Host=...;Username=...;Password=...;Database=... or postgres:"
+        "the connection string cannot be read: it has no Host. Give Host=...;Username=...;Password=...;Database=... or postgres:"
     )]
     [InlineData(
         Server + ";Search Path=Chat Rooms",
-        "Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
+        "Search Path must name exactly one schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
     )]
     [InlineData(
         Server + ";Colour=red",
@@ -81,7 +81,7 @@ public sealed class StoreLocationTests
             StoreLocation.Describe(StoreLocation.Resolve(new StoreOptions { Sqlite = "Data Source=chat.db" }))
         );
         Assert.Equal(
-            "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres.",
+            "Cluster:Store:Sqlite is a PostgreSQL connection string. Move it to Cluster:Store:Postgres.",
             StoreLocation.FindError(new StoreOptions { Sqlite = "postgres://chat:S3cr3tPw@db/chat" })
         );
     }

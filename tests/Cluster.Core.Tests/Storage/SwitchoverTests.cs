@@ -111,7 +111,7 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         server.Stop();
         await net.NotedAsync("Connection refused");
         server.StartAsStandby();
-        await net.NotedAsync("it is a standby, or in recovery");
+        await net.NotedAsync("it is a standby or in recovery");
         server.Promote();
 
         var once = Guid.NewGuid();
@@ -131,7 +131,7 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
 
         first.Execute("ALTER SYSTEM SET default_transaction_read_only = on");
         first.Execute("SELECT pg_reload_conf()");
-        await net.NotedAsync("The database takes no writes");
+        await net.NotedAsync("The database does not accept writes");
         using var second = first.Standby();
         second.Promote();
         second.Execute("ALTER SYSTEM RESET default_transaction_read_only");

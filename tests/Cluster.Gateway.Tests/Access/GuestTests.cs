@@ -186,7 +186,11 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
             original.User,
             Guests.Authenticate(pass.Replace(".0123", ".3210", StringComparison.Ordinal), links).User
         );
-        Assert.Contains("admits no guests", Guests.Authenticate(pass, links: null).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "does not allow guests",
+            Guests.Authenticate(pass, links: null).Error,
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task<string> AdmitAsync(ClientConference call, ClusterClient guest)

@@ -76,7 +76,7 @@ public sealed class DrainEndpointTests : IAsyncLifetime, IDrains
     private Task<DrainAnswer> OrderAsync(string node, string order)
     {
         if (node == "node9")
-            return Task.FromResult(new DrainAnswer(false, "node9 is no live member."));
+            return Task.FromResult(new DrainAnswer(false, "node9 is not a live member."));
         _orders.Add(order);
         return Task.FromResult(new DrainAnswer(true, ""));
     }

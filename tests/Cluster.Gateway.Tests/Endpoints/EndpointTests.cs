@@ -21,7 +21,7 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
         using var http = new HttpClient();
         Assert.Equal("""{"status":200}""", await http.GetStringAsync(new Uri(node.Url, "/CAMServer/healthcheck")));
         node.Host.IsDraining = true;
-        Assert.Equal((503, "the node drains"), await HealthAsync(http, node.Url, "/CAMServer/healthcheck"));
+        Assert.Equal((503, "the node is draining"), await HealthAsync(http, node.Url, "/CAMServer/healthcheck"));
         await node.LeaveAsync();
         Assert.Equal((503, "the node is stopping"), await HealthAsync(http, node.Url, "/CAMServer/healthcheck"));
     }
@@ -56,7 +56,7 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
         await client.SendAsync("""{"op":"cmd","id":2,"cmd":"say","room":"r","text":"hi"}""");
         await client.AskAsync(3, "\"cmd\":\"presence\",\"users\":[\"ada\"]"); // Behind it, so that the say has arrived.
         var leaving = node.LeaveAsync();
-        Assert.Equal("The node stops.", (string?)(await client.NextAsync("goaway"))["reason"]);
+        Assert.Equal("The node is stopping.", (string?)(await client.NextAsync("goaway"))["reason"]);
         Assert.Empty(await client.RestAsync());
         await leaving;
         Assert.Equal((503, "the node is stopping"), await HealthAsync(http, node.Url, "/health/ready"));
@@ -120,7 +120,7 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
             Assert.Equal(
                 (
                     503,
-                    "Node node1 has 2 connections, as many as it takes (Cluster:Limits:Connections); try the next host.\n"
+                    "Node node1 has 2 connections, which is its limit (Cluster:Limits:Connections); try the next host.\n"
                 ),
                 await UpgradeAsync(node.Url)
             );

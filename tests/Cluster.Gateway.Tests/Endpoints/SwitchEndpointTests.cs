@@ -37,7 +37,7 @@ public sealed class SwitchEndpointTests : IAsyncLifetime
         """{"to":"node3","term":7}""",
         "application/json",
         409,
-        "node3 is no live member."
+        "node3 is not a live member."
     )]
     [InlineData("", "report", """{"to":"node2","term":7}""", "application/json", 401, "")]
     [InlineData("guest", "report", """{"to":"node2","term":7}""", "application/json", 403, "")]
@@ -101,7 +101,11 @@ public sealed class SwitchEndpointTests : IAsyncLifetime
 
         var (status, said, retryAfter) = await SwitchAsync("operator", "report", """{"to":"node2","term":7}""");
         Assert.Equal((503, "10"), (status, retryAfter));
-        Assert.Contains("16 switches wait at this node already; nothing was begun.", said, StringComparison.Ordinal);
+        Assert.Contains(
+            "16 switches are already waiting on this node; this one was not started.",
+            said,
+            StringComparison.Ordinal
+        );
 
         go.SetResult();
         Assert.All(await Task.WhenAll(waiting), w => Assert.Equal(200, w.Status));

@@ -70,7 +70,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
             await bob.AskAsync(1, $"\"cmd\":\"file\",\"file\":\"{file["id"]}\",{_room}"),
             "err",
             "NoSuchFile",
-            "not for you"
+            "you do not have access"
         );
         await bob.AskAsync(2, $"\"cmd\":\"join\",{_room}");
         var item = (await bob.AskAsync(3, $"\"cmd\":\"history\",\"before\":99,\"limit\":2,{_room}"))["items"]!
@@ -94,7 +94,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
             await bob.AskAsync(5, $"\"cmd\":\"file\",\"file\":\"{file["id"]}\",{_room}"),
             "err",
             "NoSuchFile",
-            "not for you"
+            "you do not have access"
         );
     }
 
@@ -191,7 +191,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
             await ann.AskAsync(12, $"\"cmd\":\"attach\",\"name\":\"\\u200b.\",\"bytes\":1,{_room}"),
             "err",
             "BadCommand",
-            "can be seen"
+            "visible characters"
         );
         Told(
             await ann.AskAsync(8, $"\"cmd\":\"file\",\"file\":\"' OR 1=1\",{_room}"),
@@ -262,7 +262,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
 
     [Theory]
     [InlineData(false, 500, "FileDamaged", "operator")]
-    [InlineData(true, 503, "StoreUnavailable", "ask again")]
+    [InlineData(true, 503, "StoreUnavailable", "try again")]
     public async Task A_download_that_fails_at_its_first_byte_gets_a_status(
         bool storeFails,
         int status,
@@ -335,7 +335,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         node.Host.Time.Advance(TimeSpan.FromMinutes(15)); // Some proxies read a whole file before they hand it on.
         await RefusedAsync(address, s_png, 429, "TooManyFiles", "after a day");
         node.Host.Time.Advance(TimeSpan.FromMinutes(2));
-        await RefusedAsync(address, s_png, 403, "BadToken", "too old");
+        await RefusedAsync(address, s_png, 403, "BadToken", "has expired");
         Assert.Equal(0, node.Cluster.Files.Count);
     }
 
@@ -353,10 +353,10 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
             await bob.AskAsync(2, $"\"cmd\":\"file\",\"file\":\"{early["id"]}\",{_private}"),
             "err",
             "NoSuchFile",
-            "not for you"
+            "you do not have access"
         );
         var absent = await bob.AskAsync(3, $"\"cmd\":\"file\",\"file\":\"{Guid.NewGuid():N}\",{_private}");
-        Told(absent, "err", "NoSuchFile", "not for you");
+        Told(absent, "err", "NoSuchFile", "you do not have access");
         var address = await AddressAsync(shared.Url, bob, 4, $"\"cmd\":\"file\",\"file\":\"{late["id"]}\",{_private}");
         using (var got = await _http.GetAsync(address))
             Assert.Equal(
@@ -364,7 +364,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
                 (got.Content.Headers.ContentType!.ToString(), got.Content.Headers.ContentDisposition!.DispositionType)
             );
         await ann.AskAsync(7, $"\"cmd\":\"do\",\"act\":\"remove\",\"whom\":\"{_bob}\",{_private}");
-        await RefusedAsync(address, null, 404, "NoSuchFile", "not for you");
+        await RefusedAsync(address, null, 404, "NoSuchFile", "you do not have access");
 
         async Task<JsonObject> SayAsync(RawClient user, long id)
         {
@@ -444,7 +444,7 @@ public sealed class FileTests(SharedNode shared) : IClassFixture<SharedNode>, ID
         clock.Advance(TimeSpan.FromSeconds(1));
 
         Assert.Contains(
-            "nothing came for 60 s",
+            "no data arrived for 60 s",
             (await upload.WaitAsync(TimeSpan.FromSeconds(30)))!.Message,
             StringComparison.Ordinal
         );

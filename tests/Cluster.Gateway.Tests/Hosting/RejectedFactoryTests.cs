@@ -34,7 +34,7 @@ public sealed class RejectedFactoryTests : IAsyncDisposable
             On("third.db").WithWebHostBuilder(web => web.UseSetting("Run", "plain")).CreateClient
         );
 
-        Assert.Contains("the name of a node that runs", twin.Message);
+        Assert.Contains("the name of a node that is running", twin.Message);
         Assert.All([other, plain], rejected =>
             Assert.Contains($"has used before (SQLite {_folder.At("first.db")})", rejected.Message)
         );

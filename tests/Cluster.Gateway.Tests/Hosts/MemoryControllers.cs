@@ -28,6 +28,6 @@ internal sealed class MemoryControllers : IControllers
         Interlocked.Decrement(ref _waiting);
         return to == "node2"
             ? new SwitchResult(true, term + 1, "")
-            : new SwitchResult(false, term, $"{to} is no live member.");
+            : new SwitchResult(false, term, $"{to} is not a live member.");
     }
 }

@@ -123,7 +123,7 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
     [InlineData("say", """{"direct":"outage","text":""}""", " (retry): ")]
     [InlineData("join", "lobby", "BadCommand: The fields must be an object")]
     [InlineData("join", """{"room":"\u0001node"}""", "BadRoomName: ")]
-    [InlineData("typing", """{"room":"hub faults"}""", "BadCommand: The hub has no typing")]
+    [InlineData("typing", """{"room":"hub faults"}""", "BadCommand: The hub does not support typing")]
     [InlineData("shout", null, "BadCommand: Unknown cmd")]
     [InlineData(null, null, "BadCommand: Unknown cmd")]
     public async Task Bad_input_fails_the_call_with_its_code_and_the_connection_stays(

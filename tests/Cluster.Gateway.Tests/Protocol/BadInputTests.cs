@@ -161,7 +161,7 @@ public class BadInputTests(SharedNode shared) : IClassFixture<SharedNode>
                     ),
                     "more than an hour"
                 ),
-                ("eve", sound, "another user than eve"),
+                ("eve", sound, "a user other than eve"),
             }
         )
         {
@@ -216,7 +216,7 @@ public class BadInputTests(SharedNode shared) : IClassFixture<SharedNode>
                 $"{{\"op\":\"cmd\",\"id\":{id},\"prev\":{(id == 2 ? 0 : id - 1)},\"cmd\":\"say\",\"room\":\"r\",\"text\":\"{id}\"}}"
             );
         var refused = await client.NextAsync("err");
-        Told(refused, "err", "TooManyUnanswered", "wait for answers");
+        Told(refused, "err", "TooManyUnanswered", "wait for their replies");
         Assert.Equal(130, (long)refused["id"]!);
         node.Cluster.IsHeldUp = false;
         var answered = new SortedSet<long>();

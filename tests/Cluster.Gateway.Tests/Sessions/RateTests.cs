@@ -49,7 +49,7 @@ public class RateTests
             await bob.AskAsync(3, "\"cmd\":\"say\",\"text\":\"hi\",\"room\":\"raku\""),
             "err",
             "Busy",
-            "Room raku takes 3 messages a minute"
+            "Room raku allows 3 messages a minute"
         );
         Assert.Equal("ok", (string?)(await ann.AskAsync(5, "\"cmd\":\"leave\",\"room\":\"raku\""))["op"]);
     }

@@ -39,7 +39,7 @@ public class SessionTokenTests
     public void A_token_is_nothing_to_another_user(string other)
     {
         Assert.Null(_tokens.Check(_tokens.Issue("ada", Client, Now), other, Now, out var reason));
-        Assert.Contains("another user", reason, StringComparison.Ordinal);
+        Assert.Contains("a user other than", reason, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -167,12 +167,12 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
     [InlineData(
         """{"op":"cmd","id":1,"cmd":"schedule","conference":"x","webinar":"yes"}""",
         "BadCommand",
-        "webinar are true or false"
+        "webinar must be true or false"
     )]
     [InlineData(
         """{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"fly"}""",
         "BadCommand",
-        "act is one of start, end, lock"
+        "act must be one of start, end, lock"
     )]
     [InlineData(
         """{"op":"cmd","id":1,"cmd":"do","room":"x","act":"lock"}""",
@@ -182,7 +182,7 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
     [InlineData(
         """{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"send","media":["smell"]}""",
         "BadCommand",
-        "media is a list of"
+        "media must be a list of"
     )]
     [InlineData(
         """{"op":"cmd","id":1,"cmd":"schedule","conference":"x","peopleMax":100000}""",

@@ -128,7 +128,7 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
                 $"{{\"op\":\"cmd\",\"id\":{id},\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500}}"
             );
         for (var refused = 0; refused < 400 - GatewayLimits.PendingCommands; refused++)
-            Told(await client.NextAsync("err"), "err", "TooManyUnanswered", "wait for answers");
+            Told(await client.NextAsync("err"), "err", "TooManyUnanswered", "wait for their replies");
         node.Cluster.AreReadsHeldUp = false;
         for (var pages = 0; pages < GatewayLimits.PendingCommands; pages++)
             Assert.Single((await client.NextAsync("ok"))["items"]!.AsArray());

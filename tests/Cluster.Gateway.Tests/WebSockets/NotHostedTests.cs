@@ -26,7 +26,7 @@ public class NotHostedTests
                 ),
                 "err",
                 "BadCommand",
-                "hosts no chat rooms"
+                "does not host chat rooms"
             );
         Assert.Equal(
             ["ada"],
@@ -47,7 +47,7 @@ public class NotHostedTests
             await client.AskAsync(1, "\"cmd\":\"presence\",\"users\":[\"ada\"]"),
             "err",
             "BadCommand",
-            "hosts no presence"
+            "does not host presence"
         );
         Assert.Equal(1, (long)(await client.AskAsync(2, "\"cmd\":\"join\",\"room\":\"r\""))["seq"]!);
     }

@@ -61,7 +61,7 @@ public class PeopleTests(SharedNode shared) : IClassFixture<SharedNode>
             await ann.AskAsync(4, "\"cmd\":\"watch\",\"users\":[\"\"]"),
             "err",
             "BadCommand",
-            "a name that can be one"
+            "each with a valid name"
         );
         Told(
             await ann.AskAsync(

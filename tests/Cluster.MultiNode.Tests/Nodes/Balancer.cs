@@ -31,7 +31,7 @@ internal sealed class Balancer : IAsyncDisposable
             .Replace(" :443", " 443")
             .Replace(" 443", $" 127.0.0.1:{port}");
         foreach (var (i, node) in cluster.Nodes.Index())
-            text = text.Replace($"camserver{i + 1}:8080", node.Clients.Authority);
+            text = text.Replace($"node{i + 1}:8080", node.Clients.Authority);
         var temporary = string.Concat(
             "client_body proxy fastcgi uwsgi scgi".Split(' ').Select(kind => $"{kind}_temp_path {kind}; ")
         );

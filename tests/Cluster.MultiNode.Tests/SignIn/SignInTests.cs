@@ -123,7 +123,7 @@ public sealed class SignInTests : IDisposable
             {
                 var (status, answer) = await _browser.OrderAsync(server, "sign-in", name, "wrong horse");
                 Assert.Equal(
-                    (HttpStatusCode.Unauthorized, "No account has this name and this password."),
+                    (HttpStatusCode.Unauthorized, "The name or the password is wrong."),
                     (status, answer!["reason"]!.GetValue<string>())
                 );
             }

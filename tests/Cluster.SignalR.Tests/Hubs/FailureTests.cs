@@ -72,7 +72,7 @@ public sealed class FailureTests
             [TaskStatus.RanToCompletion, TaskStatus.WaitingForActivation, TaskStatus.Faulted],
             sends.Select(send => send.Status).Distinct()
         );
-        Assert.Contains("sent to nobody", (await Assert.ThrowsAsync<IOException>(() => sends[^1])).Message);
+        Assert.Contains("not sent to any client", (await Assert.ThrowsAsync<IOException>(() => sends[^1])).Message);
         await net.HealAsync();
         await net[0].Hub.SendAllAsync("End", []);
         Assert.Equal(sends.Count(send => !send.IsFaulted), (await ann.ReadAsync()).Count);

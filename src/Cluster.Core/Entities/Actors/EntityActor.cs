@@ -295,10 +295,7 @@ internal abstract class EntityActor : PersistentActor
         if (_setup.Journal.IsUnavailable())
             return new EntityFailure(CallFailure.StoreUnavailable, "The database is unavailable.");
         if (_replies.Count >= PendingMax)
-            return new EntityFailure(
-                CallFailure.Busy,
-                $"{Description} has {PendingMax} pending calls. Retry later."
-            );
+            return new EntityFailure(CallFailure.Busy, $"{Description} has {PendingMax} pending calls. Retry later.");
         return null;
     }
 

@@ -47,7 +47,9 @@ internal sealed class ParticipantPlacer
     {
         _request = request;
         _view = view;
-        var usable = view.Nodes.Where(node => node.HasRooms && !request.Unusable.Contains(node.IncarnationId)).ToList();
+        var usable = view
+            .Nodes.Where(node => node.HasMediaServer && !request.Unusable.Contains(node.IncarnationId))
+            .ToList();
         _usable = usable.ToDictionary(node => node.IncarnationId);
         _freeUnits = usable.ToDictionary(node => node.IncarnationId, node => view.FreeOn(node, request.Conference));
         _carriedForOthers = view.Links.Capacities.Keys.ToDictionary(

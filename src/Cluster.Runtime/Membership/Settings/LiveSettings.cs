@@ -104,8 +104,7 @@ internal sealed class LiveSettings
                     $"{parsed.Key} is '{value}', which would be read as days; give a unit, such as 30s or 30m."
                 );
             overrides = overrides.SetItem(
-                parsed.Key
-                    ?? throw new ArgumentException($"{key} is unknown, or cannot be changed while nodes run."),
+                parsed.Key ?? throw new ArgumentException($"{key} is unknown, or cannot be changed while nodes run."),
                 parsed.Value
             );
         }

@@ -79,7 +79,7 @@ public sealed class NodeOptions
             yield return $"Cluster:Node:Name is '{Name}'; {PlainName.FixHint}.";
         if (Clients.Length > 0 && !IsWebUrl(Clients))
             yield return $"Cluster:Node:Clients is '{Clients}'; "
-                + "give an http or https URL, for example http://camserver1:8080.";
+                + "give an http or https URL, for example http://node1:8080.";
         if (Capacity is not (>= 0.01 and <= 100))
             yield return $"Cluster:Node:Capacity is {Capacity}; give 0.01 to 100.";
         if (FrozenMax != TimeSpan.Zero && (FrozenMax < TimeSpan.FromSeconds(1) || FrozenMax > TimeSpan.FromDays(30)))

@@ -118,7 +118,7 @@ public sealed class CutWalkTests
     [Theory]
     [InlineData("keep-everybody", "Strategy is 'keep-everybody'; give one of keep-majority,")]
     [InlineData("static-quorum QuorumSize=4", "QuorumSize is 4; give 1 to 3")]
-    [InlineData("keep-referee Referee=dora", "Referee is 'dora', which is no member; give one of ann, bob, carl.")]
+    [InlineData("keep-referee Referee=dora", "Referee is 'dora', which is not a member; give one of ann, bob, carl.")]
     [InlineData("keep-referee", "Referee is '' with 0 witnesses")]
     [InlineData(
         "keep-referee Witnesses=http://169.254.0.1/",
@@ -134,7 +134,7 @@ public sealed class CutWalkTests
     )]
     [InlineData(
         "keep-referee Witnesses=http://ann:secret@router/",
-        "Witnesses has 'http://router/'; give it without name and password."
+        "Witnesses has 'http://router/'; give it without a user name and password."
     )]
     [InlineData("keep-referee Witnesses=tcp://router", "Witnesses has 'tcp://router'; give http://host/")]
     [InlineData("keep-referee Witnesses=store WitnessQuorum=2", "WitnessQuorum is 2; give 1 to 1")]

@@ -48,7 +48,7 @@ public sealed class LinkCutTests(ITestOutputHelper output)
         await left.ServesWithAsync(nodes[2]);
         await left.ShowsAsync("decisions", "inputs", $"keep-majority; {gone.Name} not heard for");
         await net.SayInRoomsAsync(nodes[2]);
-        await net.NotedAsync($"{gone.Name} Warning: The start waits: {left.Name} does not answer");
+        await net.NotedAsync($"{gone.Name} Warning: Startup is waiting: {left.Name} does not answer");
 
         await left.HealAsync(gone);
         await TestNet.ServeAsync(nodes);

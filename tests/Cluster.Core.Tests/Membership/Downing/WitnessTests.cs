@@ -16,8 +16,8 @@ public sealed class WitnessTests(ITestOutputHelper output)
     [InlineData("HTTP/1.1 302 Found\r\nLocation: /elsewhere\r\n\r\n", 0, true, "status 302")]
     [InlineData("HTTP/1.1 200 OK\r\nContent-Length: 9999999999\r\n\r\n", 70_000, true, "status 200")]
     [InlineData("HTTP/1.1 502 Bad Gateway\r\n\r\n", 0, false, "status 502")]
-    [InlineData("HTTP/1.1 200 OK\r\nLong: ", 70_000, false, "no proper answer (ConfigurationLimitExceeded)")]
-    [InlineData("\u001b[2Jgarbage\r\n\r\n", 0, false, "no proper answer (InvalidResponse)")]
+    [InlineData("HTTP/1.1 200 OK\r\nLong: ", 70_000, false, "invalid response (ConfigurationLimitExceeded)")]
+    [InlineData("\u001b[2Jgarbage\r\n\r\n", 0, false, "invalid response (InvalidResponse)")]
     [InlineData("", 0, false, "no answer within 5 s")]
     public async Task What_counts(string says, int more, bool isSeen, string answer)
     {

@@ -46,17 +46,17 @@ public sealed class LiveSettingsTests
     }
 
     [Theory]
-    [InlineData("Hooks:NodeStart", "/bin/sh", "is no setting")]
-    [InlineData("Notify:Webhook:Url", "http://localhost", "is no setting")]
-    [InlineData("Times", "1", "none of the settings")]
-    [InlineData("Jobs", "", "none of the settings")]
+    [InlineData("Hooks:NodeStart", "/bin/sh", "is not a known setting")]
+    [InlineData("Notify:Webhook:Url", "http://localhost", "is not a known setting")]
+    [InlineData("Times", "1", "is unknown, or cannot be changed")]
+    [InlineData("Jobs", "", "is unknown, or cannot be changed")]
     [InlineData("Jobs:AtOnce", "-1", "give 0 to 1000")]
-    [InlineData("Jobs:Timeout", "5", "would be days")]
+    [InlineData("Jobs:Timeout", "5", "would be read as days")]
     [InlineData("Jobs:Timeout", "48:00:00", "give 2.00:00:00")]
     [InlineData("Failover:Hours", "nights", "22:00-05:00")]
-    [InlineData("Modes:<b>", "worker", "no name of a node")]
+    [InlineData("Modes:<b>", "worker", "not a valid node name")]
     [InlineData("Pins:256", "ann", "0 to 255")]
-    [InlineData("Affinity", null, "nothing to take back")]
+    [InlineData("Affinity", null, "so it cannot be reset")]
     public void What_cannot_be_is_refused_with_its_mend(string key, string? value, string why) =>
         Assert.Contains(
             why,
