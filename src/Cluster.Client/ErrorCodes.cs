@@ -36,7 +36,7 @@ public static class ErrorCodes
     /// </summary>
     public const string TooOld = "TooOld";
 
-    /// <summary>The room has reached its member limit.</summary>
+    /// <summary>The room has reached its limit of members, invitations or bans.</summary>
     public const string RoomFull = "RoomFull";
 
     /// <summary>The connection has reached its limit of room subscriptions. The user is still a member.</summary>
@@ -134,13 +134,19 @@ public static class ErrorCodes
     /// <summary>Conferences: the conference has ended.</summary>
     public const string Ended = "Ended";
 
-    /// <summary>A moderator of the room, or a host of the conference, removed the user.</summary>
+    /// <summary>
+    /// A moderator of the room, or a host of the conference, removed the user. Inviting a banned user to a chat room
+    /// also gives this code.
+    /// </summary>
     public const string Removed = "Removed";
 
     /// <summary>Conferences: only a host, or only the affected user, may do this.</summary>
     public const string NotHost = "NotHost";
 
-    /// <summary>The user whom the command targets is neither present nor waiting to be admitted.</summary>
+    /// <summary>
+    /// The user whom the command targets is not in the room, or is not waiting, invited or banned as the command
+    /// requires.
+    /// </summary>
     public const string NobodyThere = "NobodyThere";
 
     /// <summary>Conferences: the last host cannot be removed or demoted.</summary>

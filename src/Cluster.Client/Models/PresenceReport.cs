@@ -9,11 +9,12 @@ public sealed class PresenceReport
         Unknown = unknown;
     }
 
-    /// <summary>The users who are connected to any node.</summary>
+    /// <summary>Those of the requested users who are online and not invisible.</summary>
     public IReadOnlySet<string> Online { get; }
 
     /// <summary>
-    /// The names that the application's user directory does not know; empty if the server has no directory.
+    /// The requested user ids that the application's user directory does not know; empty if the server has no
+    /// directory.
     /// </summary>
     public IReadOnlyList<string> Unknown { get; }
 }

@@ -26,6 +26,7 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
         new("audit", 1, store => [AuditTable.Statement(store)]),
         new("secret", 1, store =>
             [
+                // The column "one" restricts the table to a single row.
                 $"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}"
                     + "(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)",
             ]

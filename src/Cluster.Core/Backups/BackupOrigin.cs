@@ -16,6 +16,7 @@ internal static class BackupOrigin
     private const string Table = "ac_restored";
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
+        // "id" is the random id of the last restore. "one" restricts the table to a single row.
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)"];
 
     /// <summary>

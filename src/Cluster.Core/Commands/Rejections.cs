@@ -66,19 +66,24 @@ internal static class Rejections
                 + $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; "
                 + "split or shorten it.",
             RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, capitalize: true)} is full.",
-            RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
+            RoomRefusal.RoomFull => $"Room {room} has reached a limit: it may have {ChatRoom.MembersMax} members, "
+                + $"{ChatRoom.ListedMax} invitations and {ChatRoom.ListedMax} bans.",
             RoomRefusal.Waiting =>
                 "You must wait until a host lets you in, or until the conference opens; join again to check.",
             RoomRefusal.Locked => $"{RoomKey.Describe(room, capitalize: true)} is locked; ask a host to unlock it.",
             RoomRefusal.Ended => $"{RoomKey.Describe(room, capitalize: true)} has ended.",
+            // A caller who invites a banned user to a chat room gets this rejection too.
             RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
-            RoomRefusal.NotHost => "You may not do that: either it needs a host, or only the affected user may do it.",
-            RoomRefusal.NobodyThere => "No user of that name is in the conference or its lobby.",
+            RoomRefusal.NotHost =>
+                "Only a host may do that or, for some actions, only the participant to whom the action applies.",
+            RoomRefusal.NobodyThere =>
+                "That user is not in the room, or is not waiting, invited or banned as this action requires.",
             RoomRefusal.LastHost => "A conference must keep at least one host; make another user a host first.",
             RoomRefusal.MediaNotAllowed =>
                 $"{RoomKey.Describe(room, capitalize: true)} does not allow this kind of media.",
             RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
-            RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
+            RoomRefusal.NotAllowed =>
+                "Your role in this room does not let you do that, or it is not allowed for that user or message.",
             RoomRefusal.Closed => $"{RoomKey.Describe(room, capitalize: true)} is closed: "
                 + "it can be read, and an owner can open it again.",
             RoomRefusal.LastOwner => "A room must keep at least one owner; make another user an owner first.",

@@ -35,6 +35,8 @@ internal sealed record UsageSample(string Node, string Version)
 /// </summary>
 /// <remarks>
 /// The column <c>life</c> is the incarnation's id, and <c>millimessages</c> is the messages per second times 1,000.
+/// <c>p50_us</c> and <c>p99_us</c> are latency percentiles in microseconds. <c>memory</c> and <c>free_disk</c> are in
+/// bytes, and <c>free_disk</c> is -1 if it is unknown.
 /// </remarks>
 internal sealed class UsageTable(StoreAddress store, StoreSession db)
 {

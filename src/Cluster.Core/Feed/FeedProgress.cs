@@ -25,6 +25,7 @@ internal sealed class FeedProgressTable(StoreAddress store)
     private readonly string _table = store.Table("ac_feed_progress");
 
     public string Statement =>
+        // "name" is the handler's name. "read_to" and "waiting" hold FeedProgress.ReadTo and FeedProgress.Waiting.
         $"CREATE TABLE IF NOT EXISTS {_table}(name TEXT PRIMARY KEY, read_to BIGINT NOT NULL, waiting TEXT NOT NULL)";
 
     /// <summary>

@@ -102,6 +102,7 @@ internal sealed class JobIntake(
                             + $"the known kinds are: {string.Join(", ", _kinds.DefaultIfEmpty("none"))}."
                     )
                 );
+            // Count the job. A retry of a job that is already stored is accepted even if the queue is full.
             else if (++_queueLength > limit && await table.FindAsync(submission.Job.Id).ConfigureAwait(false) is null)
                 submission.SetException(
                     new JobException(

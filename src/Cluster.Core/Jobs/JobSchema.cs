@@ -10,17 +10,26 @@ internal static class JobSchema
 {
     /// <summary>
     /// The job table, with one row for each job. The column <c>said</c> is the job's result or its last error.
-    /// <c>failures</c> counts the failed attempts, and <c>losses</c> the attempts whose node was downed.
+    /// <c>failures</c> counts the failed attempts, and <c>losses</c> the attempts whose node was downed. <c>since</c>
+    /// is when the job entered its state or, if it is queued, the earliest time at which it may start. <c>due</c> is
+    /// the time for which it was originally scheduled or submitted. <c>trace</c> is the id of the span that submitted
+    /// it.
     /// </summary>
     public const string Jobs = "ac_job";
 
-    /// <summary>The table of the kinds of jobs that any node has ever had.</summary>
+    /// <summary>
+    /// The table of the kinds of jobs that any node has ever had. <c>mean_ms</c> is the moving average of a kind's run
+    /// time; 0 if none is recorded.
+    /// </summary>
     public const string Kinds = "ac_job_kind";
 
     /// <summary>The table that records which incarnation can run which kind.</summary>
     public const string Hosts = "ac_job_host";
 
-    /// <summary>The table that records up to which time each schedule's jobs have been queued.</summary>
+    /// <summary>
+    /// The table that records up to which time each schedule's jobs have been queued (<c>up_to</c>). <c>calendar</c> is
+    /// a text that changes when the cron expression or the time zone is edited, or the schedule is paused or resumed.
+    /// </summary>
     public const string Schedules = "ac_schedule";
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>

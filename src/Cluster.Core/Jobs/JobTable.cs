@@ -6,7 +6,7 @@ namespace ActorCluster.Jobs;
 
 /// <summary>
 /// A job that is to be queued. <c>Trace</c> is the id of the span that submitted it, or empty. <c>DueAt</c> is the
-/// scheduled time that it stands for, or null for the current time.
+/// schedule's occurrence for which the job is queued, or null for the current time. It does not delay the job.
 /// </summary>
 internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null);
 
@@ -51,6 +51,10 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     /// </summary>
     private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
 
+    /// <summary>
+    /// The SQL clauses for the jobs that may start. For a queued job, <c>since</c> is the earliest time at which it may
+    /// start; <c>due</c> is only its original time.
+    /// </summary>
     private string FromDueJobs =>
         $"""
             FROM {_jobs}
@@ -76,11 +80,10 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             ))
         );
 
-    /// <summary>
-    /// Returns whether any job is queued or running. The names of all other states sort before 'Queued'.
-    /// </summary>
+    /// <summary>Returns whether any job is queued or running.</summary>
     public async Task<bool> IsAnyOpenAsync() =>
         (
+            // Only 'Queued' and 'Running' sort at or after 'Queued', so one range of the index on state covers both.
             await db.ReadAsync(_ => true, $"SELECT 1 FROM {_jobs} WHERE state >= 'Queued' ORDER BY state LIMIT 1")
                 .ConfigureAwait(false)
         ).Count > 0;

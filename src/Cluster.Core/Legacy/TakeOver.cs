@@ -56,11 +56,13 @@ internal sealed class TakeOver(
     /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
+            // "entities" and "events" count what was migrated. "one" restricts the table to a single row.
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table("ac_taken_over")}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), entities BIGINT NOT NULL, events BIGINT NOT NULL,
                     at_unix_ms BIGINT NOT NULL)
                 """,
+            // "former" is the entity's name in the classic engine.
             $"CREATE TABLE IF NOT EXISTS {store.Table("ac_renamed")}(id TEXT PRIMARY KEY, former TEXT NOT NULL)",
         ];
 

@@ -45,7 +45,8 @@ public sealed class MediaOptions
 
     /// <summary>
     /// The range of UDP ports at <see cref="RelayAddress"/>; <c>40001-44000</c> by default. The node takes one port,
-    /// and each conference that receives relays takes two. It must not overlap <see cref="UdpPorts"/>.
+    /// and each conference that receives relays takes two, and two more for every 200 relayed streams that it has
+    /// received. It must not overlap <see cref="UdpPorts"/>.
     /// </summary>
     public string RelayPorts { get; set; } = "40001-44000";
 

@@ -35,7 +35,9 @@ internal static class PresenceRegion
     private static readonly TimeSpan PassivateAfter = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Starts this node's region, or its proxy if the node lacks the role. Call it once the node is a cluster member.
+    /// Starts this node's region, or its proxy if the node lacks the Akka role in <paramref name="plan"/>. Call it once
+    /// the node is a cluster member. <paramref name="mayHoldUsers"/> selects the members that a bucket asks for their
+    /// connected users; null selects all.
     /// </summary>
     public static Task<IActorRef> StartAsync(
         ActorSystem system,

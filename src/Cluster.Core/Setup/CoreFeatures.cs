@@ -84,6 +84,8 @@ internal static class CoreFeatures
         node.Add(new UsageFeature(state, options.Data));
         node.Add(new AdminFeature(state, options.Secrets));
 
+        // "Unfenced" means that the database cannot stop two instances of a room from both writing. Rooms treat such a
+        // database as unavailable too.
         roomJournal.IsUnavailable = () => state.Membership?.StoreError is not null || diagnostics.IsUnfenced;
 
         // Capabilities are strings that a node publishes in the membership table to announce what its release supports.

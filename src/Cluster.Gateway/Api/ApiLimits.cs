@@ -8,7 +8,7 @@ internal sealed class ApiLimits
     private readonly ConcurrencyLimiter _requests = new(perUser: GatewayLimits.PendingCommands, total: 4_096);
 
     /// <summary>
-    /// The lower limit for searches, which read many rows over the database connections that rooms also need.
+    /// A stricter limit for searches, which read many rows over the database connections that rooms also need.
     /// </summary>
     private readonly ConcurrencyLimiter _searches = new(perUser: 2, total: 16);
 

@@ -23,7 +23,7 @@ internal static class GatewayLimits
     /// <inheritdoc cref="ChatNames.CharactersMax" />
     public const int RoomNameCharacters = ChatNames.CharactersMax;
 
-    /// <summary>The maximum number of rooms to which one connection subscribes.</summary>
+    /// <summary>The maximum number of rooms to which one connection (a gateway session) subscribes.</summary>
     public const int RoomsPerSession = 1000;
 
     /// <summary>The maximum number of entity subscriptions of one connection.</summary>
@@ -83,7 +83,9 @@ internal static class GatewayLimits
     /// <summary>How long joins and leaves in a large room are collected before they are sent as one digest.</summary>
     public static readonly TimeSpan DigestEvery = TimeSpan.FromSeconds(1);
 
-    /// <summary>The interval at which a connected client is sent a new session token.</summary>
+    /// <summary>
+    /// The interval at which a connected client is sent a new session token, with which it resumes after reconnecting.
+    /// </summary>
     public static readonly TimeSpan TokenRefreshInterval = TimeSpan.FromMinutes(20);
 
     /// <summary>Returns true if the string is a valid user name.</summary>

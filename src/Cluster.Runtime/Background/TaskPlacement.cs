@@ -34,6 +34,8 @@ internal static class TaskPlacement
     public static Incarnation? ChooseAmong(NodeState node, IEnumerable<Incarnation> candidates)
     {
         List<Incarnation> all = [.. candidates];
+        // A member with a FreeBy deadline is draining. If the first candidate is not draining, it is chosen either way,
+        // so the members' capabilities need not be checked.
         var mayPassOverFirst = all is [{ FreeBy: not null }, ..] && node.MemberWithout(Capability) is null;
         return Choose(all, mayPassOverFirst);
     }
@@ -56,6 +58,7 @@ internal static class TaskPlacement
     /// <param name="roles">The Akka.Cluster roles that the work requires. Null entries are ignored.</param>
     public static bool TakesItsShare(NodeState node, IEnumerable<string?> roles)
     {
+        // A participant here is a node that can read ActorCluster's messages, not a user in a conference.
         var members = node.Snapshot.Members.Where(node.IsParticipant).ToList();
         return members.Find(member => node.IsSelf(member))?.FreeBy is null
             || !members.Exists(member => member.FreeBy is null && roles.OfType<string>().All(member.Has));

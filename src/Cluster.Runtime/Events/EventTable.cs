@@ -5,8 +5,8 @@ namespace ActorCluster.Events;
 
 /// <summary>The table of the cluster's event log, which keeps the newest events.</summary>
 /// <remarks>
-/// The column <c>said</c> is the event's text. The column <c>told</c> has one bit for each notification channel that
-/// has delivered the event.
+/// The column <c>said</c> is the event's text, and <c>inputs</c> the observations on which a decision was based. The
+/// column <c>told</c> has one bit for each notification channel that has delivered the event.
 /// </remarks>
 internal sealed class EventTable(StoreAddress store, StoreSession db)
 {

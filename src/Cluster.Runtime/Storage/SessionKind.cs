@@ -15,7 +15,8 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     private const string Unlimited = "statement_timeout=0 lock_timeout=0 transaction_timeout=0";
 
     /// <summary>
-    /// Heartbeats, renewals and other short statements. The server's timeouts keep a paused node from blocking others.
+    /// Database heartbeats, renewals of controller terms, and other short statements. The server's timeouts keep a
+    /// paused node from blocking others.
     /// </summary>
     public static readonly SessionKind ShortStatements = new(
         "actorcluster node",
@@ -24,7 +25,9 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         $"statement_timeout=2500 lock_timeout=2000 idle_in_transaction_session_timeout=2000 {DetectLostClient}"
     );
 
-    /// <summary>The journal's group commits.</summary>
+    /// <summary>
+    /// Writes: the journal's group commits, Data Protection keys, the sample's accounts, and migrations on SQLite.
+    /// </summary>
     public static readonly SessionKind Writer = new(
         "actorcluster journal",
         3,
@@ -49,8 +52,9 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     );
 
     /// <summary>
-    /// Holds the liveness lock of leases. The server keeps a silent session for about two hours, because a network
-    /// partition must not look like the end of the holder's process.
+    /// Holds the lock that shows other nodes that a lease holder's process is alive; see <c>LivenessLock</c>. The
+    /// server keeps a silent session for about two hours, because a network partition must not look like the end of the
+    /// holder's process.
     /// </summary>
     public static readonly SessionKind LeaseLock = new(
         "actorcluster leases",
@@ -62,7 +66,7 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         UsesKeepAlive = false,
     };
 
-    /// <summary>Asks one of several hosts whether it accepts writes.</summary>
+    /// <summary>Asks one of the PostgreSQL servers in the connection string whether it accepts writes.</summary>
     public static readonly SessionKind HostProbe = new("actorcluster probe", 3, 3, "");
 
     /// <summary>

@@ -23,6 +23,7 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
     private string Key => $"{Environment.MachineName}:{_path}";
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
+        // "made_at" is the time of the folder's newest backup, in Unix milliseconds.
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(folder TEXT PRIMARY KEY, made_at BIGINT NOT NULL)"];
 
     /// <summary>Returns the newest recorded backup in any folder, or null if none was ever recorded.</summary>

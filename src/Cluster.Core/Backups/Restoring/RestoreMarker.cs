@@ -40,6 +40,7 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
         var table = target.Address.Table(Table);
         return target.Db.RunAllAsync([
             new($"DROP TABLE IF EXISTS {table}"),
+            // "backup" is the SHA-256 of the backup's database copy.
             new($"CREATE TABLE {table}(backup TEXT PRIMARY KEY, made_at TEXT NOT NULL, has_tables INTEGER NOT NULL)"),
             new(
                 $"INSERT INTO {table} VALUES(@backup, @at, @tables)",

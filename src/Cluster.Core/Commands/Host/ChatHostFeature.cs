@@ -37,6 +37,7 @@ internal sealed class ChatHostFeature(
     public override void Configure(NodeContext context)
     {
         _transports = [.. context.Services.GetServices<IClientTransport>()];
+        // A feature has a plan if it is enabled, so this applies if any of chat, presence and conferences is.
         if (
             !node.OwnsCluster
             && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null
@@ -70,6 +71,7 @@ internal sealed class ChatHostFeature(
     {
         if (chat.Plan is not { } plan)
             return;
+        // The second argument tells operators the consequence if the task fails.
         context.Run(
             new("streamed-messages", "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
                 WakeRoomsWithDraftsAsync()
@@ -87,8 +89,8 @@ internal sealed class ChatHostFeature(
         await Task.WhenAll(_transports.Select(transport => transport.StopAsync(node.End?.Reason ?? "this node stops")))
             .ConfigureAwait(false);
 
-        // A disconnected client does not resend its last read positions, so store them. The wait is limited, because
-        // the node must be able to stop while the database hangs.
+        // A disconnected client does not resend its last read positions ("read marks"), so store them. The wait is
+        // limited, because the node must be able to stop while the database hangs.
         await Host.FlushReadMarksAsync()
             .WaitAsync(s_flushTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -104,6 +106,7 @@ internal sealed class ChatHostFeature(
     /// </remarks>
     private async Task<NextStep> WakeRoomsWithDraftsAsync()
     {
+        // No message has the sequence number 0, so the request only starts the room's actor.
         foreach (var room in await Host.ActorSetup.Journal.Drafts.RoomsAsync().ConfigureAwait(false))
             Host.AskForDraft(room, of: 0);
         return NextStep.AfterPeriod;

@@ -17,7 +17,7 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
         if (Text.Length > SearchText.CharactersMax)
             return Rejection.OutOfRange(
                 "text",
-                $"directory needs a text of at most {SearchText.CharactersMax} characters."
+                $"A search for rooms needs a text of at most {SearchText.CharactersMax} characters."
             );
 
         // Clients send the cursor in a field named "behind".

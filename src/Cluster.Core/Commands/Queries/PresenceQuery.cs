@@ -18,7 +18,7 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
     public override Rejection? Validate(Caller caller) =>
         caller.IsTrusted || Users.Count + UnknownCount is >= 1 and <= UsersMax
             ? null
-            : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
+            : Rejection.Invalid("users", $"A presence query needs 1 to {UsersMax} users.");
 
     public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context) =>
         Result.Of(await context.Host.Presence.PresenceOfAsync(Users).ConfigureAwait(false));

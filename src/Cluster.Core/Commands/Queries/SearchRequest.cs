@@ -18,7 +18,7 @@ internal sealed record SearchRequest(string? Room, MessageQuery Query, long Limi
 
     public override Rejection? Validate(Caller caller)
     {
-        var textError = $"search needs a text of 1 to {SearchText.CharactersMax} characters.";
+        var textError = $"A search needs a text of 1 to {SearchText.CharactersMax} characters.";
         if (Query is { Typed: "", Author: "", ReplyTo: 0 })
             return Rejection.Invalid("text", textError);
         if (Query.Typed.Length > SearchText.CharactersMax)

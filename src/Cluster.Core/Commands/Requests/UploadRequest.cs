@@ -20,7 +20,7 @@ internal sealed record UploadRequest(string Room, string Name, long Bytes, long 
         if (FileName.Sanitize(Name) is null)
             return Rejection.Invalid(
                 "name",
-                $"attach needs a name of 1 to {FileName.CharactersMax} visible characters, without a path."
+                $"A file needs a name of 1 to {FileName.CharactersMax} visible characters, without a path."
             );
         if (Bytes <= 0)
             return new Rejection("FileEmpty", "The file is empty, so there is nothing to send.");

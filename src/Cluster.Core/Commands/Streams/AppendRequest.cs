@@ -26,7 +26,7 @@ internal sealed record AppendRequest(string Room, long MessageSeq, long Number, 
     public override Rejection? Validate(Caller caller)
     {
         if (Number is < 1 or > PiecesMax)
-            return Rejection.OutOfRange("piece", $"append needs a piece number of 1 to {PiecesMax}.");
+            return Rejection.OutOfRange("piece", $"Appending needs a piece number of 1 to {PiecesMax}.");
         if (Text.Length > ChatRoom.TextCharactersMax)
             return Rejections.Of(RoomRefusal.TextTooLong, Room!);
         return Rejection.ValidateText(Text, "text");

@@ -25,11 +25,11 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
     public override Rejection? Validate(Caller caller)
     {
         if (Text is null)
-            return HasValidIds ? null : Rejection.Invalid("users", $"users needs 1 to {IdsMax} ids, or a text.");
+            return HasValidIds ? null : Rejection.Invalid("users", $"A lookup needs 1 to {IdsMax} ids, or a text.");
         if (Ids.Count + UnknownCount > 0)
             return Rejection.Invalid("text", "The command users takes either 'users' or 'text', but not both.");
         if (Text.Trim().Length is 0 or > 100)
-            return Rejection.Invalid("text", "users needs a text of 1 to 100 characters.");
+            return Rejection.Invalid("text", "A search for users needs a text of 1 to 100 characters.");
         return Rejection.ValidateLine(Text, "text") ?? Rejections.ValidatePageSize(Limit, 50, "users");
     }
 

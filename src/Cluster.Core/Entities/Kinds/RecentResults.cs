@@ -2,9 +2,11 @@ namespace ActorCluster.Entities;
 
 /// <summary>
 /// Caches the recent results of commands that produced no events. A call may be resent while its reply is in flight,
-/// and that duplicate must not be decided again.
+/// and that duplicate must not be run through the entity's rules again.
 /// </summary>
-/// <remarks>Not thread-safe. A retry by the application has a different call number, and is decided again.</remarks>
+/// <remarks>
+/// Not thread-safe. A retry by the application has a different call number, and is run through the rules again.
+/// </remarks>
 internal sealed class RecentResults
 {
     /// <summary>

@@ -60,8 +60,8 @@ internal readonly record struct JournalEntry(
 /// <param name="id">The actor's persistence id.</param>
 /// <param name="entries">The events: at least one, numbered without a gap.</param>
 /// <param name="requiresPredecessor">
-/// Whether to reject the events if the journal lacks the preceding one. The database may have lost commits that it had
-/// acknowledged.
+/// Whether to reject the events if the journal lacks the preceding one. This detects that the database has lost
+/// acknowledged commits, as it can in a failover.
 /// </param>
 /// <param name="cancel">Cancelled when the caller stops waiting.</param>
 /// <param name="extraStatements">Further statements to run in the same commit.</param>

@@ -14,18 +14,23 @@ internal static class PlacementSchema
     /// <remarks>
     /// <c>people</c> is the expected number of participants, and <c>most_people</c> the peak. <c>reserved</c>,
     /// <c>present</c> and <c>most</c> are the reserved, the last reported and the peak load, in the units of
-    /// <see cref="MediaUse"/>.
+    /// <see cref="MediaUse"/>. <c>announced</c> says whether the creator gave the expected size, <c>zones</c> holds the
+    /// participants' zones, and <c>opened_at</c> is when a report first showed participants.
     /// </remarks>
     public const string Rooms = "ac_media_room";
 
     /// <summary>One row for each incarnation, with its last report on its media server.</summary>
     public const string Servers = "ac_media_server";
 
-    /// <summary>One row for each series of conferences, with its typical size.</summary>
+    /// <summary>
+    /// One row for each series of conferences, with its typical size in participants (<c>people</c>) and load
+    /// (<c>units</c>). <c>learned_at</c> is when the row was last updated.
+    /// </summary>
     public const string Series = "ac_media_series";
 
     /// <summary>
-    /// One row for each server of a conference with relays. <c>traffic</c> is a JSON object of Mbit/s by zone.
+    /// One row for each server of a conference with relays. <c>traffic</c> is a JSON object of Mbit/s by zone, and
+    /// <c>relays</c> the number of streams that the server receives from other servers.
     /// </summary>
     public const string Parts = "ac_media_part";
 

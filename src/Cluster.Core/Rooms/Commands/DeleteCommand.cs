@@ -17,6 +17,7 @@ internal sealed record DeletedEvent(string User, long MessageSeq) : ChangedEvent
 {
     public override string Kind => "deleted";
 
+    // A SaidEvent is a stored chat message.
     public override SaidEvent Apply(SaidEvent message, long seq)
     {
         if (message.Stream == StreamState.Open)

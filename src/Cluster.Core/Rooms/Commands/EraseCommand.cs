@@ -6,14 +6,17 @@ namespace ActorCluster.Rooms;
 
 /// <summary>
 /// The rights that a user id has gained in a room since its user was erased. They belong to a new user who was given
-/// the same id. The numbers are sent between nodes.
+/// the same id. The enum's values are sent between nodes, so they must not change.
 /// </summary>
 [Flags]
 internal enum GainedRights
 {
     None = 0,
 
-    /// <summary>The id has joined, or its conversation has a later message.</summary>
+    /// <summary>
+    /// Since the erasure, the id has created or joined the room or, in a direct conversation, either user has sent a
+    /// message.
+    /// </summary>
     Membership = 1,
 
     /// <summary>The id was invited or admitted.</summary>
@@ -34,8 +37,9 @@ internal enum GainedRights
 internal sealed record EraseCommand(string User) : RoomCommand(User)
 {
     /// <summary>
-    /// If the user's content was erased earlier and only the rights are removed now: the sequence number of the room's
-    /// last event before that erasure. Otherwise 0.
+    /// A node of release 0.2.1 erases a user's content but leaves the rights, which a newer node removes later. In that
+    /// case, this is the sequence number of the room's last event before the content was erased. It is 0 if both are
+    /// removed together.
     /// </summary>
     public long UpTo { get; init; }
 

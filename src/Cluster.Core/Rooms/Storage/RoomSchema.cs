@@ -38,7 +38,8 @@ internal static class RoomSchema
 
     /// <summary>
     /// One row for each feed handler, which receives the committed events of all rooms. The row holds the journal
-    /// position (<c>ordering</c>) up to which the handler has handled all events.
+    /// position (<c>ordering</c>) up to which the handler has handled all events. <c>seen_at</c> is when the handler
+    /// was last known to run, in Unix milliseconds.
     /// </summary>
     public const string FeedCursors = "ac_feed_cursor";
 

@@ -6,7 +6,8 @@ namespace ActorCluster.Membership;
 /// one is a copy; see <see cref="DatabaseCopyCheck"/>.
 /// </summary>
 /// <param name="acceptsConnections">
-/// Whether an address accepts TCP connections. The kernel accepts them, however busy either node is.
+/// Whether an address accepts TCP connections. This is reliable under load, because the kernel accepts connections even
+/// while the node is too busy to reply.
 /// </param>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnections)
@@ -42,6 +43,7 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnec
             .ToList();
         foreach (var member in silent.Where(member => !_probes.ContainsKey(member.Id)))
             _probes[member.Id] = acceptsConnections(member.Address);
+        // A silent member may still be running unless its probe has completed and could not connect.
         return waited < WaitMin
             || silent.Exists(member => _probes[member.Id] is not { IsCompletedSuccessfully: true, Result: false });
     }

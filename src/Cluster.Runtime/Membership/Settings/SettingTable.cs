@@ -8,7 +8,8 @@ namespace ActorCluster.Membership;
 /// <summary>Reads and writes the single row that holds the cluster's <see cref="LiveSettings"/>.</summary>
 /// <remarks>
 /// The column <c>configured</c> has the values from the nodes' configurations, and <c>ordered</c> those that operators
-/// have set. Both are JSON objects.
+/// have set. Both are JSON objects. <c>cluster</c> is the id of the cluster whose nodes supplied <c>configured</c>, and
+/// <c>one</c> restricts the table to a single row.
 /// </remarks>
 internal sealed class SettingTable(StoreAddress store, StoreSession db)
 {

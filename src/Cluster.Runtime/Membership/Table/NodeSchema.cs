@@ -16,6 +16,10 @@ namespace ActorCluster.Membership;
 /// <item><c>place</c> is <see cref="Incarnation.Ordinal"/>, and <c>next_place</c> its next value.</item>
 /// <item><c>secret_mark</c> is the fingerprint of the cluster secret.</item>
 /// <item><c>empty_by</c> is the deadline of a drain, in milliseconds since 1970.</item>
+/// <item><c>uid</c> distinguishes actor systems that had the same address.</item>
+/// <item>In <c>ac_controller</c>, <c>token</c> is the fencing token, and <c>wanted</c> the target node of a requested
+/// move. <c>renewal</c> is a counter that changes with each takeover, renewal and release, and <c>timeline</c> changes
+/// when a standby database is promoted.</item>
 /// <item><c>one</c> restricts a table to a single row.</item>
 /// </list>
 /// </remarks>

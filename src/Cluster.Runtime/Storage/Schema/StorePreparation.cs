@@ -153,7 +153,7 @@ internal static class StorePreparation
                     + "Create it, or name another one in Cluster:Store:Postgres.",
             PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege, MessageText: var text }
                 when text.Contains("owner", StringComparison.Ordinal) =>
-                $"{location}: {text}. This version migrates the tables, "
+                $"{location}: {text}. This version migrates the tables in PostgreSQL, "
                     + "so start its first node with the role that owns them.",
             PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege, MessageText: var text } =>
                 $"{location}: {text}. Let the user of Cluster:Store:Postgres create and write to tables there: "

@@ -45,7 +45,8 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
         if (!Insert(db, account, null))
             return Outcome.Taken;
         SessionTable.RecordCredential(db, account.Name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
-        // Once there is an admin, the one-time code is invalidated.
+        // Once there is an admin, the one-time code is invalidated. Its table has a single row, whose key "one" is 1.
+        // An empty code means that it was used.
         if (account.IsAdmin)
             db.Run("INSERT INTO sample_first_admin VALUES(1, '') ON CONFLICT(one) DO UPDATE SET code = ''");
         db.Commit();

@@ -23,7 +23,8 @@ internal static class DisplayNameSkeletons
 
     /// <summary>
     /// Returns the statement that stores or removes a display name's skeleton. It has no effect if the account's
-    /// display name has changed in the meantime.
+    /// display name has changed in the meantime. In the SQL, <c>@look</c> is the skeleton and <c>@shown</c> the display
+    /// name.
     /// </summary>
     public static StoreStatement Set(StoreAddress store, string name, string displayName) =>
         new(
@@ -39,8 +40,9 @@ internal static class DisplayNameSkeletons
         );
 
     /// <summary>
-    /// Returns a subquery for the other accounts whose name or display name looks like the displayed name of one
-    /// account. The outer query must select that account from <c>sample_account</c> under the alias <c>a</c>.
+    /// Returns a subquery for the other accounts whose name or display name looks like one account's display name, or
+    /// like its name if it has none. The outer query must select that account from <c>sample_account</c> under the
+    /// alias <c>a</c>.
     /// </summary>
     public static string LookalikesSql(StoreAddress store)
     {

@@ -21,6 +21,8 @@ internal sealed class SampleStore(StoreAddress store)
     ];
 
     private const string CreateAccountTableSql =
+        // "skeleton" is the name's Skeleton, which lookalike names share. "password" is the password's hash, and
+        // "subject" the OpenID subject.
         "CREATE TABLE IF NOT EXISTS sample_account"
         + "(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, "
         + "subject TEXT UNIQUE, is_admin INTEGER NOT NULL)";
