@@ -4,7 +4,9 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Shop;
 
-/// <summary>Issues and validates JSON Web Tokens. They last five minutes, and the chat renews them on its open connection.</summary>
+/// <summary>
+/// Issues and validates JSON Web Tokens. They last five minutes, and the chat renews them on its open connection.
+/// </summary>
 internal sealed class Tokens(string secret)
 {
     private readonly SymmetricSecurityKey _key = new(Encoding.UTF8.GetBytes(secret));

@@ -14,7 +14,9 @@ public sealed class LobbyHub : Hub
     }
 }
 
-/// <summary>For a trial only: anybody can connect under any name. With a sign-in, SignalR takes the id from its claims.</summary>
+/// <summary>
+/// For a trial only: anybody can connect under any name. With a sign-in, SignalR takes the id from its claims.
+/// </summary>
 public sealed class UserFromQuery : IUserIdProvider
 {
     public string? GetUserId(HubConnectionContext connection) => connection.GetHttpContext()?.Request.Query["user"];

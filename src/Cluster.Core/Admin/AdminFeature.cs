@@ -24,13 +24,11 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("audit", 1, store => [AuditTable.Statement(store)]),
-        new("secret", 1, store =>
-            [
+        new("secret", 1, store => [
                 // The column "one" restricts the table to a single row.
                 $"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}"
                     + "(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)",
-            ]
-        ),
+            ]),
         new("keys", 1, store =>
             [$"CREATE TABLE IF NOT EXISTS {store.Table(KeyTable)}(number BIGINT PRIMARY KEY, data TEXT NOT NULL)"]
         ),

@@ -16,8 +16,8 @@ internal sealed class AuditTable(StoreAddress store, StoreSession db)
     private readonly string _table = store.Table(Name);
 
     public static string Statement(StoreAddress store) =>
-        // "who" is the operator, "what" the action, and "at" its time in Unix milliseconds.
-        $"""
+            // "who" is the operator, "what" the action, and "at" its time in Unix milliseconds.
+            $"""
             CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
                 id TEXT PRIMARY KEY, at BIGINT NOT NULL, who TEXT NOT NULL, node TEXT NOT NULL, what TEXT NOT NULL,
                 outcome TEXT NOT NULL, UNIQUE(at, id))

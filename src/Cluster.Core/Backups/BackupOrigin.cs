@@ -17,7 +17,9 @@ internal static class BackupOrigin
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
         // "id" is the random id of the last restore. "one" restricts the table to a single row.
-        [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)"];
+        [
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)",
+        ];
 
     /// <summary>
     /// Returns the database's origin: its <see cref="ServedIdentity"/>, followed by the id of its last restore, if any.

@@ -35,9 +35,9 @@ internal sealed class StuckEventTable(StoreAddress store)
     private readonly string _cursors = store.Table(RoomSchema.FeedCursors);
 
     public string Statement =>
-        // "name" is the handler's name, and "request" a StuckRequest. The other columns are those of StuckEvent;
-        // "since" is the time of the first failure, in Unix milliseconds.
-        $"""
+            // "name" is the handler's name, and "request" a StuckRequest. The other columns are those of StuckEvent;
+            // "since" is the time of the first failure, in Unix milliseconds.
+            $"""
             CREATE TABLE IF NOT EXISTS {_table}(
                 name TEXT NOT NULL, position BIGINT NOT NULL, id TEXT NOT NULL, room TEXT NOT NULL, seq BIGINT NOT NULL,
                 since BIGINT NOT NULL, attempts INTEGER NOT NULL, cause TEXT NOT NULL, request TEXT NOT NULL,

@@ -85,18 +85,18 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     /// <summary>Returns the second migration, which creates the tables for external stores.</summary>
     public static IReadOnlyList<string> StatementsForStores(StoreAddress store) =>
         [
-            // "state" is an ObjectState, "owner" the id of a row in the table of owners, and "at" the time at which the
-            // object entered its state, in Unix milliseconds.
-            $"""
+                // "state" is an ObjectState, "owner" the id of a row in the table of owners, and "at" the time at which
+                // the object entered its state, in Unix milliseconds.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(ObjectsName)}(
                     id TEXT PRIMARY KEY, file TEXT NOT NULL, store TEXT NOT NULL, state TEXT NOT NULL,
                     owner TEXT NOT NULL, at BIGINT NOT NULL)
                 """,
             $"CREATE INDEX IF NOT EXISTS {ObjectsName}_file ON {store.Table(ObjectsName)}(file)",
             $"CREATE TABLE IF NOT EXISTS {store.Table(MarkersName)}(store TEXT PRIMARY KEY, marker TEXT NOT NULL)",
-            // "origin" is the database's identity, "seal" a fingerprint of the cluster's secret, and "at" the time of
-            // sealing; see FileOwners.
-            $"""
+                // "origin" is the database's identity, "seal" a fingerprint of the cluster's secret, and "at" the time
+                // of sealing; see FileOwners.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(OwnersName)}(
                     id TEXT PRIMARY KEY, origin TEXT NOT NULL, seal TEXT NOT NULL, at BIGINT NOT NULL)
                 """,

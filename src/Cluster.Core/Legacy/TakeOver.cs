@@ -56,8 +56,8 @@ internal sealed class TakeOver(
     /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-            // "entities" and "events" count what was migrated. "one" restricts the table to a single row.
-            $"""
+                // "entities" and "events" count what was migrated. "one" restricts the table to a single row.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table("ac_taken_over")}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), entities BIGINT NOT NULL, events BIGINT NOT NULL,
                     at_unix_ms BIGINT NOT NULL)

@@ -19,9 +19,9 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-            // "at" is the request time of the newest erasure that has been checked. "one" restricts the table to a
-            // single row.
-            $"""
+                // "at" is the request time of the newest erasure that has been checked. "one" restricts the table to a
+                // single row.
+                $"""
                 CREATE TABLE IF NOT EXISTS {ProgressTable(store)}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), at BIGINT NOT NULL)
                 """,

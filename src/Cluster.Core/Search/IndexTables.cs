@@ -53,17 +53,17 @@ internal sealed class IndexTables(StoreAddress store)
                     one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)
                 """,
             $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
-            // The columns hold the properties of Segment. "parts" and "messages" are counts, and "oldest" and "newest"
-            // are times of messages in Unix milliseconds.
-            $"""
+                // The columns hold the properties of Segment. "parts" and "messages" are counts, and "oldest" and
+                // "newest" are times of messages in Unix milliseconds.
+                $"""
                 CREATE TABLE IF NOT EXISTS {Segments}(
                     id BIGINT PRIMARY KEY, live INTEGER NOT NULL, after_position BIGINT NOT NULL,
                     last_position BIGINT NOT NULL, parts INTEGER NOT NULL, messages BIGINT NOT NULL,
                     oldest BIGINT NOT NULL, newest BIGINT NOT NULL, is_full INTEGER NOT NULL,
                     rebuild_at BIGINT NOT NULL)
                 """,
-            // "id" combines the segment's id and the part's number; see Segment.RowOf.
-            $"""
+                // "id" combines the segment's id and the part's number; see Segment.RowOf.
+                $"""
                 CREATE TABLE IF NOT EXISTS {Parts}(
                     id {store.Sql.BigIntType} PRIMARY KEY, data {store.Sql.BlobType} NOT NULL)
                 """,

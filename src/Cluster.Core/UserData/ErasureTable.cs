@@ -29,9 +29,9 @@ internal sealed class ErasureTable(StoreAddress store)
 
     public IReadOnlyList<string> Statements =>
         [
-            // "position" is the journal position that the erasure has reached, "messages" the number of deleted
-            // messages, and "remains" a description of the data that could not be erased.
-            $"""
+                // "position" is the journal position that the erasure has reached, "messages" the number of deleted
+                // messages, and "remains" a description of the data that could not be erased.
+                $"""
                 CREATE TABLE IF NOT EXISTS {_table}(
                     user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL,
                     messages BIGINT NOT NULL, done INTEGER NOT NULL, remains TEXT NOT NULL)

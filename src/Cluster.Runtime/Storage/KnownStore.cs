@@ -22,8 +22,8 @@ internal sealed class KnownStore(string dataFolder, StoreAddress store)
     /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-            // The column "one" restricts the table to a single row.
-            $"""
+                // The column "one" restricts the table to a single row.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table("ac_store")}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)
                 """,

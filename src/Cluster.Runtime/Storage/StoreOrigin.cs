@@ -28,8 +28,8 @@ internal sealed record StoreOrigin(string CurrentIdentity, string? RecordedIdent
     /// </summary>
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [
-            // The column "one" restricts the table to a single row.
-            $"""
+                // The column "one" restricts the table to a single row.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Table)}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)
                 """,

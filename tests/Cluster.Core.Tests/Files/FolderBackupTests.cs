@@ -451,8 +451,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         var empty = NewSite();
         await File.WriteAllBytesAsync(empty.Database, []);
-        await empty.ExpectToolAsync(["files"], ExitCodes.Rejected, "o node of this");
-        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Rejected, "o node of this");
+        await empty.ExpectToolAsync(["files"], ExitCodes.Rejected, "o node of the Akka.NET engine");
+        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Rejected, "o node of the Akka.NET engine");
 
         var damaged = NewSite();
         await site.AskAsync($"VACUUM INTO '{damaged.Database}'");

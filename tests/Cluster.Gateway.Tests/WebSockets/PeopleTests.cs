@@ -49,13 +49,13 @@ public class PeopleTests(SharedNode shared) : IClassFixture<SharedNode>
             await ann.AskAsync(2, "\"cmd\":\"status\",\"show\":\"busy\",\"text\":\"a\\u0000b\""),
             "err",
             "BadCommand",
-            "text of 100 characters"
+            "limited to 100 characters"
         );
         Told(
             await ann.AskAsync(3, $"\"cmd\":\"status\",\"show\":\"busy\",\"text\":\"{new string('x', 101)}\""),
             "err",
             "BadCommand",
-            "text of 100 characters"
+            "limited to 100 characters"
         );
         Told(
             await ann.AskAsync(4, "\"cmd\":\"watch\",\"users\":[\"\"]"),

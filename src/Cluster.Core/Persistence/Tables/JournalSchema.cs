@@ -36,9 +36,9 @@ internal static class JournalSchema
         var ordering = store.Sql.IdentityKey;
         return
         [
-            // "ordering" is the event's position in the whole journal, "created" its time in .NET ticks, and
-            // "identifier" the serializer's id. "deleted" flags an event that is kept only for its sequence number.
-            $"""
+                // "ordering" is the event's position in the whole journal, "created" its time in .NET ticks, and
+                // "identifier" the serializer's id. "deleted" flags an event that is kept only for its sequence number.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Journal)} (
                   ordering {ordering},
                   persistence_id {text} NOT NULL,
@@ -50,8 +50,8 @@ internal static class JournalSchema
                   message {bytes} NOT NULL,
                   UNIQUE (persistence_id, sequence_number))
                 """,
-            // "ordering_id" is the event's "ordering" in the journal.
-            $"""
+                // "ordering_id" is the event's "ordering" in the journal.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Tags)} (
                   ordering_id {number} NOT NULL,
                   tag {text} NOT NULL,

@@ -35,8 +35,8 @@ internal sealed class MentionTables(StoreAddress store)
                 """,
             $"CREATE INDEX IF NOT EXISTS {Name}_user ON {Mentions}(user_name, position)",
             $"CREATE INDEX IF NOT EXISTS {Name}_room ON {Mentions}(user_name, room, seq)",
-            // The column "one" restricts the table to a single row.
-            $"""
+                // The column "one" restricts the table to a single row.
+                $"""
                 CREATE TABLE IF NOT EXISTS {State}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)
                 """,

@@ -23,8 +23,8 @@ internal sealed class DraftTable(StoreAddress store, StoreReader reader)
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-            // "seq" is the message's sequence number, and "version" that of its last piece; see Draft.VersionOf.
-            $"""
+                // "seq" is the message's sequence number, and "version" that of its last piece; see Draft.VersionOf.
+                $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
                     room TEXT NOT NULL, seq BIGINT NOT NULL, user_name TEXT NOT NULL, version BIGINT NOT NULL,
                     content {store.Sql.BlobType} NOT NULL, PRIMARY KEY(room, seq))
