@@ -76,6 +76,9 @@ internal static class CentrePages
         await page.Locator("#outcome", new() { HasText = "is skipped" }).WaitForAsync();
         await page.Locator("[data-rows=stuck] caption").WaitForAsync();
 
+        await page.ClickAsync("#parts >> text=Effects");
+        await page.Locator("[data-rows=stuckEffects] caption").WaitForAsync();
+
         await page.ClickAsync("#parts >> text=Settings");
         await ActAsync(page.Row("settings", "AtOnce"), "Change", Markup);
         await page.Locator("#refusal", new() { HasText = $"is '{Markup}'; give a whole number" }).WaitForAsync();

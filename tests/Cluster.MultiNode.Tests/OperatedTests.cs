@@ -107,6 +107,9 @@ public sealed class OperatedTests : IAsyncDisposable
             "Ann",
             _cluster.Folder.At("nobody.zip")
         );
+        await SaysAsync("stuckEffects: none", "effects");
+        foreach (var verb in new[] { "retry", "skip" })
+            await SaysAsync("is not among the stuck effects", "effects", verb, $"{Guid.NewGuid()}");
         await SaysAsync("Add --yes", "user", "erase", "ann");
         await SaysAsync("User ann is erased", "user", "erase", "ann", "--yes");
         await SaysAsync("Done", "user", "erasures");

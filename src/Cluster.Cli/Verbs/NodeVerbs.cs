@@ -65,6 +65,7 @@ internal static class NodeVerbs
             ),
             Jobs(),
             Feed(),
+            Effects(),
             UserVerb.Create(ViewVerb("erasures", "Shows the newest erasures and their progress.", Limit())),
             Bundle(),
         }.Select(NodeClient.WithOptions);
@@ -133,6 +134,23 @@ internal static class NodeVerbs
         static Command StuckEventVerb(string name, string description) =>
             Verb(name, description, [Operand("handler"), Operand("event")], (parseResult, arguments) =>
                 new NodeClient(parseResult).RunActionAsync($"feed-{name}", arguments)
+            );
+    }
+
+    private static Command Effects()
+    {
+        var verb = ViewVerb(
+            "effects",
+            "Shows the effects of entities and transactions that wait or are stuck.",
+            Limit()
+        );
+        verb.Add(StuckEffectVerb("retry", "Tries a stuck effect again now."));
+        verb.Add(StuckEffectVerb("skip", "Drops a stuck effect, so that the later effects of its sender follow."));
+        return verb;
+
+        static Command StuckEffectVerb(string name, string description) =>
+            Verb(name, description, [Operand("effect")], (parseResult, arguments) =>
+                new NodeClient(parseResult).RunActionAsync($"effect-{name}", arguments)
             );
     }
 

@@ -77,9 +77,11 @@ internal sealed class AdminActions(
             "retry" => ChangeJob(action, arguments.Id("id"), jobs.RetryAsync),
             "feed-retry" => new FeedOperations(node).Prepare(StuckRequest.Retry, arguments),
             "feed-skip" => new FeedOperations(node).Prepare(StuckRequest.Skip, arguments),
+            "effect-retry" => new EffectOperations(node).PrepareRetry(arguments),
+            "effect-skip" => new EffectOperations(node).PrepareSkip(arguments),
             _ => throw new ArgumentException(
                 $"There is no action '{action}'; the actions are drain, undrain, forget, mode, settings, switch, move, "
-                    + "submit, cancel, retry, erase, feed-retry and feed-skip."
+                    + "submit, cancel, retry, erase, feed-retry, feed-skip, effect-retry and effect-skip."
             ),
         };
 

@@ -34,6 +34,7 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
                 .ConfigureAwait(false),
             "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
             "feed" => await new FeedOperations(node).ViewAsync(db, _limit).ConfigureAwait(false),
+            "effects" => await new EffectOperations(node).ViewAsync(db, _limit).ConfigureAwait(false),
             "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
             "settings" => ViewFormat.Settings(await new SettingTable(node.Store, db).ReadAsync().ConfigureAwait(false)),
             "audit" => new()
@@ -43,7 +44,7 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
             "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
             _ => throw new ArgumentException(
                 $"There is no view '{view}'; the views are overview, nodes, usage, history, tasks, rooms, conferences, "
-                    + "jobs, feed, events, settings, audit, erasures and bundle."
+                    + "jobs, feed, effects, events, settings, audit, erasures and bundle."
             ),
         };
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 
@@ -19,6 +20,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
         "conferences",
         "jobs",
         "feed",
+        "effects",
         "events",
         "settings",
         "audit",
@@ -67,8 +69,8 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
                 ["configuration"] = ViewFormat.Configuration(sources.Options),
             }
         );
-        // The texts of jobs and feed handlers come from the application and may be confidential, so the bundle omits
-        // them.
+        // The texts of jobs, feed handlers and effects come from the application and may be confidential, so the bundle
+        // omits them.
         foreach (var job in result["jobs"]?.AsArray() ?? [])
         {
             job!["result"] = "";
@@ -77,6 +79,16 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
 
         foreach (var stuck in result["stuck"]?.AsArray() ?? [])
             stuck!["room"] = stuck["cause"] = null;
+        foreach (
+            var effect in (JsonNode?[])
+                [.. result["stuckEffects"]?.AsArray() ?? [], .. result["waitingEffects"]?.AsArray() ?? []]
+        )
+        {
+            effect!["sender"] = EffectAddress.GroupOf($"{effect["sender"]}");
+            effect["receiver"] = EffectAddress.GroupOf($"{effect["receiver"]}");
+            effect.AsObject().Remove("cause");
+        }
+
         return result;
 
         void Add(JsonObject part)

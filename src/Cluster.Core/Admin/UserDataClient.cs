@@ -14,7 +14,13 @@ namespace ActorCluster.Admin;
 /// Implements <see cref="IUserData"/> on this node. It also offers export and erasure to operators, whose names are
 /// recorded in the audit log.
 /// </summary>
-internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHost host, Audit audit) : IUserData
+internal sealed class UserDataClient(
+    NodeState node,
+    RoomsFeature rooms,
+    IChatHost host,
+    Audit audit,
+    EntityKindsFeature kinds
+) : IUserData
 {
     private const string Application = "the application";
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
@@ -69,6 +75,12 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     public (string Description, Func<Task<Outcome>> Run) PrepareErasure(string user) =>
         ($"erase user {ChatNames.ValidateUser(user)}", async () =>
         {
+            // An older node might carry out the erasure, and would leave the user's entities.
+            if (
+                kinds.Kinds.Any(kind => kind.HasOwners)
+                && node.MemberWithout(EntityKindsFeature.Capability) is { } outdated
+            )
+                throw EntityKindsFeature.OutdatedFailure(outdated);
             await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
             await node.AdminConnection.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
             return new Outcome(
@@ -84,7 +96,10 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     {
         var traces = new UserTraces(node.Store, new StoreReader(node.Store, connectionsMax: 1), user);
         var isStored = await CallFailedException
-            .OfStoreAsync(() => traces.AnyAsync(cancel))
+            .OfStoreAsync(async () =>
+                await traces.AnyAsync(cancel).ConfigureAwait(false)
+                || await new UserEntities(kinds, user).AnyAsync(cancel).ConfigureAwait(false)
+            )
             .WaitAsync(cancel)
             .ConfigureAwait(false);
         if (isStored || await HasPresenceAsync(user).ConfigureAwait(false))
@@ -116,7 +131,9 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         await RequireKnownAsync(user, cancel).ConfigureAwait(false);
         try
         {
-            await new UserExport(user, rooms.Journal).WriteAsync(target, cancel).ConfigureAwait(false);
+            await new UserExport(user, rooms.Journal, new UserEntities(kinds, user))
+                .WriteAsync(target, cancel)
+                .ConfigureAwait(false);
             return new Outcome(true, "");
         }
         catch (DbException cause)

@@ -43,7 +43,6 @@ internal static class RoomWarmUp
             // its event is gone.
             (string Table, string Key)[] tables =
             [
-                (JournalSchema.Journal, "persistence_id"),
                 (JournalSchema.Snapshots, "persistence_id"),
                 (RoomSchema.Members, "room"),
             ];
@@ -51,6 +50,7 @@ internal static class RoomWarmUp
                 .WriteAsync(
                     new StatementWork(
                         [
+                            .. TemporaryRows.Delete(store.Address, RoomJournal.IdOf(room)),
                             .. tables.Select(t => new StoreStatement(
                                 $"DELETE FROM {store.Address.Table(t.Table)} WHERE {t.Key} = @id",
                                 ("id", RoomJournal.IdOf(room))

@@ -42,6 +42,15 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     {
         try
         {
+            if (row.DecodeError is { } error)
+                throw new InvalidDataException($"The event cannot be read. {error}");
+            if (row.EntityItem is { } item)
+                await CallAsync(
+                        turn,
+                        (scope, timeout) => setup.Entities!.Handle(scope, row.Room!, item, timeout),
+                        cancel
+                    )
+                    .ConfigureAwait(false);
             if (await BuildEventAsync(row).ConfigureAwait(false) is not { } feedEvent)
                 return null;
             if (setup.Recipients is null)
@@ -76,12 +85,13 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
         new(services, setup.Options.Timeout, setup.Options.Concurrency + MaxAbandonedCalls);
 
     /// <summary>
-    /// Builds the event for the handler from a journal row. Returns null if the handler does not want it.
+    /// Builds a room's event from a journal row. Returns null if the row has none, or the handler does not want it.
     /// </summary>
     private async ValueTask<FeedEvent?> BuildEventAsync(FeedRow row)
     {
         var room = row.Room!;
-        var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.DecodeError}");
+        if (row.Item is not { } item)
+            return null;
         // A streamed message is one whose text arrives in parts. If the handler waits for complete messages, skip the
         // message's own event. The complete message is delivered below, in place of the edit that ends its stream.
         var isStreamed = item.Event is SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 };
@@ -131,10 +141,17 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     }
 
     private Task<bool> CallAsync(FeedTurn turn, FeedEvent feedEvent, string recipient, CancellationToken cancel) =>
+        CallAsync(turn, (scope, timeout) => setup.Handle!(scope, feedEvent, recipient, timeout), cancel);
+
+    private Task<bool> CallAsync(
+        FeedTurn turn,
+        Func<IServiceProvider, CancellationToken, Task> handle,
+        CancellationToken cancel
+    ) =>
         (turn.Stuck is { IsLasting: true } ? _stuckCalls : _calls).RunAsync(
             async (scope, timeout) =>
             {
-                await setup.Handle(scope, feedEvent, recipient, timeout).ConfigureAwait(false);
+                await handle(scope, timeout).ConfigureAwait(false);
                 return true;
             },
             cancel

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -24,6 +25,11 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 
     public long Seq { get; init; }
 
+    /// <summary>
+    /// For a handler of entities, the event; null if it cannot be read, or its entity has been deleted since.
+    /// </summary>
+    public JsonItem? EntityItem { get; init; }
+
     /// <summary>The size of the stored event in bytes.</summary>
     public int Bytes { get; init; }
 
@@ -44,7 +50,9 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 /// concurrently; the other methods are thread-safe. All throw <see cref="DbException"/> while the database is
 /// unavailable.
 /// </remarks>
-internal sealed class FeedReader(StoreAddress store)
+/// <param name="store">The database.</param>
+/// <param name="kind">The kind whose entities are read; null for rooms and conferences.</param>
+internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
 {
     /// <summary>The most rows that one read returns.</summary>
     public const int RowsMax = 5_000;
@@ -101,7 +109,7 @@ internal sealed class FeedReader(StoreAddress store)
         while (positions.Where(position => position > after).Take(RowsMax).ToList() is { Count: > 0 } next)
         {
             var rows = await ReadAtAsync(next).ConfigureAwait(false);
-            all.AddRange(rows.Select(row => row with { Item = null }));
+            all.AddRange(rows.Select(row => row with { Item = null, EntityItem = null }));
             after = rows.Count > 0 ? rows[^1].Position : next[^1];
         }
         return all;
@@ -117,7 +125,7 @@ internal sealed class FeedReader(StoreAddress store)
             persistence_id = @id AND sequence_number > @seq AND ordering + 0 <= @upTo
             ORDER BY sequence_number LIMIT {count}
             """,
-            ("id", RoomJournal.IdOf(room)),
+            ("id", kind is null ? RoomJournal.IdOf(room) : EntityKind.PersistenceIdOf(room)),
             ("seq", afterSeq),
             ("upTo", upTo)
         );
@@ -150,7 +158,26 @@ internal sealed class FeedReader(StoreAddress store)
         return count;
     }
 
-    private static FeedRow ParseRow(DbDataReader row)
+    private static FeedRow WithEntityEvent(FeedRow read, DbDataReader row)
+    {
+        var bytes = row.GetFieldValue<byte[]>(6);
+        read = read with { Room = EntityKind.KeyOfPersistenceId(row.GetString(2)), Bytes = bytes.Length };
+        try
+        {
+            return row.GetBoolean(4)
+                ? read
+                : read with
+                {
+                    EntityItem = JsonRow.Read(row.GetString(5), bytes).ToItem(read.Seq),
+                };
+        }
+        catch (InvalidDataException cause)
+        {
+            return read with { DecodeError = cause.Message };
+        }
+    }
+
+    private FeedRow ParseRow(DbDataReader row)
     {
         var id = row.GetString(2);
         var isTemporary = id.StartsWith(RoomJournal.ProbePrefix, StringComparison.Ordinal);
@@ -159,6 +186,10 @@ internal sealed class FeedReader(StoreAddress store)
             Seq = row.GetInt64(3),
             IsTemporary = isTemporary,
         };
+        if (kind is not null)
+            return id.StartsWith(kind.PersistenceIdPrefix, StringComparison.Ordinal)
+                ? WithEntityEvent(read, row)
+                : read;
         if (isTemporary || row.GetBoolean(4) || !JournalSchema.IsOfARoom(id))
             return read;
         var eventRow = EventRow.At(row, 5);

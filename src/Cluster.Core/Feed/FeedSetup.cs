@@ -1,3 +1,5 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Feed;
 
 /// <summary>The registration of a feed handler, from the application's code or from the settings.</summary>
@@ -9,7 +11,7 @@ namespace ActorCluster.Feed;
 internal sealed record FeedSetup(
     string Name,
     FeedOptions Options,
-    Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> Handle
+    Func<IServiceProvider, FeedEvent, string, CancellationToken, Task>? Handle
 )
 {
     /// <summary>
@@ -29,4 +31,20 @@ internal sealed record FeedSetup(
 
     /// <summary>How old an event must be before it is delivered.</summary>
     public TimeSpan Delay { get; init; }
+
+    /// <summary>
+    /// Replaces <see cref="Handle"/> for a handler of a kind of entity. Each entity then takes the place of a room
+    /// throughout the feed.
+    /// </summary>
+    public EntityFeed? Entities { get; init; }
 }
+
+/// <summary>The part of a <see cref="FeedSetup"/> for the events of a kind of entity.</summary>
+/// <param name="Kind">The kind.</param>
+/// <param name="Handle">
+/// Calls the handler, given the services of the call's scope, an entity's key and an event.
+/// </param>
+internal sealed record EntityFeed(
+    EntityKind Kind,
+    Func<IServiceProvider, string, JsonItem, CancellationToken, Task> Handle
+);

@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Feed;
@@ -58,5 +59,7 @@ internal sealed record StuckEvent(
     /// Returns the room's name for operators, who must not see the participants of a direct conversation.
     /// </summary>
     private static string ShownRoom(string room) =>
-        RoomKey.KindOf(room) == RoomKind.Direct ? "direct" : RoomJournal.IdOf(room);
+        EntityKind.IsKey(room) ? EntityKind.PersistenceIdOf(room)
+        : RoomKey.KindOf(room) == RoomKind.Direct ? "direct"
+        : RoomJournal.IdOf(room);
 }

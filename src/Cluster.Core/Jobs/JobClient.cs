@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorCluster.Common;
 using ActorCluster.Membership;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
@@ -20,7 +21,7 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(input);
-        if (JobText.Validate(input) is { } error)
+        if (StoredText.Validate(input) is { } error)
             throw new ArgumentException($"The input {error}");
         var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input);
         using var span = Spans.StartJob("send", job.Kind, job.Id, ActivityKind.Producer);

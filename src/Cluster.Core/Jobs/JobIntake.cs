@@ -111,9 +111,17 @@ internal sealed class JobIntake(
                     )
                 );
         }
-        await table
-            .AddAsync(batch.Where(submission => !submission.Task.IsCompleted).Select(submission => submission.Job))
-            .ConfigureAwait(false);
+
+        List<NewJob> accepted = [];
+        foreach (
+            var job in batch.Where(submission => !submission.Task.IsCompleted).Select(submission => submission.Job)
+        )
+        {
+            if (job.Condition is not { } first || await db.RunAsync(first.Sql, first.Values!).ConfigureAwait(false) > 0)
+                accepted.Add(job);
+        }
+
+        await table.AddAsync(accepted).ConfigureAwait(false);
     }
 
     /// <summary>A submitted job, whose task completes when the job is stored or rejected.</summary>

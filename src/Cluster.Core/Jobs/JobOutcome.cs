@@ -1,4 +1,5 @@
 using ActorCluster.Common;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Jobs;
 
@@ -19,7 +20,7 @@ internal sealed record JobOutcome(JobState State, string Text, bool IsFailure = 
     /// retry, which would only repeat the work and fail in the same way.
     /// </summary>
     public static JobOutcome Returned(string result) =>
-        JobText.Validate(result) is { } error
+        StoredText.Validate(result) is { } error
             ? new(JobState.Failed, $"Its result {error}", IsFailure: true)
             : new(JobState.Done, result);
 

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 
@@ -8,7 +9,11 @@ namespace ActorCluster.Jobs;
 /// A job that is to be queued. <c>Trace</c> is the id of the span that submitted it, or empty. <c>DueAt</c> is the
 /// schedule's occurrence for which the job is queued, or null for the current time. It does not delay the job.
 /// </summary>
-internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null);
+internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null)
+{
+    /// <summary>A statement for the same transaction. The job is queued only if that changes a row.</summary>
+    public StoreStatement? Condition { get; init; }
+}
 
 /// <summary>
 /// A job that a node has taken from the queue in order to run it. <c>Failures</c> counts its earlier failed attempts,
@@ -212,10 +217,10 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             .ConfigureAwait(false) > 0;
 
     public async Task<Job?> FindAsync(Guid id) =>
-        (
-            await db.ReadAsync(Read, $"SELECT {Columns}, said FROM {_jobs} WHERE id = @id", ("id", $"{id}"))
-                .ConfigureAwait(false)
-        ).FirstOrDefault();
+        (await db.ReadAsync(Read, FindSql(store), ("id", $"{id}")).ConfigureAwait(false)).FirstOrDefault();
+
+    public static async Task<Job?> FindAsync(StoreAddress store, StoreReader reader, Guid id) =>
+        (await reader.ReadAsync(new(FindSql(store), ("id", $"{id}")), Read).ConfigureAwait(false)).FirstOrDefault();
 
     /// <summary>Reads the newest jobs in a state. Their results and errors are truncated to 200 code points.</summary>
     public Task<List<Job>> NewestAsync(JobState state, int limit) =>
@@ -233,14 +238,17 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
 
     /// <summary>
     /// Deletes up to <paramref name="limit"/> jobs in a state, beyond the newest <paramref name="keep"/>. Returns their
-    /// number.
+    /// number. A job stays while an entity waits for its outcome.
     /// </summary>
     public Task<int> TrimAsync(JobState state, int keep, int limit) =>
         db.RunAsync(
             $"""
             DELETE FROM {_jobs}
             WHERE state || '' = '{state}' AND id IN (
-                SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {limit} OFFSET {keep})
+                SELECT id FROM {_jobs} j
+                WHERE state = '{state}' AND NOT EXISTS (
+                    SELECT 1 FROM {store.Table(EffectTable.Name)} WHERE lane = '{EffectAddress.JobLanePrefix}' || j.id)
+                ORDER BY since DESC LIMIT {limit} OFFSET {keep})
             """
         );
 
@@ -251,6 +259,9 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
 
     private string NextSince(JobOutcome end) =>
         end == JobOutcome.Requeued ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";
+
+    private static string FindSql(StoreAddress store) =>
+        $"SELECT {Columns}, said FROM {store.Table(JobSchema.Jobs)} WHERE id = @id";
 
     private static Job Read(DbDataReader row)
     {

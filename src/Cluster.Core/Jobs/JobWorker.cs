@@ -63,6 +63,9 @@ internal sealed partial class JobWorker(
             : $"Jobs on {membership.Self.Name} keep running although they were cancelled. "
                 + "Make RunAsync observe its CancellationToken, and restart the node.";
 
+    /// <summary>Called with the id of a job, after the end of an attempt is committed.</summary>
+    public Action<Guid>? OnRecorded { get; init; }
+
     public void Wake()
     {
         if (_wake.CurrentCount == 0)
@@ -258,6 +261,7 @@ internal sealed partial class JobWorker(
         var kind = attempt.Job.Kind;
         var outcome = attempt.Ended.Result;
         _attempts.Remove(attempt);
+        OnRecorded?.Invoke(attempt.Key.Id);
         if (!attempt.Work.IsCompleted)
             _hung.Add(attempt.Work);
         var (ms, count) = _durations.GetValueOrDefault(kind);

@@ -27,6 +27,9 @@ internal sealed class JobsFeature(
     private JobWorker? _worker;
     private volatile JobScheduler? _scheduler;
 
+    /// <inheritdoc cref="JobWorker.OnRecorded" />
+    public event Action<Guid>? AttemptRecorded;
+
     /// <summary>The application's job classes by kind. Kinds can be added until the actor system starts.</summary>
     public Dictionary<string, Type> Kinds { get; } = [];
 
@@ -76,7 +79,10 @@ internal sealed class JobsFeature(
             node.Meters,
             node.Clock,
             context.Services.GetRequiredService<ILogger<JobWorker>>()
-        );
+        )
+        {
+            OnRecorded = id => AttemptRecorded?.Invoke(id),
+        };
         context.WhileServing.Start(
             stop => context.Tasks.WatchAsync("jobs", "Jobs are not running", health => _worker.RunAsync(health, stop)),
             context.Log

@@ -1,4 +1,5 @@
 using ActorCluster.Common;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Jobs;
 
@@ -44,7 +45,7 @@ public sealed class ScheduleOptions
             yield return $"{key}:Cron is {cronError}";
         if (ZoneNames.Find(Zone) is null)
             yield return $"{key}:Zone is {ZoneNames.DescribeNotFound(Zone)}";
-        if (JobText.Validate(Input) is { } inputError)
+        if (StoredText.Validate(Input) is { } inputError)
             yield return $"{key}:Input {inputError}";
         if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366))
             yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";

@@ -5,6 +5,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
 using ActorCluster.Diagnostics;
+using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
@@ -28,9 +29,9 @@ public static class ClusterServices
 {
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>,
-    /// <see cref="IJobs"/>, <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/> and
-    /// <see cref="IEntities{TState, TCommand, TEvent}"/> for the actor system that <c>AddAkka</c> creates. The
-    /// gateway's <c>AddClusterGateway</c> includes it.
+    /// <see cref="IJobs"/>, <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/>,
+    /// <see cref="IEffects"/> and <see cref="IEntities{TState, TCommand, TEvent}"/> for the actor system that
+    /// <c>AddAkka</c> creates. The gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
     /// With <see cref="ClusterNodeExtensions.WithClusterNode"/> the host then starts its web server before the actor
@@ -52,7 +53,9 @@ public static class ClusterServices
             .AddFeature<JobsFeature>()
             .AddFeature<DiagnosticsFeature>()
             .AddFeature<AdminFeature>()
-            .AddFeature<EntityKindsFeature>();
+            .AddFeature<EntityKindsFeature>()
+            .AddFeature<EffectsFeature>();
+        services.AddSingleton<IEffects, TransactionOutbox>();
         services.AddSingleton(typeof(IEntities<,,>), typeof(EntityClient<,,>));
         services.AddSingleton(provider => provider.GetRequiredService<NodeState>().Meters);
         AddRooms(services);

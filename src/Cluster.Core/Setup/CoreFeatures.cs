@@ -6,6 +6,7 @@ using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
+using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Files;
@@ -70,7 +71,8 @@ internal static class CoreFeatures
         foreach (var region in regions)
             node.Add(region);
         node.Add(new ChatHostFeature(state, host, chat, presence, conferences));
-        node.Add(new EntityKindsFeature(host.Entities, regions));
+        var kinds = node.Add(new EntityKindsFeature(state, host.Entities, journal.Store, regions));
+        node.Add(new EffectsFeature(state, kinds, chat, host, jobs));
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
         var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence));
@@ -78,7 +80,7 @@ internal static class CoreFeatures
             feed.AddWebhook(name, webhook);
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));
         node.Add(new LegacyFeature(state, host));
-        node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences]));
+        node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences], kinds));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
         node.Add(new TaskReportFeature(state));
         node.Add(new UsageFeature(state, options.Data));
@@ -101,6 +103,7 @@ internal static class CoreFeatures
             FileStores.Capability,
             ConferenceWire.StagesCapability,
             TaskPlacement.Capability,
+            EntityKindsFeature.Capability,
         ]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(

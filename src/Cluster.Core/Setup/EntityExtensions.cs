@@ -51,39 +51,45 @@ public static class EntityExtensions
         options ??= new EntityOptions();
         var node = CoreFeatures.Of(akka);
         var kinds = node.Get<EntityKindsFeature>();
+        var created = CreateKind(kind, rules, options, kinds.Kinds, kinds.Find);
+        var role = string.IsNullOrWhiteSpace(options.Role) ? null : options.Role.Trim();
+        var feature = node.Add(new EntityKindFeature(node.State, kinds.Host, kinds.Rows, created, role));
+        kinds.Add(feature);
+        return feature.OwnRole is { } own ? WithRole(akka, own) : akka;
+    }
+
+    /// <exception cref="ClusterStartException">The name is invalid or in use, or a type cannot be stored.</exception>
+    internal static EntityKind<TState, TCommand, TEvent> CreateKind<TState, TCommand, TEvent>(
+        string kind,
+        IEntityRules<TState, TCommand, TEvent> rules,
+        EntityOptions options,
+        IEnumerable<EntityKind> others,
+        Func<string, EntityKind?> findKind
+    )
+        where TState : notnull
+        where TCommand : class
+        where TEvent : class
+    {
         var name = kind.Trim().ToLowerInvariant();
         string? error = null;
         if (!PlainName.IsValid(name))
             error = $"is not a valid name; {PlainName.FixHint}";
         else if (s_reserved.Contains(name))
             error = "is reserved by ActorCluster; rename it";
-        else if (kinds.Kinds.Any(other => other.Name == name))
+        else if (others.Any(other => other.Name == name))
             error = "was added twice; rename one";
-        else if (kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same)
+        else if (others.OfType<EntityKind<TState, TCommand, TEvent>>().FirstOrDefault() is { } same)
             error = $"has the same three types as '{same.Name}'; give it a state, command or event type of its own";
         if (error is not null)
             throw new ClusterStartException($"WithEntities: the kind '{kind}' {error}.");
 
-        var role = string.IsNullOrWhiteSpace(options.Role) ? null : options.Role.Trim();
-        var feature = node.Add(
-            new EntityKindFeature(node.State, kinds.Host, CreateKind(name, rules, options.Json), role)
-        );
-        kinds.Add(feature);
-        return feature.OwnRole is { } own ? WithRole(akka, own) : akka;
-    }
-
-    private static EntityKind<TState, TCommand, TEvent> CreateKind<TState, TCommand, TEvent>(
-        string name,
-        IEntityRules<TState, TCommand, TEvent> rules,
-        JsonSerializerOptions json
-    )
-        where TState : notnull
-        where TCommand : class
-        where TEvent : class
-    {
         try
         {
-            return new EntityKind<TState, TCommand, TEvent>(name, rules, json);
+            return new EntityKind<TState, TCommand, TEvent>(name, rules, options.Json)
+            {
+                FindKind = findKind,
+                RejectsChangedEvents = options.RejectChangedEvents,
+            };
         }
         catch (Exception cause)
             when (cause is InvalidOperationException or InvalidDataException or NotSupportedException)

@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Feed;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -53,6 +54,48 @@ public static class FeedExtensions
         where T : class, IMissedMessageHandler
     {
         FeedOf(akka).AddMissed(name.ToLowerInvariant(), OptionsOf(configure), FactoryOf<T>());
+        return akka;
+    }
+
+    /// <summary>
+    /// Delivers the committed events of one kind of entity to <typeparamref name="T"/>, on one of the nodes that make
+    /// this call.
+    /// </summary>
+    /// <typeparam name="T">The handler; its constructor gets services of the application.</typeparam>
+    /// <typeparam name="TEvent">The base type of the kind's events.</typeparam>
+    /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
+    /// <param name="name">The handler's name, as for <see cref="WithFeedHandler"/>.</param>
+    /// <param name="kind">The kind, which <c>WithEntities</c> must have added before.</param>
+    /// <param name="configure">Changes the handler's options.</param>
+    /// <exception cref="ClusterStartException">
+    /// The name is invalid or in use, the kind is unknown or has other events, or an option is out of range.
+    /// </exception>
+    public static AkkaConfigurationBuilder WithEntityFeedHandler<T, TEvent>(
+        this AkkaConfigurationBuilder akka,
+        string name,
+        string kind,
+        Action<FeedOptions>? configure = null
+    )
+        where T : class, IEntityFeedHandler<TEvent>
+        where TEvent : class
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        ArgumentNullException.ThrowIfNull(kind);
+        var known = CoreFeatures.Of(akka).Get<EntityKindsFeature>().Find(kind.Trim().ToLowerInvariant())
+            ?? throw new ClusterStartException(
+                $"Feed handler '{name}': call WithEntities for the kind '{kind}' first."
+            );
+        if (known.EventType != typeof(TEvent))
+            throw new ClusterStartException(
+                $"Feed handler '{name}': the events of '{kind}' are {known.EventType.Name}, not {typeof(TEvent).Name}."
+            );
+        var createHandler = FactoryOf<T>();
+        var entities = new EntityFeed(known, (scope, key, item, cancel) =>
+            item.Content.IsDeletion
+                ? createHandler(scope).HandleDeletionAsync(known.IdOf(key), cancel)
+                : createHandler(scope).HandleAsync(known.EntryOf<TEvent>(key, item), cancel)
+        );
+        FeedOf(akka).Add(new(name.ToLowerInvariant(), OptionsOf(configure), Handle: null) { Entities = entities });
         return akka;
     }
 

@@ -26,7 +26,8 @@ internal sealed class Eraser(
     ChatHost host,
     RoomJournal journal,
     JournalStore writer,
-    NodeCaches caches
+    NodeCaches caches,
+    UserEntities entities
 )
 {
     private const int MaxParallelRooms = 64;
@@ -81,11 +82,13 @@ internal sealed class Eraser(
 
         // Have the segments on hold rebuilt. The loop below waits until their old versions have been deleted.
         await WriteAsync(_index.ReleaseHolds, stop).ConfigureAwait(false);
+        var keptEntities = await entities.EraseAsync(stop).ConfigureAwait(false);
         await DeleteOutsideJournalAsync(stop).ConfigureAwait(false);
         await caches.DropAsync(_user, stop).ConfigureAwait(false);
         var remains = await journal.Files.DropAllOfAsync(_user, stop).ConfigureAwait(false);
         while (await connection.ReadAsync(db => db.CountAsync(_index.CountOutdated)).ConfigureAwait(false) > 0)
             await Task.Delay(s_pause, stop).ConfigureAwait(false);
+        remains.Add(keptEntities);
         if (rows.Damaged > 0)
             remains.Add($"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}.");
         remains.Add(await connection.ReadAsync(db => ClassicTables.AdviceAsync(db, _store)).ConfigureAwait(false));

@@ -25,7 +25,7 @@ internal sealed class ErasureTable(StoreAddress store)
     private readonly string _table = store.Table(Requests);
     private readonly string _completions = store.Table(Completions);
     private readonly string _lastPosition =
-        $"(SELECT coalesce(max(ordering), 1) FROM {store.Table(JournalSchema.Journal)})";
+        $"(SELECT coalesce(max(ordering), 1) FROM {store.Table(JournalSchema.Journal)} WHERE ordering > 0)";
 
     public IReadOnlyList<string> Statements =>
         [

@@ -1,6 +1,7 @@
 using System.Runtime.ExceptionServices;
 using ActorCluster.Background;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
@@ -23,7 +24,8 @@ internal sealed class UserDataFeature(
     ChatHost host,
     RoomJournal journal,
     JournalStore writer,
-    IReadOnlyList<RoomKindFeature> kinds
+    IReadOnlyList<RoomKindFeature> kinds,
+    EntityKindsFeature entities
 ) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
@@ -37,6 +39,11 @@ internal sealed class UserDataFeature(
 
     /// <summary>The capability of nodes that host all kinds of rooms.</summary>
     private const string FullErasureCapability = "actorcluster:erasure-all";
+
+    /// <summary>
+    /// The capability of nodes with entities that users own. One of them erases if no node has rooms.
+    /// </summary>
+    private const string EntityErasureCapability = "actorcluster:erasure-entities";
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
@@ -58,6 +65,8 @@ internal sealed class UserDataFeature(
             node.Capabilities.Add(ErasureCapability);
         if (kinds.All(kind => kind.Plan is not null))
             node.Capabilities.Add(FullErasureCapability);
+        if (entities.Kinds.Any(kind => kind.HasOwners))
+            node.Capabilities.Add(EntityErasureCapability);
     }
 
     public override Task BeforeJoiningAsync(NodeContext context)
@@ -68,7 +77,7 @@ internal sealed class UserDataFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (!node.Capabilities.Contains(ErasureCapability))
+        if (!node.Capabilities.Overlaps([ErasureCapability, EntityErasureCapability]))
             return;
         context.Run(
             new("erasure", "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
@@ -83,7 +92,9 @@ internal sealed class UserDataFeature(
 
     private bool RunsErasuresHere() =>
         node.IsSelf(
-            TaskPlacement.OldestWith(node, FullErasureCapability) ?? TaskPlacement.OldestWith(node, ErasureCapability)
+            TaskPlacement.OldestWith(node, FullErasureCapability)
+                ?? TaskPlacement.OldestWith(node, ErasureCapability)
+                ?? TaskPlacement.OldestWith(node, EntityErasureCapability)
         );
 
     /// <summary>
@@ -139,7 +150,8 @@ internal sealed class UserDataFeature(
             host,
             journal,
             writer.DisposeWith(context.System),
-            new NodeCaches(node, context.System)
+            new NodeCaches(node, context.System),
+            new UserEntities(entities, erasure.User)
         );
         if (erasure.IsContentErased)
         {

@@ -62,6 +62,17 @@ export const DEEDS = {
       action: 'feed-skip', body: { handler, event },
     },
   ],
+  stuckEffects: ({ effect, sender, receiver }) => [
+    {
+      label: t('Retry'), question: t('Try the effect from {sender} to {receiver} again now?', { sender, receiver }),
+      action: 'effect-retry', body: { effect },
+    },
+    {
+      label: t('Skip'), question: t('Skip the effect from {sender} to {receiver}?', { sender, receiver }),
+      follows: t('The receiver will never get it. The later effects follow.'),
+      action: 'effect-skip', body: { effect },
+    },
+  ],
   settings: ({ key, value, from }) => [
     ...from === 'operator'
       ? [{ label: t('Reset'), question: t('Let the configuration decide {key} again?', { key }), action: 'settings', body: { [key]: null } }]

@@ -18,6 +18,9 @@ internal sealed class EntityStreams(GatewaySession session)
         $"A connection can follow at most {GatewayLimits.EntitiesPerSession} entities; stop following one first."
     );
 
+    /// <summary>The same error as a command to a deleted entity gets.</summary>
+    public static readonly Rejection Deleted = new("Rejected", JsonResult.Deleted);
+
     private static readonly Rejection s_idInUse = new(
         Rejection.BadCommand,
         "A stream has this id already; give each follow an id of its own."
@@ -55,7 +58,11 @@ internal sealed class EntityStreams(GatewaySession session)
         {
             if (await kind.AuthorizeWatchAsync(session.Caller, fields.Id).ConfigureAwait(false) is { } denied)
                 return denied;
-            var (after, at) = await FindStartAsync(stream, fields.Cursor.After, fields.Cursor.At).ConfigureAwait(false);
+            var bounds = await kind.Fanouts.BoundsAsync(stream.Key).ConfigureAwait(false);
+            if (bounds.IsDeleted)
+                return Deleted;
+            var (after, at) = await FindStartAsync(stream, bounds, fields.Cursor.After, fields.Cursor.At)
+                .ConfigureAwait(false);
             lock (_lock)
             {
                 if (stream.EndedBy is { } reason)
@@ -126,11 +133,11 @@ internal sealed class EntityStreams(GatewaySession session)
     /// </summary>
     private static async Task<(long After, long At)> FindStartAsync(
         EntitySubscription stream,
+        StreamBounds bounds,
         long requested,
         long requestedAt
     )
     {
-        var bounds = await stream.Kind.Fanouts.BoundsAsync(stream.Key).ConfigureAwait(false);
         var after = await stream
             .Kind.Fanouts.FindLastCommonEventAsync(stream.Key, requested, requestedAt, bounds)
             .ConfigureAwait(false);
@@ -172,6 +179,12 @@ internal sealed class EntityStreams(GatewaySession session)
     /// </summary>
     private async Task<bool> TrySendAsync(EntitySubscription stream, JsonItem item)
     {
+        if (item.Content.IsDeletion)
+        {
+            End(stream, Deleted);
+            return false;
+        }
+
         await session.Writer.WaitForCapacityAsync().ConfigureAwait(false);
         var frame = EntityFrames.Event(stream.Id, stream.Kind.Upgraded(item));
         while (true)

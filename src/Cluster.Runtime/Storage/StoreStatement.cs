@@ -13,6 +13,19 @@ internal readonly record struct StoreStatement(string Sql, params (string Name, 
     /// </summary>
     public bool IsLookup { get; init; }
 
+    /// <summary>
+    /// For a frequent statement that is committed with events: the PostgreSQL text in which each parameter is an array.
+    /// All such statements of a commit then run as one, before the others. SQLite keeps the statement prepared instead,
+    /// so its text must be one of a small, fixed set.
+    /// </summary>
+    public string? ForArrays { get; init; }
+
+    /// <summary>
+    /// Whether the events that are committed with this statement fail with a conflict unless it changes a row. It needs
+    /// <see cref="ForArrays"/>.
+    /// </summary>
+    public bool MustChangeARow { get; init; }
+
     /// <summary>Sets a command's text and parameters to this statement.</summary>
     public void Fill(DbCommand command)
     {

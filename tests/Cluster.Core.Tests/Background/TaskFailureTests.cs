@@ -7,6 +7,7 @@ using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
+using ActorCluster.Tests.Effects;
 using ActorCluster.Tests.Entities;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
@@ -31,7 +32,10 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         ("file-stores", "ac_file_marker"),
         ("file-census", "ac_file_object"),
         ("streamed-messages", "ac_draft"),
-        ("timers-wallet", "ac_entity_timer"),
+        ("timers-agent", "ac_entity_timer"),
+        ("keys-agent", "ac_entity_index"),
+        ("effects", "ac_effect"),
+        ("deleted-entities", "ac_entity_timer"),
         ("usage", "ac_usage"),
         ("task-report", "ac_task"),
         ("schedules", "ac_schedule"),
@@ -152,7 +156,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         new(output)
         {
             With = akka =>
-                akka.WithEntities("wallet", new Wallets()).WithJob<Idle>("idle").WithFeedHandler<Idle>("audit"),
+                akka.WithEntities("agent", new Agents()).WithJob<Idle>("idle").WithFeedHandler<Idle>("audit"),
             Times = times => times with { TaskFailureReportedAfter = lasts ?? times.TaskFailureReportedAfter },
             Settings = (_, options) =>
             {

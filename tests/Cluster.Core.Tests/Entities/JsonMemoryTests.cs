@@ -183,7 +183,7 @@ public sealed class JsonMemoryTests
         Take(Call(new Pay(5)) with { Id = new CommandId(new ClientId(255), 2), User = "ann" });
 
         Assert.Matches(
-            """^\{"name":"paid","at":1800000000000,"user":"ann","key":"0{30}ff:2","fingerprint":\d+,"data":\{"amount":5\}\}$""",
+            """^\{"name":"paid","at":1800000000000,"user":"ann","key":"0{30}ff:2","fingerprint":\d+,"meaning":\d+,"data":\{"amount":5\}\}$""",
             Encoding.UTF8.GetString(JsonRow.Write(_journal[0]))
         );
     }

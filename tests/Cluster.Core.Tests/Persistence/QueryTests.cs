@@ -1,4 +1,5 @@
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
@@ -78,6 +79,56 @@ public sealed class QueryTests(ITestOutputHelper output)
                     JournalOf(ann).CurrentEventsByTag(tag, Offset.NoOffset()).Select(found => found.Event)
                 )
             );
+    }
+
+    [Fact]
+    public Task A_starting_node_takes_no_position_that_a_live_query_could_pass() => StartBesideAsync(onPostgres: false);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public Task A_starting_node_leaves_no_gap_at_which_a_live_query_would_wait() => StartBesideAsync(onPostgres: true);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task Live_queries_wait_for_a_slow_database()
+    {
+        using var server = new PostgresServer();
+        await using var net = new TestNet(output);
+        var ann = net.Start("ann", server.ConnectionString);
+        await ann.ServesWithAsync();
+        await Scribe.DoAsync(ann.System.ActorOf(Scribe.Of("order")), order => order.Write("paid"));
+        var query = JournalOf(ann).EventsByPersistenceId("order", 0, long.MaxValue).Take(1);
+        await ReadAsync(ann, query);
+        await using var db = await ann.Node.Store.OpenAsync(SessionKind.Writer);
+        await db.RunAsync("BEGIN; LOCK TABLE ac_journal");
+
+        var reads = Enumerable.Range(0, 10).Select(_ => ReadAsync(ann, query)).ToList();
+        await db.RunAsync("SELECT pg_sleep(5); COMMIT");
+
+        Assert.All(await Task.WhenAll(reads), events => Assert.Equal("paid", Assert.Single(events).Event));
+    }
+
+    private async Task StartBesideAsync(bool onPostgres)
+    {
+        using var server = onPostgres ? new PostgresServer() : null;
+        await using var net = new TestNet(output);
+        var ann = net.Start("ann", server?.ConnectionString);
+        await ann.ServesWithAsync();
+        var store = new TestStore(ann.Node.Store);
+        if (!onPostgres)
+            store.Execute(
+                "CREATE TABLE used(at); CREATE TRIGGER note AFTER INSERT ON ac_journal WHEN NEW.ordering > 0 BEGIN INSERT INTO used VALUES(NEW.ordering); END"
+            );
+        var scribe = ann.System.ActorOf(Scribe.Of("order"));
+        await Scribe.DoAsync(scribe, order => order.Write("paid"));
+        var live = ReadAsync(ann, JournalOf(ann).AllEvents(Offset.NoOffset()).Take(2));
+
+        await net.Start("bob", server?.ConnectionString).ServesWithAsync(ann);
+        await Scribe.DoAsync(scribe, order => order.Write("sent"));
+
+        Assert.Equal([Offset.Sequence(1), Offset.Sequence(2)], (await live).Select(found => found.Offset));
+        if (!onPostgres)
+            Assert.Equal(2L, store.Execute("SELECT count(*) FROM used"));
     }
 
     private static ClusterReadJournal JournalOf(TestNode node) =>

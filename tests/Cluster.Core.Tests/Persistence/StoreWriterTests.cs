@@ -138,6 +138,25 @@ public abstract class StoreWriterTests : IDisposable
     }
 
     [Fact]
+    public async Task Half_a_surrogate_pair_does_not_fail_the_other_writes_of_its_commit()
+    {
+        var insert = $"INSERT INTO {Store.Address.Table(JournalSchema.Tags)} VALUES(0, @tag, 'a', 1)";
+        var good = new List<Task>();
+        for (var i = 0; i < 200; i++)
+        {
+            var tag = i % 50 == 25 ? $"{i}\ud83d" : $"{i}";
+            var written = Task.WhenAll(
+                Writer.WriteAsync(new EventsWork($"a{i}", [new JournalEntry(1, 1, "m", [], [tag])], true, default)),
+                Writer.WriteAsync(new StatementWork(insert, [("tag", tag)], default))
+            );
+            if (i % 50 != 25)
+                good.Add(written);
+        }
+
+        Assert.Null(await Record.ExceptionAsync(() => Task.WhenAll(good)));
+    }
+
+    [Fact]
     public async Task A_closed_writer_refuses()
     {
         Writer.Dispose();

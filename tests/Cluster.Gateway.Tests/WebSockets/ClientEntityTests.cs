@@ -38,6 +38,32 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         Assert.Equal($$"""{"amount":7,"by":"{{_user}}"}""", happened.Data.GetRawText());
     }
 
+    [Fact]
+    public async Task A_deletion_ends_a_clients_stream_and_rejects_its_later_calls()
+    {
+        await server.Tallies.SendAsync(_id, new TallyCommand.Add(5));
+        await using var client = await ConnectAsync();
+        var tally = client.Entity("tally", _id);
+        var following = Follow(tally, 0);
+        await NextEventAsync();
+
+        await server.Tallies.DeleteAsync(_id);
+
+        foreach (
+            var call in new[]
+            {
+                following,
+                Follow(tally, 0),
+                tally.GetAsync(),
+                tally.SendAsync("add", JsonElement.Parse("""{"amount":7}""")),
+            }
+        )
+        {
+            var failure = await Assert.ThrowsAsync<CommandRefusedException>(() => call.WaitAsync(s_limit));
+            Assert.Equal(("Rejected", "Deleted"), (failure.Code, failure.Message));
+        }
+    }
+
     [Theory]
     [InlineData("shut")]
     [InlineData("hidden")]

@@ -53,7 +53,10 @@ internal static class SqliteToPostgres
         var journal = target.Address.Table(JournalSchema.Journal);
         await target
             .Db.RunAsync(
-                $"SELECT setval(pg_get_serial_sequence(@journal, 'ordering'), max(ordering)) FROM {journal}",
+                $"""
+                SELECT setval(pg_get_serial_sequence(@journal, 'ordering'), max(ordering)) FROM {journal}
+                WHERE ordering > 0
+                """,
                 ("journal", journal)
             )
             .ConfigureAwait(false);

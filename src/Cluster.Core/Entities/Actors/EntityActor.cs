@@ -71,7 +71,10 @@ internal abstract class EntityActor : PersistentActor
 
         Serving,
 
-        /// <summary>The entity cannot be read, or has asked its shard to stop it. Requests are rejected.</summary>
+        /// <summary>An event cannot be read. Requests are rejected.</summary>
+        Unreadable,
+
+        /// <summary>The entity has asked its shard to stop it. Requests are rejected.</summary>
         Rejecting,
 
         /// <summary>The actor was told to stop, and waits until its events are written.</summary>
@@ -154,7 +157,7 @@ internal abstract class EntityActor : PersistentActor
         catch (InvalidDataException cause)
         {
             // The actor keeps running to report the error. If it stopped here, each call would start another recovery.
-            _state = EntityState.Rejecting;
+            _state = EntityState.Unreadable;
             _rejection = LogAndCreateFailure($"cannot be read at event {LastSequenceNr}: {cause.Message}");
         }
 
@@ -230,6 +233,11 @@ internal abstract class EntityActor : PersistentActor
 
     protected virtual void OnRecovered() { }
 
+    /// <summary>
+    /// Handles a message that deletes an entity whose events cannot be read. Returns false for others.
+    /// </summary>
+    protected virtual bool TryDeleteUnreadable(object message, IActorRef sender) => false;
+
     /// <summary>Called for each committed event, after the replies that waited for it have been queued.</summary>
     protected virtual void OnCommitted(JournalEvent stored, long seq) { }
 
@@ -265,6 +273,9 @@ internal abstract class EntityActor : PersistentActor
     /// Queues an event that the memory has applied. All events of one turn are committed together, or none is.
     /// </summary>
     protected void Write(JournalEvent stored) => (_unwritten ??= []).Add(stored);
+
+    /// <inheritdoc cref="EntitySnapshots.Take" path="/summary" />
+    protected void TakeSnapshot() => _snapshots.Take(LastSequenceNr);
 
     /// <summary>Replies once all events that were decided so far are committed.</summary>
     /// <param name="caller">The recipient of the reply.</param>
@@ -313,9 +324,13 @@ internal abstract class EntityActor : PersistentActor
             case Terminated gone: // Otherwise each message to the terminated node would try to connect to it.
                 Outbox.Unsubscribe(gone.ActorRef);
                 break;
-            case StopEntity when _state is EntityState.Serving or EntityState.Rejecting:
+            case StopEntity when _state is EntityState.Serving or EntityState.Unreadable or EntityState.Rejecting:
                 _state = _state == EntityState.Serving && !IsOutdated ? EntityState.Passivating : EntityState.Stopping;
                 _rejection ??= RestartingFailure;
+                break;
+            case var _ when _state == EntityState.Unreadable && TryDeleteUnreadable(message, sender):
+                _state = EntityState.Serving;
+                _rejection = null;
                 break;
             case var _ when IsServing():
                 Serve(message, sender);

@@ -25,6 +25,8 @@ internal class EntityJournal
 
     public StoreReader Reader { get; }
 
+    public EffectTable Effects => field ??= new(Store);
+
     public StoreHealth Health => Store.Health;
 
     /// <summary>

@@ -52,6 +52,14 @@ internal sealed class EntitySnapshots(
             _pending = (memory.Head, memory.Save(NowUnixMs));
     }
 
+    /// <summary>Takes a snapshot although none is due, because the memory has changed without an event.</summary>
+    /// <param name="committed">The sequence number of the newest committed event.</param>
+    public void Take(long committed)
+    {
+        _pending = (memory.Head, memory.Save(NowUnixMs));
+        OnEventCommitted(committed);
+    }
+
     /// <summary>Saves the snapshot that was waiting for the commit of this event, if there is one.</summary>
     public void OnEventCommitted(long seq)
     {

@@ -197,6 +197,12 @@ internal sealed class EntityCalls(
             health.Suspect();
         switch (failure.Kind)
         {
+            // The effect's row may be gone, and each further attempt would then restart the entity. So the caller reads
+            // the row again first.
+            case var _ when call.Message is EntityCall { Claim: not null }:
+                routes.OnFailureFrom(call);
+                _calls.Remove(call.Number)?.Fail(failure.Kind, failure.Text);
+                break;
             // Retry at once: the entity's next owner may already be running, or the preceding command was in flight.
             case CallFailure.Unavailable or CallFailure.OutOfOrder when isFirst:
                 Send(call, nowMs);

@@ -45,8 +45,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
             if (call.IsHeld)
                 return;
             var shard = ShardOf(message.Key);
-            if (call.Via is not null && shard?.Home == call.Via)
-                shard.Home = null; // The last attempt did not succeed on that node.
+            shard?.ForgetHomeOf(call);
             if (shard is not { Home: null })
             {
                 Dispatch(call, shard?.Home, nowMs);
@@ -56,6 +55,13 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
             shard.Held.Add(call);
             Locate(shard, message.Key, nowMs);
         }
+    }
+
+    /// <summary>Lets the next call locate the shard again, after a failure that is not retried.</summary>
+    public void OnFailureFrom(PendingCall call)
+    {
+        lock (_lock)
+            ShardOf(call.Target)?.ForgetHomeOf(call);
     }
 
     /// <summary>Sends a message if its route is known. Returns false while its shard is still being located.</summary>
@@ -206,6 +212,13 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         public long AskAtMs { get; set; }
 
         public int PauseMs { get; set; }
+
+        /// <summary>Forgets the shard's node if a call's last attempt did not succeed there.</summary>
+        public void ForgetHomeOf(PendingCall call)
+        {
+            if (Home == call.Via)
+                Home = null;
+        }
 
         public void ResetBackoff()
         {

@@ -71,7 +71,7 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
         }
     }
 
-    public NamedJson UpgradeEvent(NamedJson stored) => kind.Events.Write(kind.ReadEvent(stored)).Written;
+    public NamedJson UpgradeEvent(NamedJson stored) => kind.Events.WriteUnverified(kind.ReadEvent(stored));
 
     public ValueTask<bool> MaySendAsync(
         IServiceProvider scope,

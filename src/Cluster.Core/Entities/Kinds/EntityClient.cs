@@ -28,24 +28,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     )
     {
         var key = KeyOf(id);
-        ArgumentNullException.ThrowIfNull(command);
-        if (user is not null)
-            EntityLimits.ValidateName(user, nameof(user));
-        if (once == Guid.Empty)
-            throw new ArgumentException(
-                "The empty Guid is not a valid idempotency key. Pass null for none.",
-                nameof(once)
-            );
-        NamedJson written;
-        try
-        {
-            written = _kind.Commands.Write(command).Written;
-        }
-        catch (InvalidDataException cause)
-        {
-            throw new ArgumentException(cause.Message, nameof(command), cause);
-        }
-
+        var written = EntityApi.WriteCommand(_kind, command, user, once);
         var commandId = once is { } given ? CommandIds.Of(given.ToByteArray(bigEndian: true)) : _ids.Next();
         return SendAsync(
             new JsonCall(key, _calls.NextNumber(), commandId, written, user),
@@ -71,11 +54,37 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     {
         ArgumentNullException.ThrowIfNull(envelope);
         var key = EntityKind.KeyOfPersistenceId(envelope.PersistenceId);
-        if (!_kind.Has(key))
+        if (!_kind.Has(key) || envelope.Event is JsonEvent { Content.IsDeletion: true })
             return null;
         return envelope.Event is JsonEvent stored
             ? EntryOf(key, stored.ToItem(envelope.SequenceNr))
             : throw Failure(key, JournalEvent.UnknownRowError(envelope.Event), isCommand: false);
+    }
+
+    public async Task<IReadOnlyList<string>> FindAsync(
+        string key,
+        string? after = null,
+        int limit = 50,
+        CancellationToken cancel = default
+    )
+    {
+        EntityApi.ValidateLookUp(_kind, key, after, limit);
+        try
+        {
+            return await kinds.IndexOf(_kind).FindAsync(key, after ?? "", limit, cancel).ConfigureAwait(false);
+        }
+        catch (CallFailedException failure)
+        {
+            throw new EntityException(failure.Message, mayHaveTakenEffect: false, failure.IsRetryable, failure);
+        }
+    }
+
+    public Task DeleteAsync(string id, CancellationToken cancel = default)
+    {
+        var key = KeyOf(id);
+        return cancel.IsCancellationRequested
+            ? Task.FromCanceled(cancel)
+            : ResultAsync(key, kinds.DeleteAsync(key, erasedUser: null), isCommand: true, cancel);
     }
 
     private static EntityException Failure(string key, Exception cause, bool isCommand) =>
@@ -102,10 +111,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     {
         try
         {
-            var result = await reply.WaitAsync(cancel).ConfigureAwait(false);
-            return result.Error is null
-                ? result
-                : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false);
+            return EntityApi.Checked(key, await reply.WaitAsync(cancel).ConfigureAwait(false));
         }
         catch (CallFailedException failure)
         {
@@ -113,11 +119,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         }
     }
 
-    private string KeyOf(string id)
-    {
-        EntityLimits.ValidateName(id, nameof(id));
-        return _kind.KeyOf(id);
-    }
+    private string KeyOf(string id) => EntityApi.KeyOf(_kind, id);
 
     private async Task<EntityReply> SendAsync(JsonCall call, bool reusesId, CancellationToken cancel)
     {
@@ -135,7 +137,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         var result = await ResultAsync(key, reply, isCommand: false, cancel).ConfigureAwait(false);
         try
         {
-            return new EntityView<TState>(_kind.ReadState(result.State!), result.Seq);
+            return new EntityView<TState>(_kind.ReadState(result.State!), result.Seq) { IsDeleted = result.IsDeleted };
         }
         catch (InvalidDataException cause)
         {
@@ -157,7 +159,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         var items = reader.ReadAsync(cancel).GetAsyncEnumerator(cancel);
         await using (items.ConfigureAwait(false))
         {
-            while (await MoveNextAsync().ConfigureAwait(false))
+            while (await MoveNextAsync().ConfigureAwait(false) && !items.Current.Content.IsDeletion)
                 yield return EntryOf(key, items.Current);
         }
 
@@ -177,13 +179,14 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     /// <summary>
     /// Returns the cursor to start from, which is limited to the entity's newest event because a restore may have
     /// removed later ones. The query also reveals an entity that cannot be loaded, which would never acknowledge a
-    /// subscription.
+    /// subscription. A deleted entity is read from its tombstone.
     /// </summary>
     private async Task<long> StartAsync(string key, long after, CancellationToken cancel)
     {
         try
         {
-            return Math.Min(after, (await kinds.Fanouts.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false)).Head);
+            var bounds = await kinds.Fanouts.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false);
+            return bounds.IsDeleted ? bounds.Head - 1 : Math.Min(after, bounds.Head);
         }
         catch (CallFailedException failure)
         {
@@ -195,8 +198,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     {
         try
         {
-            var at = DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs);
-            return new EntityEntry<TEvent>(_kind.IdOf(key), item.Seq, at, item.User, _kind.ReadEvent(item.Content));
+            return _kind.EntryOf<TEvent>(key, item);
         }
         catch (InvalidDataException cause)
         {

@@ -18,6 +18,55 @@ internal abstract class EntityKind(string name)
 
     public string Name => name;
 
+    /// <summary>The beginning of the persistence ids of this kind's entities.</summary>
+    public string PersistenceIdPrefix { get; } = $"{IdPrefix}{name}/";
+
+    /// <summary>Returns another kind of this node by its name; null if there is none.</summary>
+    public Func<string, EntityKind?> FindKind { get; init; } = static _ => null;
+
+    /// <inheritdoc cref="EntityOptions.RejectChangedEvents" />
+    public bool RejectsChangedEvents { get; init; }
+
+    public ChangedEvents Changes { get; } = new(name);
+
+    public bool HasEffects { get; protected init; }
+
+    public bool WantsOutcomes { get; protected init; }
+
+    /// <summary>Whether the application can look entities up by keys of its own.</summary>
+    public bool HasLookUps { get; protected init; }
+
+    public bool HasOwners { get; protected init; }
+
+    /// <summary>Whether the kind stores keys, for look-ups or for owners.</summary>
+    public bool HasKeys => HasLookUps || HasOwners;
+
+    /// <summary>A text that changes whenever the stored keys must be rebuilt.</summary>
+    public string KeysVersion { get; protected init; } = "";
+
+    /// <summary>Why no command of this kind can be stored; null if they can.</summary>
+    public abstract string? InitialLoss { get; }
+
+    public abstract JsonCodec Commands { get; }
+
+    public abstract EffectCodec Effects { get; }
+
+    public abstract Type EventType { get; }
+
+    /// <summary>Returns a read-only copy of the application's serializer options.</summary>
+    public static JsonSerializerOptions Complete(JsonSerializerOptions json)
+    {
+        var complete = new JsonSerializerOptions(json);
+        complete.TypeInfoResolver ??= new DefaultJsonTypeInfoResolver();
+        complete.MakeReadOnly();
+        return complete;
+    }
+
+    /// <summary>Returns the persistence id of the entity with an <see cref="EffectAddress"/>.</summary>
+    public static string PersistenceIdAt(string address) => IdPrefix + address;
+
+    public static bool IsKey(string key) => key.StartsWith(KeyMarker);
+
     public static string PersistenceIdOf(string key) => string.Concat(IdPrefix, key.AsSpan(1));
 
     public static string KeyOfPersistenceId(string id) =>
@@ -35,6 +84,29 @@ internal abstract class EntityKind(string name)
     public abstract IJsonMemory NewMemory(string key);
 
     public abstract IClientKind ForClients();
+
+    /// <summary>Returns the path of the first member in which two states differ; null if they are equal.</summary>
+    public abstract string? FindDifferingMember(byte[] state, byte[] other);
+
+    /// <summary>Reads a stored event, of this version or an older one.</summary>
+    /// <param name="stored">The event.</param>
+    /// <param name="place">
+    /// Where it is stored, for reporting a changed type; null if loading its entity reports that.
+    /// </param>
+    /// <exception cref="InvalidDataException">The event is unknown, or does not fit its type.</exception>
+    public abstract object ReadEvent(NamedJson stored, (string Id, long Seq)? place = null);
+
+    /// <summary>Returns the command for the outcome of an effect that this kind has sent; null for none.</summary>
+    /// <exception cref="InvalidDataException">The outcome cannot be read, or the rules have failed.</exception>
+    public abstract NamedJson? CommandFor(string receiver, EffectBody effect, StoredOutcome outcome);
+
+    /// <exception cref="InvalidDataException">The event cannot be read.</exception>
+    public EntityEntry<TEvent> EntryOf<TEvent>(string key, JsonItem item)
+    {
+        var id = IdOf(key);
+        var at = DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs);
+        return new(id, item.Seq, at, item.User, (TEvent)ReadEvent(item.Content, (id, item.Seq)));
+    }
 }
 
 /// <summary>The rules of a kind of entity, with the JSON serialization of its types. Thread-safe.</summary>
@@ -52,13 +124,17 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public EntityKind(string name, IEntityRules<TState, TCommand, TEvent> rules, JsonSerializerOptions json)
         : base(name)
     {
-        _json = new JsonSerializerOptions(json);
-        _json.TypeInfoResolver ??= new DefaultJsonTypeInfoResolver();
-        _json.MakeReadOnly();
+        _json = Complete(json);
         Rules = rules;
         Commands = new JsonCodec<TCommand>(_json, "command");
         Events = new JsonCodec<TEvent>(_json, "event");
-        InitialJson = WriteState(rules.Initial).Json;
+        States = new StateCodec<TState>(_json, rules.Initial);
+        Effects = new EffectCodec(kind => FindKind(kind), _json);
+        HasEffects = Implements(nameof(rules.EffectsOf));
+        WantsOutcomes = Implements(nameof(rules.OnOutcome));
+        HasLookUps = Implements(nameof(rules.KeysOf));
+        HasOwners = Implements(nameof(rules.OwnerOf));
+        KeysVersion = $"{rules.KeysVersion}.{rules.StateVersion}{(HasLookUps ? "k" : "")}{(HasOwners ? "o" : "")}";
         if (rules.TimerOf(rules.Initial) is not null)
             throw new InvalidOperationException(
                 "The initial state cannot have a timer, since every id has that state. Let an event set it."
@@ -69,11 +145,17 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public IEntityRules<TState, TCommand, TEvent> Rules { get; }
 
-    public JsonCodec<TCommand> Commands { get; }
+    public override JsonCodec<TCommand> Commands { get; }
 
     public JsonCodec<TEvent> Events { get; }
 
-    public byte[] InitialJson { get; }
+    public StateCodec<TState> States { get; }
+
+    public override EffectCodec Effects { get; }
+
+    public override string? InitialLoss => States.InitialLoss;
+
+    public override Type EventType => typeof(TEvent);
 
     /// <summary>
     /// The version that is stored with snapshots: the rules' own version and a hash of the state's JSON schema. The
@@ -85,30 +167,89 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public override IClientKind ForClients() => new ClientKind<TState, TCommand, TEvent>(this, _json);
 
-    /// <inheritdoc cref="JsonRoundTrip.WriteAndVerify" path="/exception" />
-    public (byte[] Json, TState ReadBack) WriteState(TState state)
+    /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
+    public TState ReadState(byte[] json) => States.Read(json);
+
+    public override string? FindDifferingMember(byte[] state, byte[] other) =>
+        new ValueComparison(_json, isState: true, allowsConversions: false).FindDifference(
+            ReadState(state),
+            ReadState(other)
+        )
+            is { } difference
+            ? typeof(TState).Name + difference.Split(' ')[0]
+            : null;
+
+    public TState Apply(TState state, TEvent happened) =>
+        Rules.Apply(state, happened) ?? throw new InvalidDataException("Apply returned null.");
+
+    public override TEvent ReadEvent(NamedJson stored, (string Id, long Seq)? place = null)
     {
-        var (json, readBack) = JsonRoundTrip.WriteAndVerify(
-            state,
-            typeof(TState),
-            _json,
-            EntityLimits.StateBytesMax,
-            "state"
-        );
-        return (json, (TState)readBack);
+        if (Events.FindChange(stored) is { } change)
+        {
+            if (RejectsChangedEvents)
+                return Upgrade(stored) ?? throw Events.ChangedError(stored, change);
+            if (place is var (id, seq))
+                Changes.Report(stored.Name, change, id, seq);
+        }
+
+        return Events.Read(stored)
+            ?? Upgrade(stored)
+            ?? throw new InvalidDataException(
+                $"No event is named '{stored.Name}'. Update this node, "
+                    + "or handle that name in the rules' Upgrade method."
+            );
     }
 
-    /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
-    public TState ReadState(byte[] json) => (TState)JsonRoundTrip.Read(json, typeof(TState), _json, "state");
+    public override NamedJson? CommandFor(string receiver, EffectBody effect, StoredOutcome outcome)
+    {
+        var read = Effects.Read(receiver, effect, outcome);
+        return Guarded("OnOutcome", () => Rules.OnOutcome(read)) is { } command
+            ? Commands.Write(command).Written
+            : null;
+    }
 
-    /// <summary>Reads a stored event, of this version or an older one.</summary>
-    /// <exception cref="InvalidDataException">The event is unknown, or does not fit its type.</exception>
-    public TEvent ReadEvent(NamedJson stored) =>
-        Events.Read(stored)
-        ?? Upgrade(stored)
-        ?? throw new InvalidDataException(
-            $"No event is named '{stored.Name}'. Update this node, or handle that name in the rules' Upgrade method."
+    /// <summary>Returns a state's keys, including that of its owner, sorted and without duplicates.</summary>
+    /// <exception cref="InvalidDataException">The keys exceed a limit, or the rules have failed.</exception>
+    public IReadOnlyList<string> KeysOf(TState state)
+    {
+        var keys = Guarded("KeysOf", () =>
+            (Rules.KeysOf(state) ?? []).Distinct().Take(EntityLimits.KeysPerEntityMax + 1).ToList()
         );
+        if (keys.Count > EntityLimits.KeysPerEntityMax)
+            throw new InvalidDataException(
+                $"KeysOf returned more than {EntityLimits.KeysPerEntityMax} keys, which is the limit."
+            );
+        if (keys.Select(EntityLimits.KeyError).FirstOrDefault(found => found is not null) is { } error)
+            throw new InvalidDataException($"KeysOf returned an invalid key. {error}");
+        if (Guarded("OwnerOf", () => Rules.OwnerOf(state)) is { Length: > 0 } owner)
+            keys.Add(
+                EntityLimits.IsName(owner)
+                    ? KeyTable.OwnerKey(owner)
+                    : throw new InvalidDataException("OwnerOf returned an invalid user id.")
+            );
+        keys.Sort(StringComparer.Ordinal);
+        return keys;
+    }
+
+    private static T Guarded<T>(string rule, Func<T> call)
+    {
+        try
+        {
+            return call();
+        }
+        catch (Exception cause)
+        {
+            throw new InvalidDataException($"{rule} threw {cause.GetType().Name}: {cause.Message}", cause);
+        }
+    }
+
+    /// <summary>Returns whether the rules replace a default method. A kind pays nothing for the others.</summary>
+    private bool Implements(string method)
+    {
+        var map = Rules.GetType().GetInterfaceMap(typeof(IEntityRules<TState, TCommand, TEvent>));
+        var slot = Array.FindIndex(map.InterfaceMethods, declared => declared.Name == method);
+        return map.TargetMethods[slot].DeclaringType != map.InterfaceType;
+    }
 
     private TEvent? Upgrade(NamedJson stored)
     {

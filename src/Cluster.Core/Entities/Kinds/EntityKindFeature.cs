@@ -4,13 +4,14 @@ using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Sharding;
+using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The shard region and the timers of one of the application's kinds of entity.</summary>
+/// <summary>The shard region, the timers and the keys of one of the application's kinds of entity.</summary>
 internal sealed class EntityKindFeature : RegionFeature
 {
     /// <summary>The number of shards. It must be the same on all nodes, for the whole lifetime of a cluster.</summary>
@@ -20,21 +21,25 @@ internal sealed class EntityKindFeature : RegionFeature
         (message as IEntityMessage)?.Key
     );
 
+    private static readonly TimeSpan s_checkKeysEvery = TimeSpan.FromSeconds(1);
+
     private readonly EntityHost _host;
     private readonly EntityRegion _region;
-    private readonly TimerTable _timers;
+    private readonly TurnRows _rows;
+    private volatile KeyRebuild? _rebuild;
 
     /// <param name="node">The node's state.</param>
     /// <param name="host">The node's services for entities.</param>
+    /// <param name="rows">Derives the rows that are committed with events.</param>
     /// <param name="kind">The kind of entity.</param>
     /// <param name="role">The role of the members that host the kind; null for <see cref="OwnRole"/>.</param>
-    public EntityKindFeature(NodeState node, EntityHost host, EntityKind kind, string? role)
+    public EntityKindFeature(NodeState node, EntityHost host, TurnRows rows, EntityKind kind, string? role)
         : base(node, $"entity-{kind.Name}")
     {
         Kind = kind;
         OwnRole = role is null ? $"{RegionPlan.Prefix}entity-{kind.Name}" : null;
         _host = host;
-        _timers = new TimerTable(node.Store);
+        _rows = rows;
         _region = host.Regions.Add(
             kind.Has,
             new EntityRegion("WithEntities")
@@ -45,9 +50,14 @@ internal sealed class EntityKindFeature : RegionFeature
             }
         );
         Enable(role ?? OwnRole);
+        Index = new KeyIndex(node, host, kind, Plan!.Role!);
+        if (kind.HasKeys)
+            node.Capabilities.Add(Index.Capability);
     }
 
     public EntityKind Kind { get; }
+
+    public KeyIndex Index { get; }
 
     /// <summary>
     /// The role that the nodes with this kind give themselves; null if the application has named one. Without a role,
@@ -58,19 +68,30 @@ internal sealed class EntityKindFeature : RegionFeature
 
     public override IReadOnlyList<WireType> WireTypes => [];
 
+    public override IEnumerable<string?> Warnings =>
+        [
+            .. base.Warnings,
+            .. Kind.Changes.Warnings,
+            _rebuild?.Warning,
+            Kind.InitialLoss is { } loss ? $"The kind {Kind.Name} can store no command. {loss}" : null,
+        ];
+
     public override void Configure(NodeContext context)
     {
         base.Configure(context);
+        Kind.Changes.Log = context.Log;
         if (OwnRole is not null && !Cluster.Get(context.System).SelfRoles.Contains(OwnRole))
             throw new ClusterStartException(
                 $"WithEntities: a later call has replaced akka.cluster.roles. Add '{Kind.Name}' after that call."
             );
     }
 
+    public override IPreparationStep? SchemaStep(NodeContext context) => IsHost(context) ? Index : null;
+
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         var cluster = Cluster.Get(context.System);
-        var poller = new TimerPoller(Kind.Name, _host, _timers, JournalStore.Of(context.System), context.Log);
+        var poller = new TimerPoller(Kind.Name, _host, _rows.Timers, JournalStore.Of(context.System), context.Log);
         context.Run(
             new($"timers-{Kind.Name}", "The timers of entities do not fire", TimerPoller.PollEvery, _ =>
                 poller.StepAsync()
@@ -78,6 +99,17 @@ internal sealed class EntityKindFeature : RegionFeature
             {
                 ShouldRunHere = () => PollsHere(cluster),
                 IsPaused = () => _host.Setup.Journal.IsUnavailable(),
+            }
+        );
+        if (!Kind.HasKeys || !IsHost(context))
+            return;
+        var rebuild = _rebuild = new KeyRebuild(Kind, Index, JournalStore.Of(context.System), context.Log);
+        context.Run(
+            new($"keys-{Kind.Name}", "The keys of entities are not rebuilt", s_checkKeysEvery, stop =>
+                rebuild.StepAsync(PollsHere(cluster), stop)
+            )
+            {
+                FirstAfter = TimeSpan.Zero,
             }
         );
     }
@@ -115,6 +147,8 @@ internal sealed class EntityKindFeature : RegionFeature
         );
     }
 
+    private bool IsHost(NodeContext context) => Cluster.Get(context.System).SelfRoles.Contains(Plan!.Role);
+
     private Props PropsOf(string key) =>
-        EntitySetup.PropsOf(() => new JsonEntityActor(key, Kind.Name, _host.Setup, Kind.NewMemory(key), _timers));
+        EntitySetup.PropsOf(() => new JsonEntityActor(key, Kind, _host.Setup, Kind.NewMemory(key), _rows));
 }

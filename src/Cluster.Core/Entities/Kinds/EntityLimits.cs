@@ -21,6 +21,22 @@ internal static class EntityLimits
     /// <summary>The maximum number of events that one command may produce.</summary>
     public const int EventsPerCommandMax = 100;
 
+    /// <summary>The maximum number of effects of one command, or of one call that adds them to a transaction.</summary>
+    public const int EffectsPerCommandMax = 100;
+
+    public const int KeysPerEntityMax = 32;
+
+    private const int KeyCharactersMax = 256;
+
+    /// <summary>Returns why a text cannot be a key; null if it can.</summary>
+    public static string? KeyError(string? key) =>
+        key is { Length: > 0 and <= KeyCharactersMax } && IsPlainText(key)
+            ? null
+            : $"A key needs 1 to {KeyCharactersMax} characters, without control characters or unpaired surrogates.";
+
+    public static string Shortened(string text) =>
+        text.Length <= ReasonCharactersMax ? text : text[..ReasonCharactersMax];
+
     /// <summary>Validates an entity id or a user id.</summary>
     /// <exception cref="ArgumentException">The name is empty, too long or not plain text.</exception>
     public static void ValidateName(string name, string parameter)

@@ -13,6 +13,13 @@ public sealed class EntityOptions
     public string? Role { get; set; }
 
     /// <summary>
+    /// What happens to a stored event that no longer fits its type, as after a property was renamed. By default it is
+    /// read as well as possible, and reported. If this is true, it is passed to the rules' <c>Upgrade</c> method, and
+    /// its entity cannot be loaded unless that converts it.
+    /// </summary>
+    public bool RejectChangedEvents { get; set; }
+
+    /// <summary>
     /// The serializer options for states, commands and events. By default, public properties and fields are written in
     /// camel case.
     /// </summary>

@@ -51,8 +51,8 @@ public interface IEntities<TState, TCommand, TEvent>
     Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default);
 
     /// <summary>
-    /// Streams the committed events in order, each once and without a gap. The stream waits through failures, and never
-    /// ends by itself.
+    /// Streams the committed events in order, each once and without a gap. The stream waits through failures, and ends
+    /// by itself only if the entity is deleted.
     /// </summary>
     /// <param name="id">The entity's id.</param>
     /// <param name="after">The sequence number of the last event that the caller has; 0 for all events.</param>
@@ -62,10 +62,40 @@ public interface IEntities<TState, TCommand, TEvent>
     IAsyncEnumerable<EntityEntry<TEvent>> ListenAsync(string id, long after = 0, CancellationToken cancel = default);
 
     /// <summary>
-    /// Decodes an event from Akka.Persistence.Query. Returns null if it does not belong to this kind of entity.
+    /// Decodes an event from Akka.Persistence.Query. Returns null if it does not belong to this kind of entity,
+    /// or only marks a deletion.
     /// </summary>
     /// <exception cref="EntityException">The event cannot be read.</exception>
     EntityEntry<TEvent>? Read(EventEnvelope envelope);
+
+    /// <summary>
+    /// Returns the ids of the entities that have a key, in the order of their UTF-8 bytes. The result reflects every
+    /// command that was acknowledged on any node before this call.
+    /// </summary>
+    /// <param name="key">A key that the rules' <c>KeysOf</c> returns. It is compared exactly.</param>
+    /// <param name="after">The last id of the previous page; null or empty for the first page.</param>
+    /// <param name="limit">The most ids to return, 1 to 1,000.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    /// <exception cref="ArgumentException">An argument is invalid.</exception>
+    /// <exception cref="InvalidOperationException">The rules have no <c>KeysOf</c>.</exception>
+    /// <exception cref="EntityException">The database is unavailable, or the keys are being rebuilt.</exception>
+    Task<IReadOnlyList<string>> FindAsync(
+        string key,
+        string? after = null,
+        int limit = 50,
+        CancellationToken cancel = default
+    ) => throw new NotSupportedException($"{GetType().Name} does not implement FindAsync.");
+
+    /// <summary>
+    /// Deletes an entity's events, state, timer and keys for good. Its id cannot be used again: commands are rejected
+    /// with <c>Deleted</c>. Effects that it has committed are still handed over. The call is idempotent.
+    /// </summary>
+    /// <param name="id">The entity's id.</param>
+    /// <param name="cancel">Stops the wait; the entity may still be deleted.</param>
+    /// <exception cref="ArgumentException">The id is invalid.</exception>
+    /// <exception cref="EntityException">There was no reply, or a node runs an older release.</exception>
+    Task DeleteAsync(string id, CancellationToken cancel = default) =>
+        throw new NotSupportedException($"{GetType().Name} does not implement DeleteAsync.");
 }
 
 /// <summary>An entity's reply to a command.</summary>
@@ -78,7 +108,11 @@ public sealed record EntityReply(long Seq, string? Rejection = null);
 /// <summary>An entity's state.</summary>
 /// <param name="State">The state after all events.</param>
 /// <param name="Seq">The sequence number of the newest event, after which a stream can continue; 0 for none.</param>
-public sealed record EntityView<TState>(TState State, long Seq);
+public sealed record EntityView<TState>(TState State, long Seq)
+{
+    /// <summary>Whether the entity was deleted. Its state is then the initial one.</summary>
+    public bool IsDeleted { get; init; }
+}
 
 /// <summary>A committed event.</summary>
 /// <param name="Id">The entity's id.</param>

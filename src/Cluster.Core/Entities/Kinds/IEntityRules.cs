@@ -50,6 +50,44 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// <param name="name">The name under which it was stored.</param>
     /// <param name="data">Its JSON.</param>
     TEvent? Upgrade(string name, JsonElement data) => null;
+
+    /// <summary>
+    /// Returns what follows from a new event: at most 100 effects for all events of a command. They are stored in the
+    /// event's commit. It is never called for a replay. If it throws, the command fails and nothing is stored.
+    /// </summary>
+    /// <param name="state">The state after the event.</param>
+    /// <param name="happened">The event.</param>
+    /// <param name="context">The circumstances of the event's command.</param>
+    IEnumerable<Effect> EffectsOf(TState state, TEvent happened, CommandContext context) => [];
+
+    /// <summary>
+    /// Turns the outcome of an entity's effect into a command, which that entity then gets once; null for none.
+    /// </summary>
+    TCommand? OnOutcome(EffectOutcome outcome) => null;
+
+    /// <summary>
+    /// Returns the keys by which <see cref="IEntities{TState, TCommand, TEvent}.FindAsync"/> finds an entity in this
+    /// state: at most 32, of 1 to 256 UTF-16 code units. They are stored in the commit of its events.
+    /// </summary>
+    IEnumerable<string> KeysOf(TState state) => [];
+
+    /// <summary>
+    /// The version of the keys. Raise it when <see cref="KeysOf"/> or <see cref="OwnerOf"/> would return something else
+    /// for a stored entity. The keys of all entities are then rebuilt.
+    /// </summary>
+    int KeysVersion => 1;
+
+    /// <summary>
+    /// Returns the user whose data an entity in this state is; null for none. That user's export has the entity, and
+    /// their erasure deletes it.
+    /// </summary>
+    string? OwnerOf(TState state) => null;
+
+    /// <summary>
+    /// Returns a last command, which is decided before an erasure deletes the entity; null for none. If it is rejected,
+    /// the entity is kept, and the erasure reports the reason.
+    /// </summary>
+    TCommand? OnErasure(TState state) => null;
 }
 
 /// <summary>The circumstances in which a command is decided.</summary>
@@ -59,6 +97,6 @@ public interface IEntityRules<TState, TCommand, TEvent>
 public readonly record struct CommandContext(string Id, string? User, DateTimeOffset Now);
 
 /// <summary>A command that an entity sends itself.</summary>
-/// <param name="At">The earliest time, in whole milliseconds.</param>
+/// <param name="At">The earliest time. It is rounded up to a whole millisecond.</param>
 /// <param name="Command">The command that is decided at that time.</param>
 public sealed record EntityTimer<TCommand>(DateTimeOffset At, TCommand Command);

@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Persistence;
 using Akka.Actor;
 using Akka.Event;
@@ -5,21 +6,15 @@ using Akka.Event;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// The actor of one of the application's entities. It keeps the entity's row in <see cref="TimerTable"/> consistent
-/// with its events.
+/// The actor of one of the application's entities. It commits the timer, keys and effects with the events.
 /// </summary>
-internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup, IJsonMemory memory, TimerTable timers)
+internal sealed class JsonEntityActor(string key, EntityKind kind, EntitySetup setup, IJsonMemory memory, TurnRows rows)
     : EntityActor(key, EntityKind.PersistenceIdOf(key), setup, memory)
 {
-    /// <summary>
-    /// The maximum number of timers that fire while the actor handles one message. A limit is needed because a timer's
-    /// command may set another timer that is already due, as a repeating timer does after an outage.
-    /// </summary>
-    private const int TimersPerTurn = 1_000;
-
     private const long Unknown = -1;
 
     private readonly IJsonMemory _memory = memory;
+    private readonly TimerRun _timers = new(memory);
 
     /// <summary>The due time in the timer's row; 0 if there is no row, or <see cref="Unknown"/>.</summary>
     private long _rowDue;
@@ -36,7 +31,7 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         if (_memory.TimerDue == 0)
             return;
         _rowDue = Unknown;
-        var repair = timers.Ensure(PersistenceId, kind, _memory.Head, _memory.TimerDue);
+        var repair = rows.Timers.Ensure(PersistenceId, kind.Name, _memory.Head, _memory.TimerDue);
         _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(repair, CancellationToken.None));
     }
 
@@ -51,8 +46,8 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         if (!TryAdmit(request, sender))
             return;
         var now = NowUnixMs;
-        var timerError = FireDueTimers(now);
-        if (timerError is null && IsDue(now))
+        var timerError = _timers.IsDue(now) ? _timers.Fire(now, WriteTimer) : null;
+        if (timerError is null && _timers.IsDue(now))
         {
             var catchingUp = new EntityFailure(
                 CallFailure.Unavailable,
@@ -76,41 +71,42 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         }
     }
 
+    protected override void OnCommitted(JournalEvent stored, long seq) => rows.OnCommitted((JsonEvent)stored);
+
+    /// <remarks>An erasure cannot delete such an entity, because its rules may want to keep it.</remarks>
+    protected override bool TryDeleteUnreadable(object message, IActorRef sender)
+    {
+        if (message is not JsonCall { Command.IsDeletion: true, User: null } deletion)
+            return false;
+        _memory.SkipTo(LastSequenceNr);
+        HandleCall(deletion, sender, NowUnixMs);
+        return true;
+    }
+
     private void HandleCall(JsonCall call, IActorRef caller, long nowUnixMs)
     {
         var turn = _memory.Handle(call, nowUnixMs);
-        WriteTurn(turn);
+        WriteTurn(turn, call.Claim);
+        _timers.EndUnlessDue(nowUnixMs);
         var reply = new CallReply(call.Number, turn.Result);
         if (turn.Events.Count > 0 || turn.IsRetry)
-            ReplyAfterCommit(caller, reply);
+            ReplyAfterCommit(caller, reply, writesText: turn.Effects.Count > 0 || turn.Keys is not null);
         else
             ReplyAfterConfirmation(caller, reply);
     }
 
-    private bool IsDue(long nowUnixMs) => _memory.TimerDue is > 0 and var due && due <= nowUnixMs;
-
-    /// <summary>
-    /// Fires the due timers. Returns the error if a timer's command failed; otherwise null. The actor still handles
-    /// callers' commands after such a failure, because one of them may change the state that causes it.
-    /// </summary>
-    private string? FireDueTimers(long nowUnixMs)
+    private void WriteTimer(JsonTurn turn)
     {
-        for (var i = 0; i < TimersPerTurn && IsDue(nowUnixMs); i++)
-        {
-            var turn = _memory.Fire(nowUnixMs);
-            WriteTurn(turn);
-            if (turn.Result.Error is { } error)
-                return error;
-        }
-
-        return null;
+        WriteTurn(turn, claim: null);
+        if (turn is not { Events.Count: 0, Result.Error: null })
+            return;
+        TakeSnapshot(); // No event records that the timer has fired.
+        if (turn.Result.Rejection is { } reason)
+            Log.Info("{0} rejected its timer's command: {1}", Description, OneLine.Sanitize(reason));
     }
 
-    /// <summary>
-    /// Queues the events of a command or a timer for writing. If the timer has changed, the last event also updates the
-    /// timer's row.
-    /// </summary>
-    private void WriteTurn(JsonTurn turn)
+    /// <summary>Queues the events of a command or a timer for writing.</summary>
+    private void WriteTurn(JsonTurn turn, EffectClaim? claim)
     {
         if (turn.Cause is not null && !_hasLoggedFailure)
         {
@@ -123,19 +119,18 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             );
         }
 
-        if (turn.Events.Count == 0 && _memory.TimerDue != _rowDue)
-            // The timer has fired without an event, so the poller may delete or reschedule its row.
-            _rowDue = Unknown;
-        for (var i = 0; i < turn.Events.Count; i++)
+        long? newDue = _memory.TimerDue == _rowDue ? null : _memory.TimerDue;
+        if (turn.Events.Count == 0)
         {
-            var stored = turn.Events[i];
-            if (i == turn.Events.Count - 1 && _memory.TimerDue != _rowDue)
-            {
-                _rowDue = _memory.TimerDue;
-                stored = stored with { ExtraStatements = [timers.Set(PersistenceId, kind, _memory.Head, _rowDue)] };
-            }
-
-            Write(stored);
+            // If the timer has fired without an event, the poller may delete or reschedule its row.
+            if (newDue is not null)
+                _rowDue = Unknown;
+            return;
         }
+
+        _rowDue = _memory.TimerDue;
+        for (var i = 0; i < turn.Events.Count - 1; i++)
+            Write(turn.Events[i]);
+        Write(rows.LastEventOf(kind, Key, turn, claim, newDue));
     }
 }

@@ -25,7 +25,7 @@ internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(hos
     public override async Task<StreamBounds> BoundsAsync(string key)
     {
         var result = await JsonQuery.AskAsync(_host.Calls, key).ConfigureAwait(false);
-        return new StreamBounds(1, result.Seq, result.HeadAt);
+        return new StreamBounds(1, result.Seq, result.HeadAt) { IsDeleted = result.IsDeleted };
     }
 
     protected override async Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit)
@@ -38,11 +38,15 @@ internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(hos
         );
         try
         {
-            return await _host
+            var items = await _host
                 .Setup.Journal.Reader.ReadAsync(statement, row =>
                     JsonRow.Read(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))
                 )
                 .ConfigureAwait(false);
+            // A tombstone takes the place of the deleted events, because readers accept no gap.
+            if (items is [.., { Content.IsDeletion: true } tombstone])
+                items[^1] = tombstone with { Seq = after + items.Count };
+            return items;
         }
         catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {

@@ -2,36 +2,6 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The outcome of a command or a timer.</summary>
-/// <param name="Result">The reply.</param>
-/// <param name="Events">The events that must be committed before the reply is sent.</param>
-internal readonly record struct JsonTurn(JsonResult Result, IReadOnlyList<JsonEvent> Events)
-{
-    /// <summary>
-    /// Whether the command is a retry of a committed one. The reply is then valid even if another node has taken the
-    /// entity over.
-    /// </summary>
-    public bool IsRetry { get; init; }
-
-    /// <summary>The exception that the application's code threw, for the log; null for none.</summary>
-    public Exception? Cause { get; init; }
-}
-
-/// <summary>The memory of one of the application's entities, for the actor, which does not know its types.</summary>
-internal interface IJsonMemory : IEntityMemory
-{
-    /// <summary>When the timer is due, in milliseconds since 1970; 0 if there is none, or it has fired.</summary>
-    long TimerDue { get; }
-
-    /// <summary>Decides on a command, and applies its events.</summary>
-    JsonTurn Handle(JsonCall call, long nowUnixMs);
-
-    /// <summary>Decides on the timer's command, and applies its events. Call it only if the timer is due.</summary>
-    JsonTurn Fire(long nowUnixMs);
-
-    JsonResult Query(bool withState);
-}
-
 /// <summary>
 /// Holds one entity's state and runs the application's rules on it. A command changes the state only if all its events
 /// and the new state can be serialized within their limits.
@@ -45,24 +15,19 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>This many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
     private const int BytesPerEntry = 32;
 
-    /// <summary>
-    /// An idempotency key is kept for at least this many events. The number is below the capacity of
-    /// <see cref="CommandWindow"/>, so that old keys are trimmed before a full window would evict the longest idle
-    /// client.
-    /// </summary>
-    private const int KeyKeptForEvents = 60_000;
+    private readonly KnownCommands _known = new(kind.Commands);
+    private TState _state = kind.States.NewInitial();
+    private ChainClock? _chains;
+    private bool _isDeleted;
 
-    private const int TrimEveryEvents = 1_024;
-
-    private readonly CommandWindow _window = new();
-    private readonly RecentResults _resultsWithoutEvents = new();
-    private TState _state = kind.Rules.Initial;
+    /// <summary>The keys that were last written; null if none were since the entity was loaded.</summary>
+    private IReadOnlyList<string>? _keys;
 
     /// <summary>The serialized state. It is null after a replay, until it is needed.</summary>
-    private byte[]? _stateJson = kind.InitialJson;
+    private byte[]? _stateJson = kind.States.InitialJson;
     private EntityTimer<TCommand>? _timer;
 
-    /// <summary>The due time of the current timer if it has fired; otherwise 0.</summary>
+    /// <summary>The <see cref="TimeOf"/> the current timer if it has fired; otherwise 0.</summary>
     private long _timerFired;
 
     /// <summary>
@@ -72,73 +37,80 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public long Head { get; private set; }
 
-    public int Size => _window.Count + ((_stateJson?.Length ?? 0) / BytesPerEntry);
+    public int Size => _known.Window.Count + ((_stateJson?.Length ?? 0) / BytesPerEntry);
 
-    public long TimerDue => DueOf(_timer) is var due && due != _timerFired ? due : 0;
+    public long TimerDue =>
+        _timer is null || TimeOf(_timer) == _timerFired
+            ? 0
+            : TimeOf(_timer) + Math.Sign(_timer.At.UtcTicks % TimeSpan.TicksPerMillisecond);
+
+    private byte[] StateJson => _stateJson ??= kind.States.Write(_state);
 
     public bool IsEarly(CommandId id, long after) => false;
 
     public JsonTurn Handle(JsonCall call, long nowUnixMs)
     {
-        if (_resultsWithoutEvents.Find(call) is { } first)
-            return new JsonTurn(first, []);
-        var turn = _window.Find(call.Id, out var executed) switch
-        {
-            CommandLookupResult.Retry when executed.Fingerprint == call.Fingerprint => new JsonTurn(
-                new JsonResult(executed.Seq),
-                []
-            )
-            {
-                IsRetry = true,
-            },
-            CommandLookupResult.Retry => Failed(
-                "This idempotency key was used for another command. Give each command a key of its own."
-            ),
-            CommandLookupResult.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
-            _ => DecideAndApply(call, nowUnixMs),
-        };
-        if (turn is { Events.Count: 0, IsRetry: false })
-            _resultsWithoutEvents.Add(call, turn.Result, nowUnixMs);
+        if (_isDeleted)
+            return new JsonTurn(new JsonResult(Head) { IsDeleted = true, Rejection = JsonResult.Deleted }, []);
+        if (_known.Find(call, Head) is { } known)
+            return known;
+        var turn = TryDecide(call, nowUnixMs);
+        _known.RecordDecision(call, turn, nowUnixMs);
         return turn;
     }
 
     public JsonTurn Fire(long nowUnixMs)
     {
-        var turn = DecideAndApply(call: null, nowUnixMs);
+        var turn = TryDecide(call: null, nowUnixMs);
         if (turn is { Events.Count: 0, Result.Error: null })
-            _timerFired = DueOf(_timer);
+            _timerFired = TimeOf(_timer);
         return turn;
     }
 
     public JsonResult Query(bool withState)
     {
-        var result = new JsonResult(Head) { HeadAt = _headAt, TimerDue = TimerDue };
+        var result = new JsonResult(Head)
+        {
+            HeadAt = _headAt,
+            TimerDue = TimerDue,
+            IsDeleted = _isDeleted,
+        };
         try
         {
-            return withState ? result with { State = _stateJson ??= kind.WriteState(_state).Json } : result;
+            return withState ? result with { State = StateJson } : result;
         }
         catch (InvalidDataException cause)
         {
-            return result with { Error = Shortened(cause.Message) };
+            return result with { Error = EntityLimits.Shortened(cause.Message) };
         }
     }
+
+    public IReadOnlyList<string> Keys() => _isDeleted || Head == 0 ? [] : kind.KeysOf(StateForRules());
 
     public void Replay(object stored, long seq)
     {
         if (stored is not JsonEvent row)
             throw JournalEvent.UnknownRowError(stored);
+        if (row.Content.IsDeletion)
+        {
+            RecordDeletion(row, seq);
+            return;
+        }
+
         if (seq != Head + 1)
             throw new InvalidDataException($"Event {Head + 1} is missing from the journal; the next event is {seq}.");
-        var domainEvent = kind.ReadEvent(row.Content);
+        var domainEvent = kind.ReadEvent(row.Content, (id, seq));
         try
         {
-            _state = Apply(_state, domainEvent);
+            _state = ApplyStored(domainEvent);
+            if (row.CopiesState)
+                _state = kind.States.Copy(_state);
             _timer = kind.Rules.TimerOf(_state);
         }
         catch (Exception cause)
         {
             throw new InvalidDataException(
-                $"The rules failed for the event '{row.Content.Name}': {Shortened(cause.Message)}",
+                $"The rules failed for the event '{row.Content.Name}': {EntityLimits.Shortened(cause.Message)}",
                 cause
             );
         }
@@ -146,6 +118,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _stateJson = null;
         RecordEvent(row);
     }
+
+    public void SkipTo(long seq) => Head = seq;
 
     public bool TryRestore(object snapshot, long seq)
     {
@@ -164,47 +138,61 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
         _stateJson = saved.State;
         _timerFired = saved.TimerFired;
-        _window.Restore(saved.Clients);
+        _known.Window.Restore(saved.Clients);
         Head = seq;
         return true;
     }
 
     public IReplacingSnapshot? Save(long nowUnixMs)
     {
-        _window.Expire(nowUnixMs);
-        return Query(withState: true).State is { } state
-            ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _window.Save())
+        _known.Window.Expire(nowUnixMs);
+        return !_isDeleted && Query(withState: true).State is { } state
+            ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _known.Window.Save())
             : null;
     }
 
-    private static long DueOf(EntityTimer<TCommand>? timer) =>
+    /// <summary>
+    /// Returns the stored time by which a timer is recognized. Unlike its due time, it is rounded down.
+    /// </summary>
+    private static long TimeOf(EntityTimer<TCommand>? timer) =>
         timer is null ? 0 : Math.Max(1, timer.At.ToUnixTimeMilliseconds());
 
-    private static string Shortened(string text) =>
-        text.Length <= EntityLimits.ReasonCharactersMax ? text : text[..EntityLimits.ReasonCharactersMax];
+    /// <summary>Returns the state, or a copy if a rule could change it in place and then store nothing.</summary>
+    private TState StateForRules() =>
+        kind.States.MayBeMutable && _stateJson is { } json ? kind.ReadState(json) : kind.States.Lend(_state);
 
-    private JsonTurn Failed(string reason) => new(new JsonResult(Head) { Error = Shortened(reason) }, []);
+    private TState ApplyStored(TEvent domainEvent)
+    {
+        try
+        {
+            return kind.Apply(_state, domainEvent);
+        }
+        catch (ArgumentException) when (!kind.States.MayBeMutable)
+        {
+            // Release 0.3.0 dropped comparers, and so may have accepted keys that the comparer takes for duplicates.
+            return kind.Apply(kind.States.AsPlainJson(_state), domainEvent);
+        }
+    }
 
     /// <summary>Decides on a command and applies its events. An exception becomes an error in the result.</summary>
     /// <param name="call">The call; null for the timer's command.</param>
     /// <param name="nowUnixMs">The node's time.</param>
-    private JsonTurn DecideAndApply(JsonCall? call, long nowUnixMs)
+    private JsonTurn TryDecide(JsonCall? call, long nowUnixMs)
     {
         try
         {
-            var command = call is null
-                ? _timer!.Command
-                : kind.Commands.Read(call.Command)
-                    ?? throw new InvalidDataException(
-                        $"The node that hosts the entity does not know the command '{call.Command.Name}'. "
-                            + "Retry once all nodes are updated."
-                    );
-            var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
-            var decision = kind.Rules.Decide(_state, command, context)
-                ?? throw new InvalidDataException("Decide returned null.");
-            return decision.Events.Count == 0
-                ? new JsonTurn(new JsonResult(Head) { Rejection = decision.Rejection }, [])
-                : Accept(decision.Events, call, nowUnixMs);
+            if (call is null)
+                return Decide(_timer!.Command, call, nowUnixMs);
+            if (call.Command.IsDeletion)
+                return Delete(call, nowUnixMs);
+            if (call.Claim is not null)
+                kind.Commands.RequireUnchanged(call.Command);
+            var command = kind.Commands.Read(call.Command)
+                ?? throw new InvalidDataException(
+                    $"The node that hosts the entity does not know the command '{call.Command.Name}'. "
+                        + "Retry once all nodes are updated."
+                );
+            return Decide(command, call, nowUnixMs);
         }
         catch (Exception cause)
         {
@@ -212,47 +200,71 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                 cause is InvalidDataException
                     ? cause.Message
                     : $"The rules threw {cause.GetType().Name}: {cause.Message}";
-            return Failed(reason) with { Cause = cause };
+            return JsonTurn.Failed(Head, reason) with { Cause = cause };
         }
     }
 
-    /// <summary>
-    /// Applies the events. It uses deserialized copies of the events and the state, so that a replay or a snapshot
-    /// gives the same state.
-    /// </summary>
-    private JsonTurn Accept(IReadOnlyList<TEvent> events, JsonCall? call, long nowUnixMs)
+    private JsonTurn Decide(TCommand command, JsonCall? call, long nowUnixMs)
     {
-        if (events.Count > EntityLimits.EventsPerCommandMax)
-            throw new InvalidDataException(
-                $"The command has {events.Count} events; the limit is {EntityLimits.EventsPerCommandMax}."
-            );
-        var rows = new JsonEvent[events.Count];
-        var state = _state;
-        for (var i = 0; i < rows.Length; i++)
-        {
-            var (written, readBack) = kind.Events.Write(
-                events[i] ?? throw new InvalidDataException("Decide returned a null event.")
-            );
-            state = Apply(state, readBack);
-            rows[i] = new JsonEvent(written, nowUnixMs, call?.User);
-        }
+        var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
+        var decision = kind.Rules.Decide(Head == 0 ? kind.States.InitialForDecide() : StateForRules(), command, context)
+            ?? throw new InvalidDataException("Decide returned null.");
+        return decision.Events.Count == 0
+            ? new JsonTurn(new JsonResult(Head) { Rejection = decision.Rejection }, [])
+            : Accept(Transition<TState>.Of(kind, StateForRules(), decision.Events, context), call, nowUnixMs);
+    }
 
-        (var json, state) = kind.WriteState(state);
-        var timer = kind.Rules.TimerOf(state);
-        var hasFired = (call is null || _timerFired != 0) && IsCurrent(timer);
-        rows[^1] = rows[^1] with
-        {
-            Command = call?.Id ?? default,
-            Fingerprint = call?.Fingerprint ?? 0,
-            TimerFired = hasFired ? DueOf(timer) : 0,
-        };
+    private JsonTurn Accept(Transition<TState> next, JsonCall? call, long nowUnixMs)
+    {
+        var timer = kind.Rules.TimerOf(next.State);
+        var keys = kind.HasKeys ? kind.KeysOf(next.State) : null;
+        var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
+        rows[^1] = _known.Mark(rows[^1], call);
+        if (!next.IsExact)
+            rows[^1] = rows[^1] with { CopiesState = true };
+        if ((call is null || _timerFired != 0) && IsCurrent(timer))
+            rows[^1] = rows[^1] with { TimerFired = TimeOf(timer) };
 
-        _state = state;
-        _stateJson = json;
+        // Nothing fails from here on, so a command changes all of the memory or none of it.
+        var changedKeys = _keys?.SequenceEqual(keys!) == true ? null : keys;
+        _state = next.State;
+        _stateJson = next.StateJson;
         _timer = timer;
+        _keys = keys;
         foreach (var row in rows)
             RecordEvent(row);
-        return new JsonTurn(new JsonResult(Head), rows);
+        return new JsonTurn(new JsonResult(Head) { IsSettled = call?.Claim is not null }, rows)
+        {
+            Effects =
+                next.Effects.Count == 0 ? next.Effects : (_chains ??= new()).Number(next.Effects, call?.Claim?.Chain),
+            Keys = changedKeys,
+        };
+    }
+
+    /// <summary>
+    /// Deletes the entity. A call with a user belongs to that user's erasure, and asks the rules first.
+    /// </summary>
+    private JsonTurn Delete(JsonCall call, long nowUnixMs)
+    {
+        var last = new JsonTurn(new JsonResult(Head), []);
+        if (call.User is { } erased)
+        {
+            if (kind.Rules.OwnerOf(StateForRules()) != erased)
+                return last;
+            if (kind.Rules.OnErasure(StateForRules()) is { } command)
+                last = Decide(command, call with { User = null }, nowUnixMs);
+            if (last.Result.Rejection is not null)
+                return last;
+        }
+
+        var tombstone = new JsonEvent(NamedJson.Deletion, nowUnixMs, User: null);
+        RecordDeletion(tombstone, Head + 1);
+        return last with
+        {
+            Result = new JsonResult(Head) { IsDeleted = true },
+            Events = [.. last.Events, tombstone],
+            Keys = [],
+        };
     }
 
     /// <summary>
@@ -260,19 +272,22 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// are compared too.
     /// </summary>
     private bool IsCurrent(EntityTimer<TCommand>? timer) =>
-        timer is not null && DueOf(timer) == DueOf(_timer) && kind.Commands.AreSame(timer.Command, _timer!.Command);
-
-    private TState Apply(TState state, TEvent domainEvent) =>
-        kind.Rules.Apply(state, domainEvent) ?? throw new InvalidDataException("Apply returned null.");
+        timer is not null && TimeOf(timer) == TimeOf(_timer) && kind.Commands.AreSame(timer.Command, _timer!.Command);
 
     private void RecordEvent(JsonEvent row)
     {
-        Head++;
         _headAt = row.AtUnixMs;
         _timerFired = row.TimerFired;
-        if (row.Command != default)
-            _window.RecordExecuted(row.Command, Head, count: 0, row.AtUnixMs, row.Fingerprint);
-        if (Head % TrimEveryEvents == 0 && _window.Count > KeyKeptForEvents)
-            _window.TrimUpTo(Head - KeyKeptForEvents);
+        _known.RecordEvent(row, ++Head);
+    }
+
+    private void RecordDeletion(JsonEvent tombstone, long seq)
+    {
+        Head = seq;
+        _headAt = tombstone.AtUnixMs;
+        _isDeleted = true;
+        _state = kind.States.NewInitial();
+        _stateJson = kind.States.InitialJson;
+        _timer = null;
     }
 }

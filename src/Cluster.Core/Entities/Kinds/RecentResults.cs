@@ -1,7 +1,7 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Caches the recent results of commands that produced no events. A call may be resent while its reply is in flight,
+/// Caches the recent results of commands whose ids are not stored. A call may be resent while its reply is in flight,
 /// and that duplicate must not be run through the entity's rules again.
 /// </summary>
 /// <remarks>
@@ -17,9 +17,9 @@ internal sealed class RecentResults
     private readonly Dictionary<(CommandId Id, long Number), JsonResult> _results = [];
     private readonly Queue<(CommandId Id, long Number, long AtMs)> _order = new();
 
-    public JsonResult? Find(EntityCall call) => _results.GetValueOrDefault((call.Id, call.Number));
+    public JsonResult? Find(CommandId id, long number) => _results.GetValueOrDefault((id, number));
 
-    public void Add(EntityCall call, JsonResult result, long nowMs)
+    public void Add(CommandId id, long number, JsonResult result, long nowMs)
     {
         while (
             _order.TryPeek(out var oldest) && (_order.Count == EntityActor.PendingMax || nowMs - oldest.AtMs > KeptMs)
@@ -29,7 +29,7 @@ internal sealed class RecentResults
             _results.Remove((oldest.Id, oldest.Number));
         }
 
-        _results.Add((call.Id, call.Number), result);
-        _order.Enqueue((call.Id, call.Number, nowMs));
+        _results.Add((id, number), result);
+        _order.Enqueue((id, number, nowMs));
     }
 }

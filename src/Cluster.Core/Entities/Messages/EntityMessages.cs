@@ -52,6 +52,9 @@ internal abstract record EntityCall(string Key, long Number, CommandId Id, long 
 
     public abstract int Size { get; }
 
+    /// <summary>The effect that this call hands over; null for an ordinary call.</summary>
+    public virtual EffectClaim? Claim => null;
+
     /// <summary>Records the call's result in the metrics for its kind of entity.</summary>
     public virtual void RecordInMetrics(object result, Meters meters) { }
 }

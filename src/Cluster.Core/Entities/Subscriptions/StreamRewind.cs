@@ -4,7 +4,11 @@ namespace ActorCluster.Entities;
 /// <param name="First">The sequence number of the first event.</param>
 /// <param name="Head">The sequence number of the newest event.</param>
 /// <param name="HeadAt">The time of the newest event, in milliseconds since 1970; 0 if it is not known.</param>
-internal readonly record struct StreamBounds(long First, long Head, long HeadAt);
+internal readonly record struct StreamBounds(long First, long Head, long HeadAt)
+{
+    /// <summary>Whether the entity is deleted, so that there is nothing to read.</summary>
+    public bool IsDeleted { get; init; }
+}
 
 /// <summary>
 /// Finds the point up to which the events that a reader has seen still exist. A restore or a failover of the database

@@ -83,15 +83,49 @@ internal sealed class ClusterJournal : SqlWriteJournal
     /// Null if all writes succeeded. Otherwise an entry for each write: its serialization error, or null if it was
     /// written.
     /// </returns>
-    protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(
+    protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
         IEnumerable<AtomicWrite> messages,
         CancellationToken cancellationToken
     )
     {
-        var batch = new WriteBatch(_system);
+        var writes = messages as IReadOnlyList<AtomicWrite> ?? [.. messages];
+        for (var i = 1; i < writes.Count; i++)
+        {
+            if (writes[i].PersistenceId != writes[0].PersistenceId)
+                return WriteForEachIdAsync(writes, cancellationToken);
+        }
+
+        return WriteForOneIdAsync(writes, cancellationToken);
+    }
+
+    /// <summary>Handles a request that no persistent actor sends, but a program that copies a journal may.</summary>
+    private async Task<IImmutableList<Exception>> WriteForEachIdAsync(
+        IReadOnlyList<AtomicWrite> writes,
+        CancellationToken cancel
+    )
+    {
+        var rejections = new Exception[writes.Count];
+        await Task.WhenAll(writes.Index().GroupBy(write => write.Item.PersistenceId).Select(WriteAsync))
+            .ConfigureAwait(false);
+        return [.. rejections];
+
+        async Task WriteAsync(IEnumerable<(int Index, AtomicWrite Item)> ofOneId)
+        {
+            var results = await WriteForOneIdAsync(ofOneId.Select(write => write.Item), cancel).ConfigureAwait(false);
+            foreach (var (write, rejection) in ofOneId.Zip(results ?? []))
+                rejections[write.Index] = rejection;
+        }
+    }
+
+    private async Task<IImmutableList<Exception>> WriteForOneIdAsync(
+        IEnumerable<AtomicWrite> messages,
+        CancellationToken cancel
+    )
+    {
+        var batch = new WriteBatch(_system, _defaultSerializer);
         foreach (var write in messages)
             batch.Add(write);
-        if (batch.ToWork(cancellationToken) is not { } events)
+        if (batch.ToWork(cancel) is not { } events)
             return batch.Rejections!;
 
         var writing = _writesInFlight[events.Id] = _store.WriteAsync(events);

@@ -47,7 +47,7 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
 
     protected override Task SaveAsync(SnapshotMetadata metadata, object snapshot, CancellationToken cancellationToken)
     {
-        var content = StoredBytes.Of(snapshot, _system);
+        var content = StoredBytes.Of(snapshot, _system, _defaultSerializer);
         return WriteAsync(
             snapshot is IReplacingSnapshot
                 ? _rows.Replace(metadata.PersistenceId, metadata.SequenceNr, metadata.Timestamp, content)

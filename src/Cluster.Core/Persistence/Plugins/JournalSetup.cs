@@ -88,6 +88,9 @@ internal static class JournalSetup
                 provider-name = "{{provider}}"
                 read-isolation-level = {{reads}}
                 max-concurrent-queries = 4
+                # A query waits for its turn. After a timeout, its stream would end and its turn never be returned.
+                query-throttle-timeout = 1 d
+                journal-sequence-retrieval.ask-timeout = 1 m
                 default {
                   {{schema}}
                   journal.table-name = "{{JournalSchema.Journal}}"

@@ -11,7 +11,7 @@ namespace ActorCluster.Persistence;
 /// affecting the others.
 /// </summary>
 /// <remarks>Every event passes through here, on the journal's actor, so it allocates only what a write needs.</remarks>
-internal sealed class WriteBatch(ExtendedActorSystem system)
+internal sealed class WriteBatch(ExtendedActorSystem system, string? defaultSerializer)
 {
     private readonly List<JournalEntry> _entries = [];
     private List<StoreStatement>? _extraStatements;
@@ -66,7 +66,7 @@ internal sealed class WriteBatch(ExtendedActorSystem system)
     private void Add(IPersistentRepresentation message)
     {
         var (payload, tags) = Untagged(message);
-        var (serializer, manifest, bytes) = StoredBytes.Of(payload, system);
+        var (serializer, manifest, bytes) = StoredBytes.Of(payload, system, defaultSerializer);
         _entries.Add(new JournalEntry(message.SequenceNr, serializer, manifest, bytes, tags));
         if (payload is IHasExtraStatements { ExtraStatements: { Count: > 0 } extraStatements })
             (_extraStatements ??= []).AddRange(extraStatements);

@@ -9,9 +9,13 @@ namespace ActorCluster.Persistence;
 /// </summary>
 internal static class StoredBytes
 {
-    public static (int Serializer, string Manifest, byte[] Bytes) Of(object value, ExtendedActorSystem system)
+    public static (int Serializer, string Manifest, byte[] Bytes) Of(
+        object value,
+        ExtendedActorSystem system,
+        string? defaultSerializer = null
+    )
     {
-        var serializer = system.Serialization.FindSerializerForType(value.GetType());
+        var serializer = system.Serialization.FindSerializerForType(value.GetType(), defaultSerializer);
         // A value of the application may hold actor references. WithTransport makes Akka write their full addresses.
         var bytes =
             value is IWire

@@ -27,7 +27,8 @@ internal sealed class SnapshotRows(StoreAddress store)
 
     /// <summary>
     /// Saves a snapshot and deletes the older ones. It saves only if the journal has the snapshot's event; otherwise an
-    /// actor that survived a loss of commits would bring the lost state back.
+    /// actor that survived a loss of commits would bring the lost state back. The emptied event of a deleted entity
+    /// does not count.
     /// </summary>
     public StoreStatement[] Replace(
         string id,
@@ -43,6 +44,7 @@ internal sealed class SnapshotRows(StoreAddress store)
                 INSERT INTO {_table}{Columns} SELECT {Values}
                 WHERE EXISTS (
                     SELECT 1 FROM {_journal} WHERE persistence_id = @id AND sequence_number = @seq
+                        AND NOT (deleted AND length(message) = 0)
                     {store.Sql.ForKeyShare})
                 {OverwriteOnConflict}
                 """,

@@ -38,6 +38,7 @@ internal sealed class PostgresLane : IAsyncDisposable
     private readonly JournalSequence _sequence;
     private readonly string _insert;
     private readonly string _insertTagged;
+    private readonly string _insertTemporary;
     private StoreSession? _db;
     private NpgsqlCommand? _prepared;
     private long _usedAt;
@@ -47,16 +48,8 @@ internal sealed class PostgresLane : IAsyncDisposable
         _store = store;
         _sequence = new JournalSequence(store);
         var table = store.Table(JournalSchema.Journal);
-        // All or nothing: no row is inserted if the preceding event of any actor is missing.
-        _insert = $"""
-            INSERT INTO {table}(persistence_id, sequence_number, created, identifier, manifest, message, deleted)
-            SELECT id, seq, $3, serializer, manifest, message, false
-            FROM unnest($1, $2, $4, $5, $6) r(id, seq, serializer, manifest, message)
-            WHERE NOT EXISTS (
-                SELECT FROM unnest($7, $8) f(id, seq)
-                WHERE NOT EXISTS (SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq))
-            RETURNING {_sequence.Guard}
-            """;
+        _insert = $"{InsertSql(table, "", "")} RETURNING {_sequence.Guard}";
+        _insertTemporary = InsertSql(table, ", ordering", $", {TemporaryRows.PostgresPosition}");
         _insertTagged = $"""
             WITH j AS ({_insert} AS guard, ordering, persistence_id, sequence_number),
             t AS (INSERT INTO {store.Table(JournalSchema.Tags)}(ordering_id, tag, persistence_id, sequence_nr)
@@ -69,7 +62,7 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     /// <summary>
     /// Inserts events in one commit. Returns false, with nothing written, if any of them does not continue its actor's
-    /// journal.
+    /// journal. Temporary rows must not be mixed with others.
     /// </summary>
     public async Task<bool> TryInsertAsync(List<EventsWork> writes)
     {
@@ -120,6 +113,26 @@ internal sealed class PostgresLane : IAsyncDisposable
         _prepared = null;
     }
 
+    /// <summary>All or nothing: no row is inserted if the preceding event of any actor is missing.</summary>
+    private static string InsertSql(string table, string extraColumn, string extraValue) =>
+        $"""
+            INSERT INTO {table}(
+                persistence_id, sequence_number, created, identifier, manifest, message, deleted{extraColumn})
+            SELECT id, seq, $3, serializer, manifest, message, false{extraValue}
+            FROM unnest($1, $2, $4, $5, $6) r(id, seq, serializer, manifest, message)
+            WHERE NOT EXISTS (
+                SELECT FROM unnest($7, $8) f(id, seq)
+                WHERE NOT EXISTS (SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq))
+            """;
+
+    private static NpgsqlCommand WithText(NpgsqlCommand command, string sql)
+    {
+        var copy = new NpgsqlCommand(sql, command.Connection);
+        foreach (NpgsqlParameter parameter in command.Parameters)
+            copy.Parameters.Add(parameter.Clone());
+        return copy;
+    }
+
     private async ValueTask<StoreSession> SessionAsync()
     {
         if (_db is not null && !await CanReuseAsync(_db).ConfigureAwait(false))
@@ -151,7 +164,9 @@ internal sealed class PostgresLane : IAsyncDisposable
             await using var transaction = await db.BeginAsync().ConfigureAwait(false);
             if (!await InsertAsync(db, writes).ConfigureAwait(false))
                 return false;
-            await db.RunAllAsync(writes.SelectMany(w => w.ExtraStatements)).ConfigureAwait(false);
+            var extraStatements = writes.OrderBy(w => w.Id, StringComparer.Ordinal).SelectMany(w => w.ExtraStatements);
+            if (!await PostgresExtraStatements.TryRunAsync(db, extraStatements).ConfigureAwait(false))
+                return false;
             await transaction.CommitAsync().ConfigureAwait(false);
             return true;
         }
@@ -185,15 +200,15 @@ internal sealed class PostgresLane : IAsyncDisposable
             .ConfigureAwait(false);
         var rows = writes.Sum(w => w.Entries.Count);
         Fill(command, writes, rows);
+        if (TemporaryRows.Has(writes[0].Id))
+            command = WithText(command, _insertTemporary);
         var tags = writes
             .SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag))))
             .ToList();
         if (tags.Count == 0)
             return await db.RunWithTimeoutAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
 
-        var tagged = new NpgsqlCommand(_insertTagged, command.Connection);
-        foreach (NpgsqlParameter parameter in command.Parameters)
-            tagged.Parameters.Add(parameter.Clone());
+        var tagged = WithText(command, _insertTagged);
         object[] tagColumns = [tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)];
         foreach (var values in tagColumns)
             tagged.Parameters.Add(new NpgsqlParameter { Value = values });

@@ -1,3 +1,4 @@
+using System.Text;
 using ActorCluster.Storage;
 using Npgsql;
 
@@ -40,10 +41,11 @@ internal sealed class PostgresWriter : IStoreWriter
             if (_queue.Take() is not { } writes)
                 break;
             store.Health.CommitBegins();
-            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.ExtraStatements.Count == 0)])
-                .ConfigureAwait(false);
-            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.ExtraStatements.Count > 0)])
-                .ConfigureAwait(false);
+            var groups = writes
+                .OfType<EventsWork>()
+                .GroupBy(w => (HasExtras: w.ExtraStatements.Count > 0, IsTemporary: TemporaryRows.Has(w.Id)));
+            foreach (var alike in groups)
+                await WriteAsync(lane, [.. alike]).ConfigureAwait(false);
             // Complete the events first, so that no message waits for bookkeeping such as read positions.
             StoreQueue.CompleteAll([.. writes.OfType<EventsWork>()]);
             List<StatementWork> statements = [.. writes.OfType<StatementWork>()];
@@ -64,9 +66,9 @@ internal sealed class PostgresWriter : IStoreWriter
             if (await lane.TryInsertAsync(writes).ConfigureAwait(false))
                 return;
         }
-        catch (PostgresException error) when (writes.Count > 1 && IsCausedByAValue(error))
+        catch (Exception error) when (writes.Count > 1 && MayBeCausedByOneWrite(error))
         {
-            // The database rejects a value. Splitting the batch below finds the write that has it.
+            // Splitting the batch below finds the write that causes it.
         }
         catch (Exception cause)
         {
@@ -88,10 +90,13 @@ internal sealed class PostgresWriter : IStoreWriter
     }
 
     /// <summary>
-    /// Matches the SQLSTATE classes 22 (data exception), 23 (constraint violation) and 54 (limit exceeded).
+    /// Matches the SQLSTATE classes 22 (data exception), 23 (constraint violation) and 54 (limit exceeded), a deadlock,
+    /// and a text that the driver cannot encode.
     /// </summary>
-    private static bool IsCausedByAValue(PostgresException error) =>
-        error.SqlState is ['2', '2' or '3', ..] or ['5', '4', ..];
+    private static bool MayBeCausedByOneWrite(Exception error) =>
+        error
+            is EncoderFallbackException
+                or PostgresException { SqlState: ['2', '2' or '3', ..] or ['5', '4', ..] or "40P01" };
 
     /// <summary>
     /// Runs all statements in one commit. If the server rejects that, it runs each unit of work separately.
@@ -104,7 +109,7 @@ internal sealed class PostgresWriter : IStoreWriter
         {
             await lane.RunAsync([.. works.SelectMany(work => work.Statements)]).ConfigureAwait(false);
         }
-        catch (PostgresException) when (works.Count > 1)
+        catch (Exception error) when (works.Count > 1 && (error is PostgresException || MayBeCausedByOneWrite(error)))
         {
             foreach (var work in works)
                 await RunAsync(lane, [work]).ConfigureAwait(false);

@@ -15,8 +15,10 @@ internal sealed class SqliteWriter : IStoreWriter
     private readonly StoreQueue _queue = new();
     private readonly StoreAddress _store;
     private readonly WriteTurnstile _turnstile;
+    private readonly Dictionary<string, SqliteCommand> _prepared = [];
     private SqliteConnection? _connection;
     private sqlite3_stmt? _insert;
+    private sqlite3_stmt? _insertTemporary;
     private sqlite3_stmt? _findEvent;
     private sqlite3_stmt? _insertTag;
 
@@ -92,7 +94,10 @@ internal sealed class SqliteWriter : IStoreWriter
             if (!TryInsert(write))
                 return false;
             foreach (var statement in write.ExtraStatements)
-                Run(statement);
+            {
+                if (Run(statement) == 0 && statement.MustChangeARow)
+                    return false;
+            }
             return true;
         }
         foreach (var statement in ((StatementWork)work).Statements)
@@ -100,11 +105,21 @@ internal sealed class SqliteWriter : IStoreWriter
         return true;
     }
 
-    private void Run(in StoreStatement statement)
+    /// <summary>Runs a statement, and returns how many rows it changed.</summary>
+    private int Run(in StoreStatement statement)
     {
-        using var command = _connection!.CreateCommand();
-        statement.Fill(command);
-        command.ExecuteNonQuery();
+        if (statement.ForArrays is null)
+        {
+            using var command = _connection!.CreateCommand();
+            statement.Fill(command);
+            return command.ExecuteNonQuery();
+        }
+
+        if (!_prepared.TryGetValue(statement.Sql, out var prepared))
+            statement.Fill(prepared = _prepared[statement.Sql] = _connection!.CreateCommand());
+        for (var i = 0; i < statement.Values.Length; i++)
+            prepared.Parameters[i].Value = statement.Values[i].Value;
+        return prepared.ExecuteNonQuery();
     }
 
     private bool TryInsert(EventsWork write)
@@ -116,19 +131,20 @@ internal sealed class SqliteWriter : IStoreWriter
             if (Step(_findEvent!) != raw.SQLITE_ROW)
                 return false;
         }
+        var insert = TemporaryRows.Has(write.Id) ? _insertTemporary! : _insert!;
         var now = DateTime.UtcNow.Ticks;
-        raw.sqlite3_bind_text(_insert, 1, write.Id);
-        raw.sqlite3_bind_int64(_insert, 3, now);
+        raw.sqlite3_bind_text(insert, 1, write.Id);
+        raw.sqlite3_bind_int64(insert, 3, now);
         foreach (var entry in write.Entries)
         {
-            raw.sqlite3_bind_int64(_insert, 2, entry.Seq);
-            raw.sqlite3_bind_int(_insert, 4, entry.Serializer);
-            raw.sqlite3_bind_text(_insert, 5, entry.Manifest);
+            raw.sqlite3_bind_int64(insert, 2, entry.Seq);
+            raw.sqlite3_bind_int(insert, 4, entry.Serializer);
+            raw.sqlite3_bind_text(insert, 5, entry.Manifest);
             if (entry.Message.Length > 0)
-                raw.sqlite3_bind_blob(_insert, 6, entry.Message);
+                raw.sqlite3_bind_blob(insert, 6, entry.Message);
             else
-                raw.sqlite3_bind_zeroblob(_insert, 6, 0); // An empty span has no address, which SQLite takes for NULL.
-            if (Step(_insert!) == UniqueViolation)
+                raw.sqlite3_bind_zeroblob(insert, 6, 0); // An empty span has no address, which SQLite takes for NULL.
+            if (Step(insert) == UniqueViolation)
                 return false;
             if (entry.Tags is null)
                 continue;
@@ -171,13 +187,8 @@ internal sealed class SqliteWriter : IStoreWriter
         // The nodes' journal writers take turns through WriteTurnstile. The busy timeout covers the writers that do
         // not, such as a backup or a node that adds itself to the membership table.
         Run("PRAGMA busy_timeout=2000; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON");
-        _insert = Prepare(
-            $"""
-            INSERT INTO {JournalSchema.Journal}(persistence_id, sequence_number, created, identifier, manifest,
-                message, deleted)
-            VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0)
-            """
-        );
+        _insert = PrepareInsert(position: "NULL");
+        _insertTemporary = PrepareInsert(TemporaryRows.SqlitePosition);
         _insertTag = Prepare(
             $"""
             INSERT OR IGNORE INTO {JournalSchema.Tags}(ordering_id, tag, persistence_id, sequence_nr)
@@ -186,6 +197,15 @@ internal sealed class SqliteWriter : IStoreWriter
         );
         _findEvent = Prepare($"SELECT 1 FROM {JournalSchema.Journal} WHERE persistence_id=?1 AND sequence_number=?2");
     }
+
+    private sqlite3_stmt PrepareInsert(string position) =>
+        Prepare(
+            $"""
+            INSERT INTO {JournalSchema.Journal}(ordering, persistence_id, sequence_number, created, identifier,
+                manifest, message, deleted)
+            VALUES({position}, ?1, ?2, ?3, ?4, ?5, ?6, 0)
+            """
+        );
 
     private sqlite3_stmt Prepare(string sql)
     {
@@ -205,11 +225,16 @@ internal sealed class SqliteWriter : IStoreWriter
 
     private void Close()
     {
+        foreach (var command in _prepared.Values)
+            command.Dispose();
+        _prepared.Clear();
         _insert?.Dispose();
+        _insertTemporary?.Dispose();
         _findEvent?.Dispose();
         _insertTag?.Dispose();
         _connection?.Dispose();
         _insert = null;
+        _insertTemporary = null;
         _findEvent = null;
         _insertTag = null;
         _connection = null;

@@ -175,10 +175,10 @@ internal abstract class RoomActor : EntityActor
         if (turn.Stored is { } stored)
         {
             if (turn.AllEvents is null)
-                Write(WithRows(stored, _memory.Head, message));
+                Write(WithClaim(WithRows(stored, _memory.Head, message), call));
             else
                 foreach (var each in turn.AllEvents)
-                    Write(WithRows(each, _memory.Head, message: null));
+                    Write(WithClaim(WithRows(each, _memory.Head, message: null), call));
             ReplyAfterCommit(
                 caller,
                 reply,
@@ -194,6 +194,15 @@ internal abstract class RoomActor : EntityActor
             ReplyAfterConfirmation(caller, reply, call);
         }
     }
+
+    /// <summary>Lets the commit of a message that is an effect end that effect.</summary>
+    private StoredEvent WithClaim(StoredEvent stored, RoomCall call) =>
+        call.Claim is { } claim && stored.Event is SaidEvent
+            ? stored with
+            {
+                ExtraStatements = [_journal.Effects.Settle(claim, new()), .. stored.ExtraStatements],
+            }
+            : stored;
 
     /// <summary>Adds the statements that must be committed with an event.</summary>
     private StoredEvent WithRows(StoredEvent stored, long seq, StoredEvent? message)

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 
 [assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Rooms.SayCodec>]
 
@@ -26,6 +27,9 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// Whether the message is streamed: the text is only its beginning, and it stays open for further pieces.
     /// </summary>
     public bool IsStreamed { get; init; }
+
+    /// <inheritdoc cref="EntityCall.Claim" />
+    public EffectClaim? Claim { get; init; }
 
     public bool IsSystem => User.Length == 0;
 
@@ -163,6 +167,7 @@ internal sealed class SayCodec : IRoomCodec
                     Files = { say.Files },
                     Type = say.Type,
                     Data = say.Data,
+                    Claim = JsonWire.ToWire(say.Claim),
                     Stream = (int)(say.IsStreamed ? StreamState.Open : StreamState.None),
                 },
             wire =>
@@ -170,6 +175,7 @@ internal sealed class SayCodec : IRoomCodec
                 {
                     Reply = wire.TargetSeq,
                     IsStreamed = wire.Stream != 0,
+                    Claim = JsonWire.From(wire.Claim),
                     Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
                     Type = wire.Type,
                     Data = wire.Data,

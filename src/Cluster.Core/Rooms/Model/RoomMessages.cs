@@ -11,7 +11,9 @@ internal sealed record RoomCall(string Key, long Number, RoomCommand Command, Co
     public override string Method => $"room/{RoomCodecs.All.Of(Command).Name}";
 
     public override int Size =>
-        FrameBudget.OfText(Key.Length + Command.User.Length + Command.TextLength + Trace.Length);
+        FrameBudget.OfText(Key.Length + Command.User.Length + Command.TextLength + Trace.Length) + (Claim?.Size ?? 0);
+
+    public override EffectClaim? Claim => (Command as SayCommand)?.Claim;
 
     public override void RecordInMetrics(object result, Meters meters)
     {

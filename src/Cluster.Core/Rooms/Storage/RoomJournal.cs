@@ -14,7 +14,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <summary>
     /// The prefix of the persistence ids of rooms that nodes use for warm-ups and probes. No user can name such a room.
     /// </summary>
-    public const string ProbePrefix = "room/\u0001";
+    public const string ProbePrefix = TemporaryRows.IdPrefix;
 
     /// <summary>
     /// The maximum number of events that one retention check covers. It exceeds the number that a room adds between two

@@ -105,6 +105,8 @@ internal sealed class SessionEntities(GatewaySession session)
                 var result = await kind
                     .Calls.AskAsync<JsonResult>(new JsonQuery(key, kind.Calls.NextNumber(), WithState: true))
                     .ConfigureAwait(false);
+                if (result.IsDeleted)
+                    return ServerFrames.Error(id, EntityStreams.Deleted);
                 return result.Error is { } error
                     ? ServerFrames.Error(id, kind.ReportFailure(entity, error))
                     : EntityFrames.State(id, result.Seq, result.State!);

@@ -78,6 +78,13 @@ internal sealed class SqliteDialect : SqlDialect
     public override string LookUp(string table, string alias, string condition) =>
         $"CROSS JOIN {table} {alias} ON {condition}";
 
+    public override string LookUpFirst(string table, string alias, string condition, string order) =>
+        LookUp(
+            table,
+            alias,
+            $"{alias}.rowid = (SELECT rowid FROM {table} {alias} WHERE {condition} ORDER BY {order} LIMIT 1)"
+        );
+
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
 
     public override IReadOnlyList<string> ReplicateWithoutKey(string table) => [];

@@ -11,7 +11,7 @@ internal static class JsonRow
     public const string Manifest = "entity.event.v1";
 
     /// <summary>Allows deeper nesting than the application's serializer is expected to be configured for.</summary>
-    private static readonly JsonDocumentOptions s_readOptions = new() { MaxDepth = 1_000 };
+    public static readonly JsonDocumentOptions ReadOptions = new() { MaxDepth = 1_000 };
 
     public static byte[] Write(JsonEvent stored)
     {
@@ -29,10 +29,13 @@ internal static class JsonRow
                 json.WriteNumber("fingerprint", stored.Fingerprint);
             }
 
+            if (stored.Meaning != 0)
+                json.WriteNumber("meaning", stored.Meaning);
             if (stored.TimerFired != 0)
                 json.WriteNumber("fired", stored.TimerFired);
-            json.WritePropertyName("data");
-            json.WriteRawValue(stored.Content.Json, skipInputValidation: true);
+            if (stored.CopiesState)
+                json.WriteBoolean("copied", true);
+            WriteData(json, stored.Content);
             json.WriteEndObject();
         }
 
@@ -46,15 +49,15 @@ internal static class JsonRow
             throw new InvalidDataException($"'{manifest}' was written by a newer release; update this node.");
         try
         {
-            using var document = JsonDocument.Parse(bytes, s_readOptions);
+            using var document = JsonDocument.Parse(bytes, ReadOptions);
             var row = document.RootElement;
-            var name = row.GetProperty("name").GetString() ?? throw new FormatException("Its name is null.");
-            var content = new NamedJson(name, JsonMarshal.GetRawUtf8Value(row.GetProperty("data")).ToArray());
             var user = row.TryGetProperty("user", out var named) ? named.GetString() : null;
-            return new JsonEvent(content, row.GetProperty("at").GetInt64(), user)
+            return new JsonEvent(ReadContent(row), row.GetProperty("at").GetInt64(), user)
             {
                 Command = row.TryGetProperty("key", out var key) ? CommandOf(key.GetString()) : default,
                 Fingerprint = row.TryGetProperty("fingerprint", out var fingerprint) ? fingerprint.GetUInt32() : 0,
+                Meaning = row.TryGetProperty("meaning", out var meaning) ? meaning.GetUInt32() : 0,
+                CopiesState = row.TryGetProperty("copied", out _),
                 TimerFired = row.TryGetProperty("fired", out var fired) ? fired.GetInt64() : 0,
             };
         }
@@ -69,6 +72,35 @@ internal static class JsonRow
         {
             throw new InvalidDataException($"The row of an event is damaged: {cause.Message}", cause);
         }
+    }
+
+    /// <summary>Writes the members of a command or an event, except for its name.</summary>
+    public static void WriteData(Utf8JsonWriter json, NamedJson content)
+    {
+        if (content.Enums is { } enums)
+        {
+            json.WriteStartObject("enums");
+            foreach (var (place, member) in enums)
+                json.WriteString(place, member);
+            json.WriteEndObject();
+        }
+
+        json.WritePropertyName("data");
+        json.WriteRawValue(content.Json, skipInputValidation: true);
+    }
+
+    public static NamedJson ReadContent(JsonElement row)
+    {
+        var name = row.GetProperty("name").GetString() ?? throw new FormatException("Its name is null.");
+        return new NamedJson(name, JsonMarshal.GetRawUtf8Value(row.GetProperty("data")).ToArray())
+        {
+            Enums = row.TryGetProperty("enums", out var enums)
+                ? enums
+                    .EnumerateObject()
+                    .DistinctBy(place => place.Name)
+                    .ToDictionary(place => place.Name, place => $"{place.Value}")
+                : null,
+        };
     }
 
     private static CommandId CommandOf(string? key) =>

@@ -1,12 +1,12 @@
 using System.Text;
 
-namespace ActorCluster.Jobs;
+namespace ActorCluster.Persistence;
 
 /// <summary>
-/// Validates a job's input or result. A text that the database rejects would fail everything else in the same
+/// Validates a job's or effect's text. A text that the database rejects would fail everything else in the same
 /// transaction.
 /// </summary>
-internal static class JobText
+internal static class StoredText
 {
     /// <summary>The maximum length in UTF-16 code units.</summary>
     private const int MaxLength = 65_536;

@@ -12,7 +12,7 @@ namespace ActorCluster.Entities;
 /// </remarks>
 internal sealed class TimerTable(StoreAddress store)
 {
-    private const string Name = "ac_entity_timer";
+    public const string Name = "ac_entity_timer";
 
     private readonly string _table = store.Table(Name);
 
@@ -35,7 +35,7 @@ internal sealed class TimerTable(StoreAddress store)
             : new StoreStatement(
                 $"""
                 INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
-                ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due, seq = excluded.seq
+                ON CONFLICT (persistence_id) DO UPDATE SET kind = excluded.kind, due = excluded.due, seq = excluded.seq
                 """,
                 ("id", id),
                 ("kind", kind),

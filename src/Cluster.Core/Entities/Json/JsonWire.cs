@@ -8,6 +8,8 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal static class JsonWire
 {
+    private const string SnapshotManifest = "entity.snapshot.v1";
+
     public static IReadOnlyList<WireType> Types { get; } =
     [
         new(
@@ -17,7 +19,7 @@ internal static class JsonWire
             stored => JsonRow.Write((JsonEvent)stored),
             JsonRow.Read
         ),
-        WireType.Of<JsonSnapshot, Proto.Snapshot>("entity.snapshot.v1", Proto.Snapshot.Parser, ToWire, From),
+        WireType.Of<JsonSnapshot, Proto.Snapshot>(SnapshotManifest, Proto.Snapshot.Parser, ToWire, From),
         WireType.Of<JsonCall, Proto.Call>("entity.call.v1", Proto.Call.Parser, ToWire, From),
         WireType.Of<JsonQuery, Proto.Query>("entity.query.v1", Proto.Query.Parser, ToWire, From),
     ];
@@ -31,7 +33,9 @@ internal static class JsonWire
             ClientHigh = ClientWire.High(call.Id.Client),
             ClientLow = ClientWire.Low(call.Id.Client),
             ClientSeq = call.Id.Sequence,
-            Name = call.Command.Name,
+            Name = call.Claim is null ? call.Command.Name : "",
+            ClaimedName = call.Claim is null ? "" : call.Command.Name,
+            Claim = ToWire(call.Claim),
             Command = Wrap(call.Command.Json),
             Trace = call.Trace,
         };
@@ -43,8 +47,43 @@ internal static class JsonWire
     public static JsonCall From(Proto.Call wire)
     {
         var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
-        var command = new NamedJson(wire.Name, wire.Command.ToByteArray());
-        return new JsonCall(wire.Key, wire.Number, id, command, wire.HasUser ? wire.User : null) { Trace = wire.Trace };
+        var command = new NamedJson(wire.Claim is null ? wire.Name : wire.ClaimedName, wire.Command.ToByteArray());
+        return new JsonCall(wire.Key, wire.Number, id, command, wire.HasUser ? wire.User : null)
+        {
+            Trace = wire.Trace,
+            Effect = From(wire.Claim),
+        };
+    }
+
+    public static Proto.Claim? ToWire(EffectClaim? claim) =>
+        claim is null
+            ? null
+            : new()
+            {
+                Lane = claim.Lane,
+                Number = claim.Number,
+                Id = Wrap(claim.Id.ToByteArray()),
+                WantsOutcome = claim.WantsOutcome,
+                Chain = claim.Chain.Id,
+                ChainLength = claim.Chain.Length,
+            };
+
+    public static EffectClaim? From(Proto.Claim? wire) =>
+        wire is null
+            ? null
+            : new(wire.Lane, wire.Number, new Guid(wire.Id.Span), wire.WantsOutcome, new(wire.Chain, wire.ChainLength));
+
+    /// <summary>Returns null for a snapshot that cannot be read, whose events are then replayed instead.</summary>
+    public static JsonSnapshot? TryReadSnapshot(string manifest, byte[] bytes)
+    {
+        try
+        {
+            return manifest == SnapshotManifest ? From(Proto.Snapshot.Parser.ParseFrom(bytes)) : null;
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            return null;
+        }
     }
 
     public static Proto.Query ToWire(JsonQuery query) =>
@@ -64,6 +103,8 @@ internal static class JsonWire
             Seq = result.Seq,
             HeadAt = result.HeadAt,
             TimerDue = result.TimerDue,
+            Deleted = result.IsDeleted,
+            Settled = result.IsSettled,
         };
         if (result.Rejection is not null)
             wire.Rejection = result.Rejection;
@@ -82,6 +123,8 @@ internal static class JsonWire
             State = wire.HasState ? wire.State.ToByteArray() : null,
             HeadAt = wire.HeadAt,
             TimerDue = wire.TimerDue,
+            IsDeleted = wire.Deleted,
+            IsSettled = wire.Settled,
         };
 
     public static Proto.Item ToWire(JsonItem item)

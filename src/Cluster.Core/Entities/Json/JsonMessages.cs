@@ -6,8 +6,10 @@ namespace ActorCluster.Entities;
 internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson Command, string? User)
     : EntityCall(Key, Number, Id, Unordered)
 {
-    private const uint FnvOffsetBasis = 2166136261;
-    private const uint FnvPrime = 16777619;
+    /// <summary>The value of <see cref="Claim"/>.</summary>
+    public EffectClaim? Effect { private get; init; }
+
+    public override EffectClaim? Claim => Effect;
 
     /// <summary>
     /// The call's name in traces and metrics: the kind of entity, a slash and the command's name. The kind and the
@@ -16,24 +18,15 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
     public override string Method => $"{Key.AsSpan(1, Key.IndexOf('/', StringComparison.Ordinal))}{Command.Name}";
 
     public override int Size =>
-        Command.Json.Length + FrameBudget.OfText(Key.Length + Command.Name.Length + (User?.Length ?? 0) + Trace.Length);
+        Command.Json.Length
+        + FrameBudget.OfText(Key.Length + Command.Name.Length + (User?.Length ?? 0) + Trace.Length)
+        + (Claim?.Size ?? 0);
 
     /// <summary>
     /// An FNV-1a hash that distinguishes a retry from another command with the same idempotency key. It is never 0. It
     /// is stored, so its calculation must not change.
     /// </summary>
-    public uint Fingerprint
-    {
-        get
-        {
-            var hash = FnvOffsetBasis;
-            foreach (var character in $"{Command.Name}\n{User}\n")
-                hash = (hash ^ character) * FnvPrime;
-            foreach (var octet in Command.Json)
-                hash = (hash ^ octet) * FnvPrime;
-            return hash | 1;
-        }
-    }
+    public uint Fingerprint => Fnv.Of($"{Command.Name}\n{User}\n", Command.Json) | 1;
 }
 
 /// <summary>Asks for a <see cref="JsonResult"/>. Like a command, it first fires a timer that is due.</summary>
@@ -50,6 +43,9 @@ internal sealed record JsonQuery(string Key, long Number, bool WithState) : Enti
 /// </param>
 internal sealed record JsonResult(long Seq) : ISized
 {
+    /// <summary>The rejection of each command to a deleted entity.</summary>
+    public const string Deleted = "Deleted";
+
     /// <inheritdoc cref="Decision{TEvent}.Rejection" />
     public string? Rejection { get; init; }
 
@@ -71,7 +67,19 @@ internal sealed record JsonResult(long Seq) : ISized
     /// <inheritdoc cref="IJsonMemory.TimerDue" />
     public long TimerDue { get; init; }
 
+    public bool IsDeleted { get; init; }
+
+    /// <summary>Whether the entity's commit has ended the call's effect. If not, that is left to the caller.</summary>
+    public bool IsSettled { get; init; }
+
     public int Size => (State?.Length ?? 0) + FrameBudget.OfText((Rejection ?? Error ?? "").Length);
+
+    /// <summary>
+    /// Returns why an effect with this result is held up; null if it has ended. A deleted receiver is a rejection only
+    /// for a sender that gets the outcome, and can compensate.
+    /// </summary>
+    public string? ErrorFor(EffectBody effect) =>
+        Error ?? (IsDeleted && !effect.WantsOutcome ? "The receiver is deleted." : null);
 }
 
 /// <summary>An event of one of the application's entities, as its row keeps it.</summary>
@@ -82,6 +90,18 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
 
     /// <inheritdoc cref="JsonCall.Fingerprint" />
     public uint Fingerprint { get; init; }
+
+    /// <summary>The command's <see cref="CommandMeaning"/>; 0 in the events of release 0.3.0.</summary>
+    public uint Meaning { get; init; }
+
+    /// <summary>
+    /// Whether rules could tell the state after this event from the copy with which the entity went on. A replay then
+    /// makes that copy too. Making it after every event would be too slow.
+    /// </summary>
+    public bool CopiesState { get; init; }
+
+    /// <summary>The lanes in which this event's commit stores effects or an outcome.</summary>
+    public IReadOnlyList<string> Lanes { get; init; } = [];
 
     /// <summary>
     /// If the timer of the state after this event has already fired: its due time, in milliseconds since 1970.

@@ -1,0 +1,112 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorCluster.Effects;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Admin;
+
+/// <summary>Lists the effects that wait or are stuck, and retries or skips one. Any node can do that.</summary>
+internal sealed class EffectOperations(NodeState node)
+{
+    /// <summary>The view counts at most this many rows, so that it stays quick however many wait.</summary>
+    private const int CountedMax = 100_000;
+
+    private readonly string _table = node.Store.Table(EffectTable.Name);
+    private readonly EffectRows _rows = new(node.Store);
+
+    public async Task<JsonObject> ViewAsync(StoreSession db, int limit)
+    {
+        var stuck = await db.ReadAsync(
+                row => new JsonObject
+                {
+                    ["effect"] = row.GetString(0),
+                    ["sender"] = EffectLog.Shown(row.GetString(1)),
+                    ["receiver"] = EffectLog.Shown(row.GetString(2)),
+                    ["name"] = row.GetBoolean(7) ? NameOf((byte[])row.GetValue(6)) : "(outcome)",
+                    ["since"] = TimeOf(row.GetInt64(3)),
+                    ["attempts"] = row.GetInt32(4),
+                    ["cause"] = row.GetString(5),
+                },
+                $"""
+                SELECT id, sender, receiver, since, attempts, cause, body, outcome IS NULL FROM {_table}
+                WHERE attempts >= {EffectTable.StuckAttempts}
+                ORDER BY since LIMIT {limit}
+                """
+            )
+            .ConfigureAwait(false);
+        var waiting = await db.ReadAsync(
+                row => new JsonObject
+                {
+                    ["sender"] = EffectLog.Shown(row.GetString(0)),
+                    ["receiver"] = EffectLog.Shown(row.GetString(1)),
+                    ["waiting"] = row.GetInt64(2),
+                    ["since"] = TimeOf(row.GetInt64(3)),
+                },
+                $"""
+                SELECT sender, receiver, count(*), min(since)
+                FROM (SELECT sender, receiver, since FROM {_table} LIMIT {CountedMax}) e
+                GROUP BY 1, 2 ORDER BY 4 LIMIT {limit}
+                """
+            )
+            .ConfigureAwait(false);
+        return new() { ["stuckEffects"] = new JsonArray([.. stuck]), ["waitingEffects"] = new JsonArray([.. waiting]) };
+    }
+
+    public (string Description, Func<Task<Outcome>> Run) PrepareRetry(AdminArguments arguments) =>
+        Prepare("retry", arguments, _rows.Retry, "is being retried.");
+
+    public (string Description, Func<Task<Outcome>> Run) PrepareSkip(AdminArguments arguments) =>
+        Prepare("skip", arguments, Skip, "is skipped, and the later effects follow.");
+
+    private static string TimeOf(long unixMs) => ViewFormat.Time(DateTimeOffset.FromUnixTimeMilliseconds(unixMs));
+
+    private static string NameOf(byte[] body) => TryRead(body) is { } read ? read.Command?.Name ?? "" : "(damaged)";
+
+    private static EffectBody? TryRead(byte[] body)
+    {
+        try
+        {
+            return EffectBody.Read(body);
+        }
+        catch (Exception cause) when (cause is JsonException or KeyNotFoundException or FormatException)
+        {
+            return null; // The row's cause has the error.
+        }
+    }
+
+    private StoreStatement Skip(WaitingEffect effect) =>
+        new EffectTable(node.Store).Settle(
+            TryRead(effect.BodyBytes) is null ? effect.Place : effect.Claim,
+            StoredOutcome.Skipped
+        );
+
+    private (string Description, Func<Task<Outcome>> Run) Prepare(
+        string verb,
+        AdminArguments arguments,
+        Func<WaitingEffect, StoreStatement> change,
+        string done
+    )
+    {
+        if (!Guid.TryParse(arguments.Required("effect"), out var id))
+            throw new ArgumentException(
+                $"effect is '{arguments["effect"]}'; give the effect's whole id, as 'actorcluster effects' shows it."
+            );
+        return ($"{verb} effect {id}", RunAsync);
+
+        async Task<Outcome> RunAsync()
+        {
+            var connection = node.AdminConnection;
+            if (await connection.ReadAsync(db => _rows.FindFailedAsync(db, id)).ConfigureAwait(false) is not { } effect)
+                return new(false, $"Effect {id} is not among the stuck effects.");
+            var statement = change(effect);
+            var name = $"Effect {id} from {EffectLog.Shown(effect.Sender)} to {EffectLog.Shown(effect.Receiver)}";
+            return
+                await connection.WriteAsync(db => db.RunAsync(statement.Sql, statement.Values!)).ConfigureAwait(false)
+                > 0
+                ? new(true, $"{name} {done}")
+                : new(false, $"{name} is no longer stuck.");
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Entities;
+using ActorCluster.Jobs;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Effects;
+
+/// <summary>Makes single attempts to hand an effect or an outcome to its receiver. Thread-safe.</summary>
+internal sealed class EffectHandover(
+    EntityKindsFeature kinds,
+    IChatHost chat,
+    MessageFilters? filters,
+    Task<JobIntake> jobs
+)
+{
+    private readonly TrustedCalls _rooms = new(chat);
+    private readonly CommandDispatcher _messages = new(chat) { Filters = filters };
+    private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
+
+    /// <summary>
+    /// Returns the outcome with which the caller must end the effect. Returns null if the receiver's own commit has
+    /// ended it, or if it is the outcome of a job that has not ended. A rejection changes nothing in the receiver, so
+    /// it may be decided again until the caller has stored it.
+    /// </summary>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
+    /// <exception cref="InvalidDataException">The receiver or the sender's rules cannot handle it.</exception>
+    public Task<StoredOutcome?> AttemptAsync(WaitingEffect effect)
+    {
+        if (effect.OutcomeBytes is { } outcome)
+            return AnswerAsync(effect, StoredOutcome.Read(outcome));
+        if (effect.Place.Chain.IsTooLong)
+            throw new InvalidDataException(EffectChain.TooLong);
+        return EffectAddress.GroupOf(effect.Receiver) switch
+        {
+            EffectAddress.Jobs => QueueJobAsync(effect),
+            EffectAddress.Rooms => PostAsync(effect),
+            _ => SendAsync(effect, effect.Body.Command!.Value, effect.Body.User),
+        };
+    }
+
+    private static StoredOutcome? OutcomeOf(Job? job) =>
+        job switch
+        {
+            null => throw new InvalidDataException("The job's row is gone, so its result is unknown."),
+            { HasEnded: false } => null,
+            { State: JobState.Done } => new(Result: job.Result),
+            { State: JobState.Failed, Error.Length: > 0 } => new(job.Error),
+            _ => new($"{job.State}"),
+        };
+
+    private EntityKind KindOf(string receiver)
+    {
+        var name = EffectAddress.GroupOf(receiver);
+        return kinds.Find(name) ?? throw new InvalidDataException($"No running node has the kind '{name}'.");
+    }
+
+    private async Task<StoredOutcome?> AnswerAsync(WaitingEffect effect, StoredOutcome? outcome)
+    {
+        if (effect.AwaitsJob)
+            outcome = OutcomeOf(
+                await JobTable.FindAsync(_journal.Store, _journal.Reader, effect.Place.Id).ConfigureAwait(false)
+            );
+        if (outcome is null)
+            return null;
+        return KindOf(effect.Receiver).CommandFor(effect.Sender, effect.Body, outcome) is { } command
+            ? await SendAsync(effect, command, user: null).ConfigureAwait(false)
+            : outcome;
+    }
+
+    private async Task<StoredOutcome?> SendAsync(WaitingEffect effect, NamedJson command, string? user)
+    {
+        var kind = KindOf(effect.Receiver);
+        if (command.Enums is not null)
+            kind.Commands.RequireUnchanged(command); // The receiver checks the rest, but does not get the enums' names.
+        var calls = kinds.Host.Calls;
+        var key = kind.KeyOf(EffectAddress.NameOf(effect.Receiver));
+        var call = new JsonCall(key, calls.NextNumber(), effect.Place.CommandId, command, user)
+        {
+            Effect = effect.Claim,
+        };
+        var result = await calls.CallAsync<JsonResult>(call).ConfigureAwait(false);
+        if (result.ErrorFor(effect.Body) is { } error)
+            throw new InvalidDataException(error);
+        return result.IsSettled ? null : new StoredOutcome(result.Rejection);
+    }
+
+    private async Task<StoredOutcome?> QueueJobAsync(WaitingEffect effect)
+    {
+        var id = effect.Place.Id;
+        var job = new NewJob(id, EffectAddress.NameOf(effect.Receiver), effect.Body.Text!)
+        {
+            Condition = _journal.Effects.Settle(effect.Claim, new(), $"{EffectAddress.JobLanePrefix}{id}"),
+        };
+        await (await jobs.ConfigureAwait(false)).AddAsync(job).ConfigureAwait(false);
+        return null;
+    }
+
+    /// <summary>
+    /// Always returns an outcome. The room normally ends the effect itself, but one on a node of release 0.3.0 that has
+    /// just joined goes only by the idempotency key.
+    /// </summary>
+    private async Task<StoredOutcome?> PostAsync(WaitingEffect effect)
+    {
+        var body = effect.Body;
+        var say = new SayCommand("", body.Text!)
+        {
+            Type = body.Type ?? "",
+            Data = CustomData.TextOf(body.Data),
+            Claim = effect.Claim,
+        };
+        var request = new RoomRequest(_rooms.KeyOf(EffectAddress.NameOf(effect.Receiver)), say, effect.Place.CommandId);
+        var (reply, rejection) = await _messages.DispatchAsync(new Caller(""), request).ConfigureAwait(false);
+        return rejection switch
+        {
+            null => new(reply.Refusal == RoomRefusal.None ? null : $"{reply.Refusal}"),
+            { RetryAfterMs: not null } or { Code: MessageFilters.Failed or RoomRequest.NotSupported } =>
+                throw new CallFailedException(CallFailure.Unavailable, rejection.Message),
+            _ => new(rejection.Message),
+        };
+    }
+}

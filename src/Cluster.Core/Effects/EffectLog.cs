@@ -1,0 +1,72 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Common;
+using ActorCluster.Entities;
+using ActorCluster.Rooms;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Effects;
+
+/// <summary>The log messages about effects. Thread-safe.</summary>
+internal sealed partial class EffectLog(ILogger log)
+{
+    private const int StuckLoggedEveryMs = 10_000;
+
+    private long _quietUntilMs;
+
+    /// <summary>Returns a sender or receiver for operators, who must not see who is in a direct conversation.</summary>
+    public static string Shown(string address)
+    {
+        if (EffectAddress.GroupOf(address) != EffectAddress.Rooms)
+            return address;
+        var room = EffectAddress.NameOf(address);
+        return RoomKey.KindOf(room) == RoomKind.Direct ? "direct" : OneLine.Sanitize(RoomJournal.IdOf(room));
+    }
+
+    /// <summary>
+    /// Logs an effect that becomes stuck with this failure. The table has the causes of all failures.
+    /// </summary>
+    public void Failed(WaitingEffect effect, string reason, Exception? cause)
+    {
+        var now = EntityCalls.NowMs;
+        if (effect.Attempts + 1 != EffectTable.StuckAttempts || now < Volatile.Read(ref _quietUntilMs))
+            return;
+        Volatile.Write(ref _quietUntilMs, now + StuckLoggedEveryMs);
+        EffectStuck(log, cause, effect.Place.Id, Shown(effect.Sender), Shown(effect.Receiver), reason);
+    }
+
+    /// <summary>Logs a rejection of which no rule learns.</summary>
+    public void Rejected(WaitingEffect effect, string reason)
+    {
+        var sender = Shown(effect.Sender);
+        var receiver = Shown(effect.Receiver);
+        var text = OneLine.Sanitize(reason);
+        if (effect.OutcomeBytes is null)
+            EffectRejected(log, sender, receiver, text);
+        else
+            OutcomeUnused(log, receiver, sender, text);
+    }
+
+    [LoggerMessage(
+        2380,
+        LogLevel.Warning,
+        "Effect {Id} from {Sender} to {Receiver} is stuck, and is retried: {Reason}"
+    )]
+    private static partial void EffectStuck(
+        ILogger log,
+        Exception? cause,
+        Guid id,
+        string sender,
+        string receiver,
+        string reason
+    );
+
+    [LoggerMessage(2381, LogLevel.Information, "An effect from {Sender} to {Receiver} was rejected: {Reason}")]
+    private static partial void EffectRejected(ILogger log, string sender, string receiver, string reason);
+
+    [LoggerMessage(
+        2382,
+        LogLevel.Information,
+        "An effect from {Sender} to {Receiver}, or the command for its outcome, was rejected: {Reason}"
+    )]
+    private static partial void OutcomeUnused(ILogger log, string sender, string receiver, string reason);
+}

@@ -1,0 +1,100 @@
+using ActorCluster.Chat;
+using ActorCluster.Commands;
+using ActorCluster.Entities;
+using ActorCluster.Jobs;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorCluster.Effects;
+
+/// <summary>Delivers the effects that entities and the application's transactions have committed.</summary>
+internal sealed class EffectsFeature(
+    NodeState node,
+    EntityKindsFeature kinds,
+    ChatFeature chat,
+    ChatHost rooms,
+    JobsFeature jobs
+) : NodeFeature, IPreparationStep
+{
+    private const int ExpectedMax = 10_000;
+
+    private static readonly TimeSpan s_sweepEvery = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// The pauses between the looks for a transaction's commit, which together are about a row's grace period.
+    /// </summary>
+    private static readonly int[] s_expectAfterMs = [5, 15, 40, 100, 300, 600, 800];
+
+    private EffectPlacement? _placement;
+    private volatile EffectDispatcher? _dispatcher;
+    private int _expected;
+
+    /// <summary>The id of the cluster's database; null until the node has migrated it.</summary>
+    public string? DatabaseId { get; private set; }
+
+    public override IEnumerable<string?> Warnings =>
+        _placement?.SweepsFor(EffectAddress.Jobs) == true ? [_dispatcher?.Warning] : [];
+
+    public override void Configure(NodeContext context)
+    {
+        var groups = kinds.Kinds.Select(kind => kind.Name);
+        _placement = new EffectPlacement(node, chat.Plan is null ? groups : groups.Append(EffectAddress.Rooms));
+    }
+
+    public override IPreparationStep SchemaStep(NodeContext context) => this;
+
+    async Task IPreparationStep.CommittedAsync(StoreSession db) =>
+        DatabaseId = (string?)await db.ScalarAsync(KnownStore.IdQuery(node.Store)).ConfigureAwait(false);
+
+    public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
+    {
+        var handover = new EffectHandover(kinds, rooms, context.Services.GetService<MessageFilters>(), jobs.Intake);
+        var dispatcher = _dispatcher = new(JournalStore.Of(context.System), _placement!, handover, context.Log);
+        kinds.Rows.EffectCommitted += dispatcher.Wake;
+        if (kinds.Kinds.Any(kind => kind.WantsOutcomes))
+            jobs.AttemptRecorded += id => dispatcher.Wake($"{EffectAddress.JobLanePrefix}{id}");
+        return Task.CompletedTask;
+    }
+
+    public override void Serve(NodeContext context, MembershipAgent membership) =>
+        context.Run(
+            new("effects", "Effects are not retried", s_sweepEvery, _ => _dispatcher!.SweepAsync())
+            {
+                ShouldRunHere = () => _placement!.Sweeps,
+                IsPaused = () => kinds.Host.Setup.Journal.IsUnavailable(),
+            }
+        );
+
+    public override Task LeftAsync() => StoppedAsync();
+
+    public override Task StoppedAsync()
+    {
+        _dispatcher?.Stop();
+        return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// Looks at a lane a few times, because no driver announces the commit of the application's transaction. The sweep
+    /// finds the effects of a later commit.
+    /// </summary>
+    public void Expect(string lane)
+    {
+        if (Volatile.Read(ref _expected) < ExpectedMax)
+            _ = WakeRepeatedlyAsync(lane);
+    }
+
+    private async Task WakeRepeatedlyAsync(string lane)
+    {
+        Interlocked.Increment(ref _expected);
+        foreach (var pauseMs in s_expectAfterMs)
+        {
+            await Task.Delay(pauseMs).ConfigureAwait(false);
+            _dispatcher?.Wake(lane);
+        }
+
+        Interlocked.Decrement(ref _expected);
+    }
+}

@@ -1,0 +1,158 @@
+using System.Collections.Frozen;
+using System.Text.Json;
+using ActorCluster.Common;
+
+namespace ActorCluster.Entities;
+
+/// <summary>A command or an event, under its stable name.</summary>
+internal readonly record struct NamedJson(string Name, byte[] Json)
+{
+    /// <summary>The command that deletes an entity, and its last event. No type can have this name.</summary>
+    public static readonly NamedJson Deletion = new("$delete", "{}"u8.ToArray());
+
+    public bool IsDeletion => Name == Deletion.Name;
+
+    /// <summary>
+    /// The members that the numbers of enums stood for when the value was stored, under <c>path:number</c>; null for
+    /// none.
+    /// </summary>
+    public IReadOnlyDictionary<string, string>? Enums { get; init; }
+}
+
+/// <summary>
+/// Writes and reads the types that derive from one base type. It never creates a type that the base type does not list.
+/// </summary>
+internal class JsonCodec
+{
+    private readonly JsonSerializerOptions _options;
+    private readonly Type _baseType;
+    private readonly string _noun;
+    private readonly CommandMeaning _meaning = new();
+    private readonly FrozenSet<Type> _withEnums;
+    private readonly FrozenDictionary<string, Type> _types;
+    private readonly FrozenDictionary<Type, string> _names;
+
+    /// <param name="baseType">The base type.</param>
+    /// <param name="options">The application's serializer options.</param>
+    /// <param name="noun">
+    /// "command" or "event", for error messages. It is also the stored name if the base type is sealed.
+    /// </param>
+    /// <exception cref="InvalidOperationException">The types have no stable names.</exception>
+    public JsonCodec(Type baseType, JsonSerializerOptions options, string noun)
+    {
+        _baseType = baseType;
+        _options = options;
+        _noun = noun;
+        var listed = options.GetTypeInfo(baseType).PolymorphismOptions?.DerivedTypes ?? [];
+        var hasStableNames =
+            listed.Count == 0
+                ? baseType.IsSealed
+                : listed.All(type => type.TypeDiscriminator is string name && PlainName.IsValid(name));
+        if (!hasStableNames)
+        {
+            throw new InvalidOperationException(
+                $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on "
+                    + $"{baseType.Name} for each; {PlainName.FixHint}."
+            );
+        }
+
+        _types =
+            listed.Count == 0
+                ? FrozenDictionary.Create(StringComparer.Ordinal, KeyValuePair.Create(noun, baseType))
+                : listed.ToFrozenDictionary(
+                    type => (string)type.TypeDiscriminator!,
+                    type => type.DerivedType,
+                    StringComparer.Ordinal
+                );
+        _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
+        _withEnums = _names.Keys.Where(type => StoredShape.HasEnums(options.GetTypeInfo(type))).ToFrozenSet();
+    }
+
+    /// <summary>Serializes a value, and also returns the copy that deserializing it gives.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The value has no name, is too large, or does not survive a round trip.
+    /// </exception>
+    public (NamedJson Written, object ReadBack) Write(object value)
+    {
+        var name = NameOf(value);
+        var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun);
+        var type = value.GetType();
+        var enums = _withEnums.Contains(type) ? StoredShape.EnumsIn(json, _options.GetTypeInfo(type)) : null;
+        return (new NamedJson(name, json) { Enums = enums }, readBack);
+    }
+
+    /// <summary>Serializes a value that is only shown, and never read back.</summary>
+    /// <exception cref="InvalidDataException">The value has no name, or cannot be serialized.</exception>
+    public NamedJson WriteUnverified(object value) =>
+        new(
+            NameOf(value),
+            JsonRoundTrip.Write(value, value.GetType(), _options, _noun, EntityLimits.CommandOrEventBytesMax)
+        );
+
+    /// <inheritdoc cref="StoredShape.FindChange" />
+    /// <exception cref="InvalidDataException">The JSON is damaged.</exception>
+    public string? FindChange(NamedJson stored)
+    {
+        try
+        {
+            return _types.TryGetValue(stored.Name, out var type)
+                ? StoredShape.FindChange(stored, _options.GetTypeInfo(type))
+                : null;
+        }
+        catch (Exception cause) when (cause is JsonException or InvalidOperationException)
+        {
+            throw new InvalidDataException($"The {_noun} '{stored.Name}' cannot be read: {cause.Message}", cause);
+        }
+    }
+
+    /// <exception cref="InvalidDataException">The type has changed, so that the value would be misread.</exception>
+    public void RequireUnchanged(NamedJson stored)
+    {
+        if (FindChange(stored) is { } change)
+            throw ChangedError(stored, change);
+    }
+
+    public InvalidDataException ChangedError(NamedJson stored, string change) =>
+        new($"The stored {_noun} '{stored.Name}' no longer fits its type: {change}.");
+
+    /// <summary>Returns the hash of <see cref="CommandMeaning"/>; 0 if no type has the command's name.</summary>
+    public uint MeaningOf(NamedJson command, string? user) =>
+        _types.TryGetValue(command.Name, out var type) ? _meaning.Of(command, user, _options.GetTypeInfo(type)) : 0;
+
+    /// <summary>
+    /// Returns whether two values have the same type and JSON. <c>Equals</c> would compare classes and lists by
+    /// reference.
+    /// </summary>
+    public bool AreSame(object one, object other) =>
+        one.GetType() == other.GetType()
+        && JsonSerializer.Serialize(one, one.GetType(), _options)
+            == JsonSerializer.Serialize(other, other.GetType(), _options);
+
+    /// <summary>Deserializes a value. Returns null if no type has that name.</summary>
+    /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
+    public object? Read(NamedJson named) =>
+        _types.TryGetValue(named.Name, out var type) ? JsonRoundTrip.Read(named.Json, type, _options, _noun) : null;
+
+    private string NameOf(object value) =>
+        _names.GetValueOrDefault(value.GetType())
+        ?? throw new InvalidDataException(
+            _baseType.IsInstanceOfType(value)
+                ? $"The {_noun} {value.GetType().Name} has no name. Add a JsonDerivedType to {_baseType.Name}."
+                : $"The {_noun} {value.GetType().Name} is not a {_baseType.Name}."
+        );
+}
+
+/// <inheritdoc />
+internal sealed class JsonCodec<T>(JsonSerializerOptions options, string noun) : JsonCodec(typeof(T), options, noun)
+    where T : class
+{
+    /// <inheritdoc cref="JsonCodec.Write" />
+    public (NamedJson Written, T ReadBack) Write(T value)
+    {
+        var (written, readBack) = base.Write(value);
+        return (written, (T)readBack);
+    }
+
+    /// <inheritdoc cref="JsonCodec.Read" />
+    public new T? Read(NamedJson named) => (T?)base.Read(named);
+}

@@ -1,0 +1,78 @@
+using System.Text.Json;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Writes and reads a kind's states. A state is accepted only if its JSON gives the same state again, so that a running
+/// entity, a replay and a snapshot agree. Thread-safe.
+/// </summary>
+internal sealed class StateCodec<TState>
+    where TState : notnull
+{
+    private const string Noun = JsonRoundTrip.State;
+
+    private readonly JsonSerializerOptions _options;
+    private readonly CollectionComparers? _comparers;
+    private readonly TState _initial;
+
+    /// <exception cref="InvalidDataException">The initial state cannot be serialized.</exception>
+    public StateCodec(JsonSerializerOptions options, TState initial)
+    {
+        _options = options;
+        _comparers = CollectionComparers.In(initial);
+        InitialJson = Write(initial);
+        _initial = initial;
+        InitialLoss = Compare(initial, Read(InitialJson)).Loss;
+        MayBeMutable = TypeFacts.MayBeMutable(typeof(TState), options);
+    }
+
+    /// <summary>Whether a rule could change a state in place, so that each rule needs a copy of its own.</summary>
+    public bool MayBeMutable { get; }
+
+    public byte[] InitialJson { get; }
+
+    /// <summary>What the initial state loses in JSON; null for nothing.</summary>
+    public string? InitialLoss { get; }
+
+    /// <summary>Returns the initial state for one entity.</summary>
+    public TState NewInitial() => MayBeMutable ? Read(InitialJson) : _initial;
+
+    /// <summary>
+    /// Returns the rules' own initial state unless they have changed it. They may compare a state with it, which for
+    /// classes and arrays needs the same object.
+    /// </summary>
+    public TState InitialForDecide() =>
+        !MayBeMutable || Write(_initial).SequenceEqual(InitialJson) ? _initial : Read(InitialJson);
+
+    public TState Copy(TState state) => Read(JsonRoundTrip.Write(state, typeof(TState), _options, Noun));
+
+    /// <summary>Returns the state for a rule that must not change it: a copy, if the rule could.</summary>
+    public TState Lend(TState state) => MayBeMutable ? Copy(state) : state;
+
+    /// <exception cref="InvalidDataException">The state cannot be serialized, or is too large.</exception>
+    public byte[] Write(TState state) =>
+        JsonRoundTrip.Write(state, typeof(TState), _options, Noun, EntityLimits.StateBytesMax);
+
+    /// <summary>Returns a state's JSON, and the equal copy that deserializing it gives.</summary>
+    /// <inheritdoc cref="JsonRoundTrip.WriteAndVerify" path="/exception" />
+    public (byte[] Json, TState ReadBack, bool IsExact) WriteAndVerify(TState state)
+    {
+        var json = Write(state);
+        var copy = Read(json);
+        var (loss, isExact) = Compare(state, copy);
+        return (InitialLoss ?? loss) is { } reason ? throw new InvalidDataException(reason) : (json, copy, isExact);
+    }
+
+    /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
+    public TState Read(byte[] json)
+    {
+        var state = JsonRoundTrip.Read(json, typeof(TState), _options, Noun);
+        return (TState)(_comparers?.Restore(state) ?? state);
+    }
+
+    /// <summary>Returns the state without what JSON loses, as a running entity of release 0.3.0 had it.</summary>
+    public TState AsPlainJson(TState state) => (TState)JsonRoundTrip.Read(Write(state), typeof(TState), _options, Noun);
+
+    private (string? Loss, bool IsExact) Compare(TState state, TState copy) =>
+        JsonRoundTrip.Compare(state, copy, typeof(TState), _options, Noun);
+}

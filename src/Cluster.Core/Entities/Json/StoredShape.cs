@@ -1,0 +1,109 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Finds the changes of a type that the serializer would silently misread in stored JSON: renamed properties and
+/// renumbered enum members.
+/// </summary>
+internal sealed class StoredShape
+{
+    private const int EnumValuesMax = 64;
+
+    /// <summary>The member that each number of an enum stands for, under <c>path:number</c>.</summary>
+    private Dictionary<string, string>? _enums;
+    private string? _change;
+
+    /// <summary>Returns whether a value of the type may contain an enum.</summary>
+    public static bool HasEnums(JsonTypeInfo type) => HasEnums(type, []);
+
+    /// <summary>Returns the value for <see cref="NamedJson.Enums"/>.</summary>
+    public static IReadOnlyDictionary<string, string>? EnumsIn(byte[] json, JsonTypeInfo type) => Of(json, type)._enums;
+
+    /// <summary>Describes how the type differs from the one that wrote the value; null if it still fits.</summary>
+    public static string? FindChange(NamedJson stored, JsonTypeInfo type)
+    {
+        var shape = Of(stored.Json, type);
+        if (shape._change is not null || stored.Enums is null)
+            return shape._change;
+        foreach (var (place, member) in stored.Enums)
+        {
+            if (shape._enums?.GetValueOrDefault(place) is { } now && now != member)
+                return $"'{place.Split(':')[0]}' was stored as {member}, but now reads as {now}";
+        }
+
+        return null;
+    }
+
+    private static bool HasEnums(JsonTypeInfo? type, HashSet<Type> seen)
+    {
+        if (type is null || !seen.Add(type.Type))
+            return false;
+        var parts = type.Properties.Select(JsonShape.TypeOf).Append(JsonShape.ItemOf(type));
+        return type.Type.IsEnum || type.PolymorphismOptions is not null || parts.Any(part => HasEnums(part, seen));
+    }
+
+    private static StoredShape Of(byte[] json, JsonTypeInfo type)
+    {
+        using var document = JsonDocument.Parse(json, JsonRow.ReadOptions);
+        var shape = new StoredShape();
+        shape.Visit(document.RootElement, type, "");
+        return shape;
+    }
+
+    private static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
+
+    private static bool NeedsAValue(JsonPropertyInfo property) =>
+        property
+            is {
+                Get: not null,
+                ShouldSerialize: null,
+                AssociatedParameter: { HasDefaultValue: false, IsNullable: false, IsMemberInitializer: false }
+            }
+        && property.Options.DefaultIgnoreCondition == JsonIgnoreCondition.Never;
+
+    private void Visit(JsonElement value, JsonTypeInfo? type, string path)
+    {
+        switch (value.ValueKind)
+        {
+            case JsonValueKind.Object when type is not null:
+                VisitObject(value, type, path);
+                break;
+            case JsonValueKind.Array:
+                foreach (var item in value.EnumerateArray())
+                    Visit(item, JsonShape.ItemOf(type), path);
+                break;
+            case JsonValueKind.Number when type is { Type.IsEnum: true } && (_enums ??= []).Count < EnumValuesMax:
+                _enums.TryAdd($"{path}:{value}", $"{value.Deserialize(type)}");
+                break;
+        }
+    }
+
+    private void VisitObject(JsonElement value, JsonTypeInfo declared, string path)
+    {
+        var type = JsonShape.Actual(declared, value);
+        List<JsonPropertyInfo> missing = [.. type?.Properties.Where(NeedsAValue) ?? []];
+        foreach (var member in value.EnumerateObject())
+        {
+            var name = member.Name;
+            if (JsonShape.PropertyOf(type, name) is { } property)
+            {
+                missing.Remove(property);
+                Visit(member.Value, JsonShape.TypeOf(property), Below(path, name));
+            }
+            else if (!JsonShape.HasFixedMembers(type))
+            {
+                Visit(member.Value, JsonShape.ItemOf(type), path);
+            }
+            else if (!JsonShape.IsMetadata(declared, name))
+            {
+                _change ??= $"no member reads the stored property '{Below(path, name)}'";
+            }
+        }
+
+        if (missing is [var first, ..])
+            _change ??= $"the property '{Below(path, first.Name)}' was not stored, and has no default";
+    }
+}

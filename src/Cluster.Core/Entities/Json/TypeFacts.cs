@@ -1,0 +1,119 @@
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+
+namespace ActorCluster.Entities;
+
+/// <summary>What reflection says about a type that occurs in a state, a command or an event. Thread-safe.</summary>
+internal sealed class TypeFacts
+{
+    public const BindingFlags Declared =
+        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private static readonly ConcurrentDictionary<Type, TypeFacts> s_known = new();
+
+    private readonly PropertyInfo? _comparer;
+
+    /// <summary>The collection inside a read-only wrapper.</summary>
+    private readonly PropertyInfo? _wrapped;
+    private readonly object? _defaultComparer;
+
+    private TypeFacts(Type type)
+    {
+        IsCollection = type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable));
+        IsOpaque = type.IsEnum || (!IsCollection && IsOfTheFramework(type));
+        IsKeyed = IsSetOrDictionary(type);
+        Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
+        IsImmutable = type.Namespace == "System.Collections.Immutable";
+        HasHiddenState = type.Name is "Lazy`1" or "Dictionary`2" or "HashSet`1";
+        if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
+            _wrapped = type.GetProperty("Dictionary", Declared) ?? type.GetProperty("Set", Declared);
+        _comparer = IsKeyed ? type.GetProperty("KeyComparer") ?? type.GetProperty("Comparer") : null;
+        if (_comparer?.PropertyType is not { GenericTypeArguments: [var key] } comparer)
+            return;
+        IsSorted = comparer.GetGenericTypeDefinition() == typeof(IComparer<>);
+        var defaults = (IsSorted ? typeof(Comparer<>) : typeof(EqualityComparer<>)).MakeGenericType(key);
+        _defaultComparer = defaults.GetProperty("Default")!.GetValue(null);
+    }
+
+    public bool IsCollection { get; }
+
+    /// <summary>Whether the type is compared as a whole, such as a number, a text or a time.</summary>
+    public bool IsOpaque { get; }
+
+    /// <summary>Whether the type is a set or a dictionary.</summary>
+    public bool IsKeyed { get; }
+
+    public bool IsSorted { get; }
+
+    /// <summary>Whether the type is one of the immutable collections.</summary>
+    public bool IsImmutable { get; }
+
+    /// <summary>
+    /// Whether equal values may behave differently, as by a cached result or a free slot for the next item.
+    /// </summary>
+    public bool HasHiddenState { get; }
+
+    /// <summary>The fields that hold the application's data, each with the name that it has in the source.</summary>
+    public (FieldInfo Field, string Name)[] Fields { get; }
+
+    public static TypeFacts Of(Type type) => s_known.GetOrAdd(type, static type => new TypeFacts(type));
+
+    /// <summary>Returns whether a rule may be able to change a value of this type in place.</summary>
+    public static bool MayBeMutable(Type type, JsonSerializerOptions options) => MayBeMutable(type, options, []);
+
+    /// <summary>Returns a collection's comparer; null if it has none, or one that acts as the default does.</summary>
+    public object? ComparerOf(object collection)
+    {
+        if (_wrapped?.GetValue(collection) is { } inner)
+            return Of(inner.GetType()).ComparerOf(inner);
+        var comparer = _comparer?.GetValue(collection);
+        return Equals(comparer, _defaultComparer) || (!IsSorted && comparer == StringComparer.Ordinal)
+            ? null
+            : comparer;
+    }
+
+    private static bool MayBeMutable(Type type, JsonSerializerOptions options, HashSet<Type> seen)
+    {
+        if (!seen.Add(type))
+            return false;
+        var facts = Of(type);
+        var isReadOnly = facts.IsCollection
+            ? facts.IsImmutable || type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
+            : type.IsValueType
+                || ((type.IsSealed || !facts.IsOpaque) && facts.Fields.All(member => member.Field.IsInitOnly));
+        var parts = type.GenericTypeArguments.Concat(facts.Fields.Select(member => member.Field.FieldType));
+        if (isReadOnly && !type.IsSealed && options.TryGetTypeInfo(type, out var info))
+            parts = parts.Concat(info.PolymorphismOptions?.DerivedTypes.Select(derived => derived.DerivedType) ?? []);
+        return !isReadOnly || parts.Any(part => MayBeMutable(part, options, seen));
+    }
+
+    private static bool IsSetOrDictionary(Type type) =>
+        type.GetInterfaces()
+            .Append(type)
+            .Any(face =>
+                face.Name
+                    is "ISet`1"
+                        or "IReadOnlySet`1"
+                        or "IImmutableSet`1"
+                        or "IDictionary`2"
+                        or "IReadOnlyDictionary`2"
+            );
+
+    /// <summary>Tuples and pairs do not count, because their fields are the application's values.</summary>
+    private static bool IsOfTheFramework(Type type) =>
+        $"{type.Namespace}.".StartsWith("System.", StringComparison.Ordinal)
+        && !type.IsAssignableTo(typeof(ITuple))
+        && type.Name != typeof(KeyValuePair<,>).Name;
+
+    private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
+        type is null || IsOfTheFramework(type) || type.IsDefined(typeof(CompilerGeneratedAttribute), inherit: false)
+            ? []
+            : FieldsOf(type.BaseType).Concat(type.GetFields(Declared));
+
+    /// <summary>The compiler names the field of a property or a captured parameter <c>&lt;Name&gt;suffix</c>.</summary>
+    private static string MemberNameOf(FieldInfo field) =>
+        field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : field.Name;
+}

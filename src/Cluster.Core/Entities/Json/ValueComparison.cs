@@ -1,0 +1,184 @@
+using System.Collections;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Compares a value with the copy that its JSON gives, field by field. Comparing JSON with JSON could not reveal what
+/// was never written. An instance serves one comparison.
+/// </summary>
+/// <param name="options">The application's serializer options.</param>
+/// <param name="isState">
+/// Whether the value is a state, whose comparers must survive. Of commands and events, rules only ever see the copy.
+/// </param>
+/// <param name="allowsConversions">
+/// Whether to accept what the serializer changes by design: ignored members, and converted or untyped values.
+/// </param>
+internal sealed class ValueComparison(JsonSerializerOptions options, bool isState, bool allowsConversions)
+{
+    /// <summary>From this depth on, objects are remembered, so that a cycle of private references ends.</summary>
+    private const int CycleDepth = 16;
+
+    private const string NotStored =
+        " is not stored, or not read. Make it a public property with a setter or a constructor parameter, "
+        + "or mark a cache with [JsonIgnore].";
+
+    private HashSet<object>? _visited;
+    private HashSet<object>? _originals;
+
+    /// <summary>
+    /// Whether rules cannot tell a state from its copy. They can although no data is lost if, for example, two members
+    /// refer to one object.
+    /// </summary>
+    public bool IsExact { get; private set; } = !allowsConversions;
+
+    /// <summary>Returns the path of the first member that differs, followed by the reason; null if none does.</summary>
+    public string? FindDifference(object value, object copy) => Compare(value, copy, isWritten: true, depth: 0);
+
+    private static bool AreEqual(object value, object copy) =>
+        value switch
+        {
+            JsonElement json => json.ValueKind == ((JsonElement)copy).ValueKind
+                && (json.ValueKind == JsonValueKind.Undefined || JsonElement.DeepEquals(json, (JsonElement)copy)),
+            DateTimeOffset time => time.EqualsExact((DateTimeOffset)copy),
+            IComparable => value.Equals(copy),
+            _ => value.Equals(copy) || ContentOf(value) == ContentOf(copy),
+        };
+
+    /// <summary>The text by which a type without value equality is compared. A lazy value is only a cache.</summary>
+    private static string? ContentOf(object value) =>
+        value.GetType().Name == typeof(Lazy<>).Name ? null : value.ToString();
+
+    private static string TypeDifference(object value, object copy) =>
+        $" is a {value.GetType().Name}, but reads back as a {copy.GetType().Name}. "
+        + "Declare it with its own type, or put a named JsonDerivedType on its base type.";
+
+    /// <summary>The serializer does not list members that are not public, even with an attribute.</summary>
+    private static bool IsIgnored(FieldInfo field, string name) =>
+        field
+            .DeclaringType!.GetMember(name, TypeFacts.Declared)
+            .Any(member =>
+                member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always }
+            );
+
+    private static List<object?> ItemsOf(object collection) => [.. ((IEnumerable)collection).Cast<object?>()];
+
+    private string? Compare(object? value, object? copy, bool isWritten, int depth)
+    {
+        if (ReferenceEquals(value, copy))
+            return null;
+        if (allowsConversions && isWritten && IsConverted(copy ?? value!))
+            return null;
+        if (value is null || copy is null)
+            return NotStored;
+        if (value is JsonNode node)
+            return JsonNode.DeepEquals(node, copy as JsonNode) ? null : NotStored;
+
+        var facts = TypeFacts.Of(value.GetType());
+        var isSameType = value.GetType() == copy.GetType();
+        if (!isSameType && !(facts.IsCollection && copy is IEnumerable))
+            return TypeDifference(value, copy);
+        if (isState && IsExact)
+            IsExact = !facts.HasHiddenState && (facts.IsOpaque || depth == 0 || IsFirstReferenceTo(value));
+        if (facts.IsOpaque)
+            return AreEqual(value, copy) ? null : NotStored;
+        if (depth >= CycleDepth && !(_visited ??= new(ReferenceEqualityComparer.Instance)).Add(copy))
+            return null;
+        return (facts.IsCollection ? CompareItems(value, copy, facts, isWritten, depth) : null)
+            ?? (isSameType ? CompareFields(value, copy, facts, isWritten, depth) : null);
+    }
+
+    private bool IsFirstReferenceTo(object value) =>
+        value is ValueType or ICollection { Count: 0 }
+        || (_originals ??= new(ReferenceEqualityComparer.Instance)).Add(value);
+
+    /// <summary>A collection may gain the comparer of the initial state, but must not lose one, or its order.</summary>
+    private string? CompareComparers(object value, TypeFacts facts, object copy, TypeFacts ofCopy)
+    {
+        var comparer = facts.ComparerOf(value);
+        var isSame = CollectionComparers.AreSame(comparer, ofCopy.ComparerOf(copy));
+        IsExact &= isSame && facts == ofCopy;
+        if (!isSame && comparer is not null)
+            return " loses its comparer. Declare it with its own type and give it that comparer in the initial state, "
+                + "or normalize the keys instead.";
+        return facts.IsSorted && ofCopy is { IsSorted: false, IsImmutable: true } ? TypeDifference(value, copy) : null;
+    }
+
+    private string? CompareFields(object value, object copy, TypeFacts facts, bool isWritten, int depth)
+    {
+        foreach (var (field, name) in facts.Fields)
+        {
+            var property = allowsConversions ? PropertyOf(value.GetType(), name) : null;
+            if (
+                allowsConversions
+                && (property is { Get: null } or { CustomConverter: not null } || IsIgnored(field, name))
+            )
+                continue;
+            var isFieldWritten = isWritten && property is not null;
+            if (Compare(field.GetValue(value), field.GetValue(copy), isFieldWritten, depth + 1) is { } difference)
+                return $".{name}{difference}";
+        }
+
+        return null;
+    }
+
+    private string? CompareItems(object value, object copy, TypeFacts facts, bool isWritten, int depth)
+    {
+        if (value is ValueType && value.Equals(copy))
+            return null; // A default ImmutableArray cannot be enumerated.
+        var ofCopy = TypeFacts.Of(copy.GetType());
+        if (isState && (facts.IsKeyed || ofCopy.IsKeyed) && CompareComparers(value, facts, copy, ofCopy) is { } lost)
+            return lost;
+
+        var items = ItemsOf(value);
+        var copies = ItemsOf(copy);
+        if (items.Count != copies.Count)
+            return NotStored;
+        var difference = InOrder(items, copies);
+        if (difference is null || !ofCopy.IsKeyed)
+            return difference;
+        _visited?.Clear();
+        return InOrder(SortedByJson(items), SortedByJson(copies));
+
+        string? InOrder(List<object?> left, List<object?> right)
+        {
+            for (var i = 0; i < left.Count; i++)
+            {
+                if (Compare(left[i], right[i], isWritten, depth + 1) is { } found)
+                    return found == NotStored ? " reads back with other items, or in another order." : $"[]{found}";
+            }
+
+            return null;
+        }
+    }
+
+    /// <summary>Brings the items of a set, or the pairs of a dictionary by their keys, into a fixed order.</summary>
+    private List<object?> SortedByJson(List<object?> items) => [.. items.OrderBy(SortKeyOf, StringComparer.Ordinal)];
+
+    private string? SortKeyOf(object? item)
+    {
+        if (item is null or string)
+            return (string?)item;
+        var type = item.GetType();
+        if (type.Name == typeof(KeyValuePair<,>).Name)
+            return SortKeyOf(type.GetProperty("Key")!.GetValue(item));
+        return options.TryGetTypeInfo(type, out var info) ? JsonSerializer.Serialize(item, info) : item.ToString();
+    }
+
+    private bool IsConverted(object value) =>
+        value is JsonElement or JsonNode
+        || (options.TryGetTypeInfo(value.GetType(), out var info) && info.Kind == JsonTypeInfoKind.None);
+
+    private JsonPropertyInfo? PropertyOf(Type type, string member) =>
+        options.TryGetTypeInfo(type, out var info)
+            ? info.Properties.FirstOrDefault(property =>
+                member
+                    .TrimStart('_')
+                    .Equals((property.AttributeProvider as MemberInfo)?.Name, StringComparison.OrdinalIgnoreCase)
+            )
+            : null;
+}

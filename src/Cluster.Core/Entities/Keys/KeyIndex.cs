@@ -1,0 +1,125 @@
+using System.Diagnostics;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Finds the entities of one kind by their keys, but only while those keys are complete. Thread-safe.
+/// </summary>
+/// <remarks>
+/// The kind's row in <see cref="KeyTable.Indexes"/> names the version of the keys. They are complete once the rebuild's
+/// <c>position</c> in the journal has reached its <c>target</c>. A host with another version deletes the row.
+/// </remarks>
+/// <param name="node">This node.</param>
+/// <param name="host">The node's services for entities.</param>
+/// <param name="kind">The kind.</param>
+/// <param name="role">The role of the members that host the kind.</param>
+internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind, string role) : IPreparationStep
+{
+    private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMilliseconds(100);
+
+    private readonly string _indexes = node.Store.Table(KeyTable.Indexes);
+
+    /// <summary>Gives no row while the keys are incomplete, and one with a null if nothing is found.</summary>
+    private readonly string _findSql = $"""
+        SELECT k.id FROM {node.Store.Table(KeyTable.Indexes)} i
+        LEFT JOIN (
+            SELECT id FROM {node.Store.Table(KeyTable.Keys)}
+            WHERE name = @key AND kind = @kind AND id > @after
+            ORDER BY id LIMIT @limit) k ON TRUE
+        WHERE i.kind = @kind AND i.version = @version AND i.position >= i.target
+        ORDER BY k.id
+        """;
+
+    /// <summary>The entry by which a node announces the version of the keys that it writes.</summary>
+    public string Capability { get; } = $"actorcluster:keys:{kind.Name}:{kind.KeysVersion}";
+
+    /// <summary>The name of a node that hosts the kind with other keys; null if there is none.</summary>
+    public string? HostWithOtherKeys =>
+        node
+            .Snapshot.Incarnations.FirstOrDefault(row =>
+                row.State != IncarnationState.Down && row.Has(role) && !row.Has(Capability)
+            )
+            ?.Name;
+
+    /// <summary>The statement that begins a rebuild, unless one has begun. An empty journal needs none.</summary>
+    public StoreStatement Begin =>
+        new(
+            $"""
+            INSERT INTO {_indexes}(kind, version, position, target, unreadable)
+            VALUES(@kind, @version, 0, coalesce(({Newest}), 0), 0)
+            ON CONFLICT DO NOTHING
+            """,
+            ("kind", kind.Name),
+            ("version", kind.KeysVersion)
+        );
+
+    private string Newest => JournalPositions.Newest(node.Store, TemporaryRows.IdPrefix);
+
+    public static string BeingRebuilt(string kind) => $"The keys of the kind '{kind}' are being rebuilt. Retry later.";
+
+    /// <summary>Returns a page of ids. It waits for incomplete keys as long as a call waits for its reply.</summary>
+    /// <exception cref="CallFailedException">The database is unavailable, or the keys are incomplete.</exception>
+    public async Task<IReadOnlyList<string>> FindAsync(string key, string after, int limit, CancellationToken cancel)
+    {
+        var find = new StoreStatement(
+            _findSql,
+            ("key", key),
+            ("kind", kind.Name),
+            ("after", after),
+            ("limit", limit),
+            ("version", kind.KeysVersion)
+        );
+        for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(s_askAgainAfter, cancel).ConfigureAwait(false))
+        {
+            var obstacle = FindObstacle();
+            if (obstacle is null && await ReadAsync(find).WaitAsync(cancel).ConfigureAwait(false) is { Count: > 0 } ids)
+                return [.. ids.OfType<string>()];
+            if (Stopwatch.GetElapsedTime(began) > host.Limits.AskTimeout)
+                throw new CallFailedException(CallFailure.Unavailable, obstacle ?? BeingRebuilt(kind.Name));
+        }
+    }
+
+    /// <summary>
+    /// Invalidates keys of another version, before this node can write any event without them. It also does so if the
+    /// last host had other keys, because a node of release 0.3.0 cannot.
+    /// </summary>
+    async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
+    {
+        var position = node.Store.Sql.Position;
+        await db.RunAsync(
+                $"""
+                DELETE FROM {_indexes}
+                WHERE kind = @kind AND (version <> @version OR 0 = (
+                    SELECT {position}(roles || ',', @capability) FROM {node.Store.Table("ac_life")}
+                    WHERE {position}(',' || roles || ',', @role) > 0
+                    ORDER BY place DESC LIMIT 1))
+                """,
+                ("kind", kind.Name),
+                ("version", kind.KeysVersion),
+                ("capability", $"{Capability},"),
+                ("role", $",{role},")
+            )
+            .ConfigureAwait(false);
+        if (kind.HasKeys && await db.ScalarAsync(Newest).ConfigureAwait(false) is null)
+            await db.RunAllAsync([Begin]).ConfigureAwait(false);
+        return null;
+    }
+
+    private string? FindObstacle()
+    {
+        if (node.Membership is null)
+            return node.NotStarted ?? "This node is not a member of the cluster yet.";
+        return HostWithOtherKeys is { } other
+            ? $"Node {other} has another version of the keys of the kind '{kind.Name}'. "
+                + "Retry once all nodes are updated."
+            : null;
+    }
+
+    private Task<List<string?>> ReadAsync(StoreStatement find) =>
+        CallFailedException.OfStoreAsync(() =>
+            host.Setup.Journal.Reader.ReadAsync(find, row => row.IsDBNull(0) ? null : row.GetString(0))
+        );
+}

@@ -1,0 +1,129 @@
+using ActorCluster.Background;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Writes the keys of a kind's existing entities, after the rules for keys were added or changed. It begins once all
+/// hosts have the same rules, so that every later event maintains its own keys.
+/// </summary>
+internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, JournalStore journal, ILogger log)
+{
+    private const int PositionsPerStep = 50_000;
+    private const int EntitiesPerStep = 200;
+
+    private readonly StoreReader _reader = new(journal.Address, connectionsMax: 1);
+    private readonly StoredEntities _entities = new(journal);
+    private readonly KeyTable _keys = new(journal.Address);
+    private readonly string _indexes = journal.Address.Table(KeyTable.Indexes);
+
+    public string? Warning { get; private set; }
+
+    /// <param name="rebuildsHere">Whether this node does the work. The other hosts only invalidate the keys.</param>
+    /// <param name="stop">Stops the step.</param>
+    public async Task<NextStep> StepAsync(bool rebuildsHere, CancellationToken stop)
+    {
+        var other = index.HostWithOtherKeys;
+        if (other is null && !rebuildsHere)
+        {
+            Warning = null;
+            return NextStep.AfterPeriod;
+        }
+
+        var progress = await ReadProgressAsync().ConfigureAwait(false);
+        Warning = WarningOf(other, progress);
+        if (progress is not null && (other is not null || progress.Version != kind.KeysVersion))
+            await WriteAsync([new($"DELETE FROM {_indexes} WHERE kind = @kind", ("kind", kind.Name))], stop)
+                .ConfigureAwait(false);
+        else if (other is not null || progress?.Position >= progress?.Target)
+            return NextStep.AfterPeriod;
+        else if (progress is null)
+            await WriteAsync([index.Begin], stop).ConfigureAwait(false);
+        else
+            await ContinueAsync(progress, stop).ConfigureAwait(false);
+        return NextStep.SoonIf(hasMore: true);
+    }
+
+    [LoggerMessage(2372, LogLevel.Warning, "The keys of entity {Entity} cannot be rebuilt: {Reason}")]
+    private static partial void NotRebuilt(ILogger log, string entity, string reason);
+
+    private string? WarningOf(string? other, Progress? progress)
+    {
+        if (other is not null)
+            return $"Entities of the kind {kind.Name} cannot be found while node {other} has other keys.";
+        return progress is { Unreadable: > 0 } && progress.Position >= progress.Target
+            ? $"The keys of {progress.Unreadable} entities of the kind {kind.Name} could not be rebuilt, so look-ups "
+                + "may miss them. The log names them (event 2372). Fix the rules, and raise KeysVersion."
+            : null;
+    }
+
+    private async Task<Progress?> ReadProgressAsync()
+    {
+        var read = new StoreStatement(
+            $"SELECT version, position, target, unreadable FROM {_indexes} WHERE kind = @kind",
+            ("kind", kind.Name)
+        );
+        var rows = await _reader
+            .ReadAsync(read, row => new Progress(row.GetString(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)))
+            .ConfigureAwait(false);
+        return rows.FirstOrDefault();
+    }
+
+    private async Task ContinueAsync(Progress progress, CancellationToken stop)
+    {
+        var upTo = Math.Min(progress.Target, progress.Position + PositionsPerStep);
+        var firstEvents = new StoreStatement(
+            $"""
+            SELECT ordering, persistence_id FROM {journal.Address.Table(JournalSchema.Journal)}
+            WHERE ordering > @after AND ordering <= @upTo AND sequence_number + 0 = 1
+                AND {journal.Address.Sql.Position}(persistence_id, @prefix) = 1
+            ORDER BY ordering LIMIT {EntitiesPerStep}
+            """,
+            ("after", progress.Position),
+            ("upTo", upTo),
+            ("prefix", kind.PersistenceIdPrefix)
+        );
+        var found = await _reader
+            .ReadAsync(firstEvents, row => (Position: row.GetInt64(0), Id: row.GetString(1)))
+            .ConfigureAwait(false);
+        // The entities' own commits lock their rows in this order too, which avoids deadlocks.
+        var ids = found.Select(entity => entity.Id).Order(StringComparer.Ordinal);
+        var replacements = await Task.WhenAll(ids.Select(id => KeysOfAsync(id, stop))).ConfigureAwait(false);
+        var advance = new StoreStatement(
+            $"""
+            UPDATE {_indexes} SET position = @reached, unreadable = unreadable + @unreadable
+            WHERE kind = @kind AND version = @version AND position = @after AND target = @target
+            """,
+            ("reached", found.Count == EntitiesPerStep ? found[^1].Position : upTo),
+            ("unreadable", replacements.Count(statements => statements.Length == 0)),
+            ("kind", kind.Name),
+            ("version", progress.Version),
+            ("after", progress.Position),
+            ("target", progress.Target)
+        );
+        await WriteAsync([.. replacements.SelectMany(statements => statements), advance], stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the statements that write an entity's keys; none if it cannot be read.</summary>
+    private async Task<StoreStatement[]> KeysOfAsync(string persistenceId, CancellationToken stop)
+    {
+        var key = EntityKind.KeyOfPersistenceId(persistenceId);
+        try
+        {
+            var memory = await _entities.LoadAsync(kind, key, stop).ConfigureAwait(false);
+            return _keys.Replace(kind.Name, kind.IdOf(key), memory.Head, memory.Keys());
+        }
+        catch (InvalidDataException cause)
+        {
+            NotRebuilt(log, EntityKind.Describe(key), cause.Message);
+            return [];
+        }
+    }
+
+    private Task WriteAsync(StoreStatement[] statements, CancellationToken stop) =>
+        journal.WriteAsync(new StatementWork(statements, stop) { ExpectedRows = statements.Length });
+
+    private sealed record Progress(string Version, long Position, long Target, long Unreadable);
+}

@@ -1,0 +1,77 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Entities;
+
+/// <summary>The tables by which entities are found.</summary>
+/// <remarks>
+/// <c>ac_entity_key</c> has a row for each key of each entity. <c>ac_entity_keyed</c> has the event as of which an
+/// entity's keys were written. <c>ac_entity_index</c> belongs to <see cref="KeyIndex"/>.
+/// </remarks>
+internal sealed class KeyTable(StoreAddress store)
+{
+    public const string Keys = "ac_entity_key";
+    public const string Indexes = "ac_entity_index";
+    private const string Keyed = "ac_entity_keyed";
+
+    private readonly string _keys = store.Table(Keys);
+    private readonly string _keyed = store.Table(Keyed);
+
+    public static IReadOnlyList<string> Statements(StoreAddress store)
+    {
+        var text = $"TEXT{store.Sql.Bytewise} NOT NULL";
+        return
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Keys)}(
+                    name {text}, kind {text}, id {text}, PRIMARY KEY(name, kind, id), UNIQUE(id, kind, name))
+                """,
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Keyed)}(
+                    kind {text}, id {text}, seq BIGINT NOT NULL, PRIMARY KEY(kind, id))
+                """,
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Indexes)}(
+                    kind TEXT PRIMARY KEY, version TEXT NOT NULL, position BIGINT NOT NULL, target BIGINT NOT NULL,
+                    unreadable BIGINT NOT NULL)
+                """,
+        ];
+    }
+
+    /// <summary>Returns the key of a user's entities. The application's keys have no control characters.</summary>
+    public static string OwnerKey(string user) => $"\u0001{user}";
+
+    /// <summary>
+    /// Returns the statements that replace an entity's keys, unless those of a later event are stored. The first one
+    /// locks the entity's row, so that a rebuild and the entity's own commit take turns.
+    /// </summary>
+    public StoreStatement[] Replace(string kind, string id, long seq, IReadOnlyList<string> keys)
+    {
+        (string, object)[] values = [("kind", kind), ("id", id), ("seq", seq), ("keys", store.Sql.List(keys))];
+        var isCurrent = $"(SELECT seq FROM {_keyed} WHERE kind = @kind AND id = @id) = @seq";
+        return
+        [
+            new(
+                $"""
+                INSERT INTO {_keyed}(kind, id, seq) VALUES(@kind, @id, @seq)
+                ON CONFLICT (kind, id) DO UPDATE SET seq = {store.Sql.Greatest}({Keyed}.seq, excluded.seq)
+                """,
+                values[..3]
+            ),
+            new(
+                $"""
+                DELETE FROM {_keys}
+                WHERE id = @id AND kind = @kind AND NOT ({store.Sql.Among("name", "keys")}) AND {isCurrent}
+                """,
+                values
+            ),
+            new(
+                $"""
+                INSERT INTO {_keys}(name, kind, id) SELECT name, @kind, @id FROM {store.Sql.Rows("keys", "name")} k
+                WHERE {isCurrent}
+                ON CONFLICT DO NOTHING
+                """,
+                values
+            ),
+        ];
+    }
+}

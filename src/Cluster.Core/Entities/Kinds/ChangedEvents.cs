@@ -1,0 +1,38 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Reports the stored events of a kind that no longer fit their types, once for each name of an event. Thread-safe.
+/// </summary>
+internal sealed partial class ChangedEvents(string kind)
+{
+    private readonly ConcurrentDictionary<string, string> _changes = new(StringComparer.Ordinal);
+
+    public ILogger? Log { get; set; }
+
+    /// <summary>The node's warnings. They are public, so only the log names an entity.</summary>
+    public IEnumerable<string> Warnings =>
+        _changes.Select(change =>
+            $"Stored events '{change.Key}' of the kind {kind} no longer fit their type, and may give wrong states: "
+            + $"{change.Value}. Restore the stored names and numbers."
+        );
+
+    /// <param name="name">The event's name.</param>
+    /// <param name="change">What does not fit.</param>
+    /// <param name="id">The entity's id.</param>
+    /// <param name="seq">The event's sequence number.</param>
+    public void Report(string name, string change, string id, long seq)
+    {
+        if (_changes.TryAdd(name, change) && Log is { } log)
+            EventChanged(log, seq, name, kind, id, change);
+    }
+
+    [LoggerMessage(
+        2371,
+        LogLevel.Warning,
+        "Event {Seq} ('{Name}') of entity {Kind}/{Id} no longer fits its type: {Change}."
+    )]
+    private static partial void EventChanged(ILogger log, long seq, string name, string kind, string id, string change);
+}

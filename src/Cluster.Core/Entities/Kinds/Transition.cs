@@ -1,0 +1,55 @@
+namespace ActorCluster.Entities;
+
+/// <summary>All that the events of one command lead to. Building it checks that all of it can be stored.</summary>
+/// <param name="Events">The serialized events.</param>
+/// <param name="State">The state after them.</param>
+/// <param name="StateJson">That state's JSON.</param>
+/// <param name="Effects">The effects of all events, in order.</param>
+internal readonly record struct Transition<TState>(
+    NamedJson[] Events,
+    TState State,
+    byte[] StateJson,
+    IReadOnlyList<NewEffect> Effects
+)
+    where TState : notnull
+{
+    /// <inheritdoc cref="ValueComparison.IsExact" />
+    public bool IsExact { get; private init; }
+
+    /// <summary>
+    /// Applies deserialized copies of the events, as a replay will. The rules' exceptions are passed on.
+    /// </summary>
+    /// <exception cref="InvalidDataException">Something exceeds a limit, or would lose data in JSON.</exception>
+    public static Transition<TState> Of<TCommand, TEvent>(
+        EntityKind<TState, TCommand, TEvent> kind,
+        TState state,
+        IReadOnlyList<TEvent> events,
+        CommandContext context
+    )
+        where TCommand : class
+        where TEvent : class
+    {
+        if (events.Count > EntityLimits.EventsPerCommandMax)
+            throw new InvalidDataException(
+                $"The command has {events.Count} events; the limit is {EntityLimits.EventsPerCommandMax}."
+            );
+        var written = new NamedJson[events.Count];
+        List<NewEffect>? effects = null;
+        for (var i = 0; i < written.Length; i++)
+        {
+            (written[i], var readBack) = kind.Events.Write(
+                events[i] ?? throw new InvalidDataException("Decide returned a null event.")
+            );
+            state = kind.Apply(state, readBack);
+            if (kind.HasEffects)
+                kind.Effects.Write(
+                    kind.Rules.EffectsOf(kind.States.Lend(state), readBack, context) ?? [],
+                    kind.WantsOutcomes,
+                    effects ??= []
+                );
+        }
+
+        var (json, copy, isExact) = kind.States.WriteAndVerify(state);
+        return new(written, copy, json, (IReadOnlyList<NewEffect>?)effects ?? []) { IsExact = isExact };
+    }
+}

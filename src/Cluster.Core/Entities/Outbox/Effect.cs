@@ -1,0 +1,138 @@
+using System.Text.Json;
+using ActorCluster.Common;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Something that follows from a commit: a command to an entity, a job, or a message in a room. It is stored in that
+/// commit, and then handed over once, in order for each sender and receiver.
+/// </summary>
+public sealed record Effect
+{
+    private const int RoomCharactersMax = 256;
+
+    private Effect() { }
+
+    /// <summary>The kind of the receiving entity, or of the job, in lower case; null for a message.</summary>
+    public string? Kind { get; private init; }
+
+    /// <summary>The id of the receiving entity; null for other effects.</summary>
+    public string? Id { get; private init; }
+
+    /// <summary>The command for the receiving entity; null for other effects.</summary>
+    public object? Command { get; private init; }
+
+    /// <summary>The user for whom the command is sent; null for none.</summary>
+    public string? User { get; private init; }
+
+    /// <summary>The job's input; null for other effects.</summary>
+    public string? Input { get; private init; }
+
+    /// <summary>The message's room; null for other effects.</summary>
+    public string? Room { get; private init; }
+
+    /// <summary>The message's text; null for other effects.</summary>
+    public string? Text { get; private init; }
+
+    /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
+    public string Type { get; private init; } = "";
+
+    /// <summary>The message's custom data; null for none.</summary>
+    public JsonElement? Data { get; private init; }
+
+    /// <summary>Sends a command to an entity.</summary>
+    /// <param name="kind">The name under which <c>WithEntities</c> registered the receiver's kind.</param>
+    /// <param name="id">The receiver's id.</param>
+    /// <param name="command">One of that kind's commands.</param>
+    /// <param name="user">The user whom the receiver sees as <see cref="CommandContext.User"/>; null for none.</param>
+    /// <exception cref="ArgumentException">The kind, id or user is not a valid name.</exception>
+    public static Effect Send(string kind, string id, object command, string? user = null)
+    {
+        EntityLimits.ValidateName(id, nameof(id));
+        ArgumentNullException.ThrowIfNull(command);
+        if (user is not null)
+            EntityLimits.ValidateName(user, nameof(user));
+        return new()
+        {
+            Kind = NormalKind(kind),
+            Id = id,
+            Command = command,
+            User = user,
+        };
+    }
+
+    /// <summary>Queues a job. Like any job, it is queued once, but may be attempted more than once.</summary>
+    /// <param name="kind">The name under which <c>WithJob</c> registered the kind of job.</param>
+    /// <param name="input">The job's input, 65,536 UTF-16 code units at most.</param>
+    /// <exception cref="ArgumentException">
+    /// The kind is not a valid name, or the input is too long or no text.
+    /// </exception>
+    public static Effect Job(string kind, string input = "")
+    {
+        ValidateText(input, nameof(input));
+        return new() { Kind = NormalKind(kind), Input = input };
+    }
+
+    /// <summary>Posts a system message. The room rejects it if it is closed or does not exist.</summary>
+    /// <param name="room">The room's name, as <c>IChatRooms</c> takes it.</param>
+    /// <param name="text">The text. A room rejects more than 8,000 UTF-16 code units.</param>
+    /// <param name="type">The application's name for the meaning of the data; empty for none.</param>
+    /// <param name="data">A JSON value; null for none. A room rejects more than 8 KB.</param>
+    /// <exception cref="ArgumentException">No room can have the name, or the text is not valid text.</exception>
+    public static Effect Post(string room, string text, string type = "", JsonElement? data = null)
+    {
+        ValidateText(room, nameof(room));
+        if (room.Length is 0 or > RoomCharactersMax || room.Contains('\n', StringComparison.Ordinal))
+            throw new ArgumentException("The room's name is empty, is too long or has a line break.", nameof(room));
+        ValidateText(text, nameof(text));
+        ValidateText(type, nameof(type));
+        if (data is not { ValueKind: not JsonValueKind.Undefined } given)
+            return new()
+            {
+                Room = room,
+                Text = text,
+                Type = type,
+            };
+        ValidateText(given.GetRawText(), nameof(data));
+        return new()
+        {
+            Room = room,
+            Text = text,
+            Type = type,
+            Data = given.Clone(),
+        };
+    }
+
+    private static string NormalKind(string kind)
+    {
+        ArgumentNullException.ThrowIfNull(kind);
+        var name = kind.Trim().ToLowerInvariant();
+        return PlainName.IsValid(name)
+            ? name
+            : throw new ArgumentException($"The kind is not a valid name; {PlainName.FixHint}.", nameof(kind));
+    }
+
+    private static void ValidateText(string text, string parameter)
+    {
+        ArgumentNullException.ThrowIfNull(text, parameter);
+        if (StoredText.Validate(text) is { } error)
+            throw new ArgumentException($"The {parameter} {error}", parameter);
+    }
+}
+
+/// <summary>How an effect has ended.</summary>
+/// <param name="Effect">The effect, as it was stored.</param>
+/// <param name="Rejection">
+/// Null if the effect succeeded. Otherwise the reason of the entity or room that rejected it, the error of a failed
+/// job, <c>Cancelled</c> for a cancelled job, <c>Deleted</c> for a deleted entity, or <c>Skipped</c> if an operator
+/// skipped it.
+/// </param>
+public sealed record EffectOutcome(Effect Effect, string? Rejection = null)
+{
+    /// <summary>The events that the command caused in the receiving entity; otherwise empty.</summary>
+    public IReadOnlyList<object> Events { get; init; } = [];
+
+    /// <summary>The result of a job that succeeded; otherwise empty.</summary>
+    public string Result { get; init; } = "";
+}

@@ -1,0 +1,121 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+
+namespace ActorCluster.Entities;
+
+/// <summary>Converts effects and outcomes to and from their stored forms. Thread-safe.</summary>
+/// <param name="findKind">Returns a kind by its name; null if this node lacks it.</param>
+/// <param name="json">The serializer options for the commands of a kind that this node lacks.</param>
+internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerializerOptions json)
+{
+    private readonly ConcurrentDictionary<Type, JsonCodec> _foreignCommands = new();
+
+    /// <summary>Appends the stored forms of effects to those that the same command has already.</summary>
+    /// <exception cref="InvalidDataException">There are too many effects, or a command cannot be stored.</exception>
+    public void Write(IEnumerable<Effect> effects, bool wantsOutcome, List<NewEffect> into)
+    {
+        foreach (var effect in effects)
+        {
+            if (effect is null)
+                throw new InvalidDataException("An effect is null.");
+            if (into.Count == EntityLimits.EffectsPerCommandMax)
+                throw new InvalidDataException(
+                    $"There are more than {EntityLimits.EffectsPerCommandMax} effects at once, which is the limit."
+                );
+            var body = new EffectBody
+            {
+                Command = effect.Command is { } command
+                    ? CommandsOf(effect.Kind!, command).Write(command).Written
+                    : null,
+                User = effect.User,
+                Text = effect.Input ?? effect.Text,
+                Type = effect.Type.Length > 0 ? effect.Type : null,
+                Data = effect.Data,
+                WantsOutcome = wantsOutcome,
+            };
+            into.Add(new NewEffect(EffectAddress.ReceiverOf(effect), body));
+        }
+    }
+
+    /// <exception cref="InvalidDataException">This node cannot read the receiver's command.</exception>
+    public Effect Read(string receiver, EffectBody body)
+    {
+        var name = EffectAddress.NameOf(receiver);
+        return EffectAddress.GroupOf(receiver) switch
+        {
+            EffectAddress.Jobs => Effect.Job(name, body.Text!),
+            EffectAddress.Rooms => Effect.Post(name, body.Text!, body.Type ?? "", body.Data),
+            var kind => Effect.Send(kind, name, ReadCommand(kind, body.Command!.Value), body.User),
+        };
+    }
+
+    /// <exception cref="InvalidDataException">This node cannot read the receiver's command or events.</exception>
+    public EffectOutcome Read(string receiver, EffectBody body, StoredOutcome outcome)
+    {
+        var kind = EffectAddress.GroupOf(receiver);
+        return new(
+            outcome == StoredOutcome.Skipped ? ReadSkipped(receiver, body) : Read(receiver, body),
+            outcome.Rejection
+        )
+        {
+            Events = [.. outcome.Events?.Select(stored => Require(kind).ReadEvent(stored)) ?? []],
+            Result = outcome.Result ?? "",
+        };
+    }
+
+    /// <summary>
+    /// An operator may have skipped the effect because nobody can read its command. Its sender still learns of that,
+    /// with the command as JSON.
+    /// </summary>
+    private Effect ReadSkipped(string receiver, EffectBody body)
+    {
+        var kind = EffectAddress.GroupOf(receiver);
+        try
+        {
+            return Read(receiver, body);
+        }
+        catch (InvalidDataException)
+        {
+            return Effect.Send(
+                kind,
+                EffectAddress.NameOf(receiver),
+                JsonElement.Parse(body.Command!.Value.Json),
+                body.User
+            );
+        }
+    }
+
+    private object ReadCommand(string kind, NamedJson command)
+    {
+        var commands = Require(kind).Commands;
+        commands.RequireUnchanged(command);
+        return commands.Read(command)
+            ?? throw new InvalidDataException($"The kind '{kind}' has no command '{command.Name}'.");
+    }
+
+    private EntityKind Require(string kind) =>
+        findKind(kind)
+        ?? throw new InvalidDataException(
+            $"The sender's node lacks the kind '{kind}', and cannot read the outcome. Call WithEntities for it there."
+        );
+
+    private JsonCodec CommandsOf(string kind, object command) =>
+        findKind(kind)?.Commands ?? _foreignCommands.GetOrAdd(command.GetType(), ForeignCodec);
+
+    private JsonCodec ForeignCodec(Type command)
+    {
+        var listing = BasesOf(command)
+            .Concat(command.GetInterfaces())
+            .FirstOrDefault(type => json.TryGetTypeInfo(type, out var info) && info.PolymorphismOptions is not null);
+        try
+        {
+            return new JsonCodec(listing ?? command, json, "command");
+        }
+        catch (Exception cause) when (cause is InvalidOperationException or NotSupportedException)
+        {
+            throw new InvalidDataException(cause.Message, cause);
+        }
+    }
+
+    private static IEnumerable<Type> BasesOf(Type? type) => type is null ? [] : BasesOf(type.BaseType).Append(type);
+}

@@ -1,0 +1,94 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace ActorCluster.Entities;
+
+/// <summary>An effect that is ready to be stored.</summary>
+/// <param name="Receiver">The receiver's <see cref="EffectAddress"/>.</param>
+/// <param name="Body">What the receiver gets.</param>
+internal sealed record NewEffect(string Receiver, EffectBody Body)
+{
+    public EffectChain Chain { get; init; }
+}
+
+/// <summary>The stored content of an effect. The names of its properties are a stored format.</summary>
+internal sealed record EffectBody
+{
+    public NamedJson? Command { get; init; }
+
+    public string? User { get; init; }
+
+    /// <summary>A job's input, or a message's text.</summary>
+    public string? Text { get; init; }
+
+    public string? Type { get; init; }
+
+    public JsonElement? Data { get; init; }
+
+    public bool WantsOutcome { get; init; }
+
+    public static EffectBody Read(byte[] bytes) => JsonSerializer.Deserialize(bytes, EffectJson.Default.EffectBody)!;
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Default.EffectBody);
+}
+
+/// <summary>
+/// The stored form of an <see cref="EffectOutcome"/>. The names of its properties are a stored format.
+/// </summary>
+internal sealed record StoredOutcome(
+    string? Rejection = null,
+    IReadOnlyList<NamedJson>? Events = null,
+    string? Result = null
+)
+{
+    public static readonly StoredOutcome Skipped = new("Skipped");
+
+    public static StoredOutcome Read(byte[] bytes) =>
+        JsonSerializer.Deserialize(bytes, EffectJson.Default.StoredOutcome)!;
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Default.StoredOutcome);
+}
+
+/// <summary>
+/// Identifies an effect's row to its receiver. The receiver's commit removes the row, and fails if it is gone. So an
+/// effect cannot be applied twice, however late a duplicate arrives.
+/// </summary>
+/// <param name="Lane">The effect's lane; see <see cref="EffectAddress"/>.</param>
+/// <param name="Number">Its place in the lane. Numbers are reused once a lane is empty.</param>
+/// <param name="Id">Its id, which its outcome keeps.</param>
+/// <param name="WantsOutcome">Whether the row becomes the outcome, instead of being deleted.</param>
+/// <param name="Chain">The chain that the receiver's own effects continue.</param>
+internal sealed record EffectClaim(string Lane, long Number, Guid Id, bool WantsOutcome, EffectChain Chain)
+{
+    public CommandId CommandId => CommandIds.Of(Id.ToByteArray(bigEndian: true));
+
+    public int Size => FrameBudget.OfText(Lane.Length);
+}
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
+    MaxDepth = 1_000,
+    Converters = [typeof(NamedJsonConverter)]
+)]
+[JsonSerializable(typeof(EffectBody))]
+[JsonSerializable(typeof(StoredOutcome))]
+internal sealed partial class EffectJson : JsonSerializerContext;
+
+/// <summary>Stores a command or an event with the same members as a row of the journal.</summary>
+internal sealed class NamedJsonConverter : JsonConverter<NamedJson>
+{
+    public override NamedJson Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        using var document = JsonDocument.ParseValue(ref reader);
+        return JsonRow.ReadContent(document.RootElement);
+    }
+
+    public override void Write(Utf8JsonWriter writer, NamedJson value, JsonSerializerOptions options)
+    {
+        writer.WriteStartObject();
+        writer.WriteString("name", value.Name);
+        JsonRow.WriteData(writer, value);
+        writer.WriteEndObject();
+    }
+}

@@ -1,0 +1,89 @@
+using ActorCluster.Entities;
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Testing;
+
+/// <summary>
+/// Runs several kinds of entity with their effects and timers, without a cluster or a database. Everything passes
+/// through the real JSON. After each call, the changed entities are replayed from their events and reloaded from a
+/// snapshot. Not thread-safe.
+/// </summary>
+/// <remarks>
+/// A call returns when all that follows from it has happened. What would be stuck or logged on a node, such as a
+/// failing effect or timer, makes the call throw an <see cref="EntityException"/>.
+/// </remarks>
+public sealed class TestEntities
+{
+    private readonly EntitySimulation _simulation;
+
+    /// <param name="now">The clock's first time; null for the current time.</param>
+    public TestEntities(DateTimeOffset? now = null) =>
+        _simulation = new((now ?? DateTimeOffset.UtcNow).ToUnixTimeMilliseconds());
+
+    /// <summary>The time that the rules see. Only <see cref="Advance"/> moves it.</summary>
+    public DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(_simulation.NowUnixMs);
+
+    /// <summary>The jobs that effects have queued and the test has not ended, the oldest first.</summary>
+    public IReadOnlyList<Effect> Jobs => [.. _simulation.Jobs.Select(job => job.Shown)];
+
+    /// <summary>The messages that effects have posted, the oldest first. Every room accepts them.</summary>
+    public IReadOnlyList<Effect> Posts => [.. _simulation.Posts];
+
+    /// <summary>
+    /// Adds a kind as <c>WithEntities</c> does, and returns its entities. Their <c>ListenAsync</c> ends after the
+    /// events that are stored.
+    /// </summary>
+    /// <exception cref="ClusterStartException">The name is invalid or in use, or a type cannot be stored.</exception>
+    public IEntities<TState, TCommand, TEvent> Add<TState, TCommand, TEvent>(
+        string kind,
+        IEntityRules<TState, TCommand, TEvent> rules,
+        EntityOptions? options = null
+    )
+        where TState : notnull
+        where TCommand : class
+        where TEvent : class
+    {
+        ArgumentNullException.ThrowIfNull(kind);
+        ArgumentNullException.ThrowIfNull(rules);
+        var kinds = _simulation.Kinds;
+        var created = EntityExtensions.CreateKind(kind, rules, options ?? new(), kinds.Values, kinds.GetValueOrDefault);
+        kinds.Add(created.Name, created);
+        return new SimulatedKind<TState, TCommand, TEvent>(_simulation, created);
+    }
+
+    /// <summary>Moves the clock forward, and fires each timer at its own time on the way.</summary>
+    public void Advance(TimeSpan time)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
+        _simulation.RunUntil((Now + time).ToUnixTimeMilliseconds());
+    }
+
+    /// <summary>Lets effects and outcomes wait from now on, as during an outage. Timers still fire.</summary>
+    public void HoldEffects() => _simulation.HoldsEffects = true;
+
+    /// <summary>Delivers the effects that wait, and ends <see cref="HoldEffects"/>.</summary>
+    public void ReleaseEffects()
+    {
+        _simulation.HoldsEffects = false;
+        _simulation.Run();
+    }
+
+    /// <summary>Ends one of <see cref="Jobs"/> with a result.</summary>
+    /// <exception cref="ArgumentException">The job is not among them.</exception>
+    public void CompleteJob(Effect job, string result = "") => _simulation.EndJob(job, new(Result: result));
+
+    /// <summary>Ends one of <see cref="Jobs"/> as if all its attempts had failed.</summary>
+    /// <exception cref="ArgumentException">The job is not among them.</exception>
+    public void FailJob(Effect job, string error)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(error);
+        _simulation.EndJob(job, new(error));
+    }
+
+    /// <summary>Deletes a user's entities as an erasure does, unless their rules keep them.</summary>
+    public void Erase(string user)
+    {
+        foreach (var entity in _simulation.WithKey(KeyTable.OwnerKey(user)))
+            _simulation.Send(entity, NamedJson.Deletion, user, once: null);
+    }
+}

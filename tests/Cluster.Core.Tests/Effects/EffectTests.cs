@@ -1,0 +1,233 @@
+using ActorCluster.Commands;
+using ActorCluster.Effects;
+using ActorCluster.Entities;
+using ActorCluster.Hosting;
+using ActorCluster.Jobs;
+using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Cli;
+using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Shared;
+using Microsoft.Data.Sqlite;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Effects;
+
+public sealed class SqliteEffectTests(ITestOutputHelper output) : EffectTests(output, null);
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class PostgresEffectTests(ITestOutputHelper output, PostgresWriterTests.Server server)
+    : EffectTests(output, server.Postgres),
+        IClassFixture<PostgresWriterTests.Server>;
+
+public abstract class EffectTests(ITestOutputHelper output, PostgresServer? server) : AgentNodes(output, server)
+{
+    [Fact]
+    public async Task Each_kind_of_effect_is_handed_over_and_its_outcome_comes_back()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        await AnswerAsync(async () => await Entities.GetAsync("gone"));
+        await Entities.DeleteAsync("gone");
+
+        await SendAsync("a", new("", "agent b one", "agent b no", "agent b nothing", "agent b two"));
+        await SendAsync("c", new("", "room lobby hi", "room nowhere ho", "agent gone hey", "agent c self"));
+        await SendAsync("d", new("", "job shout hang", "job shout loud", "job shout fail"));
+        await HearsAsync("d", "loud::LOUD");
+        await Node.Get<IJobs>()
+            .CancelAsync(Guid.Parse((string)Store.Execute("SELECT id FROM ac_job WHERE input = 'hang'")!));
+        await DeliveredAsync();
+
+        Assert.Equal(["one", "two"], await HeardAsync("b"));
+        Assert.Equal(["one::one", "no:No:", "nothing::", "two::two"], await HeardAsync("a"));
+        Assert.Equal(["hey:Deleted:", "hi::", "ho:NotInRoom:", "self", "self::self"], (await HeardAsync("c")).Order());
+        Assert.Matches(
+            "^fail:.*hoarse.*,hang:Cancelled:,loud::LOUD$",
+            string.Join(',', (await HeardAsync("d")).Order())
+        );
+        Assert.Equal("hi", Assert.Single(await Node.Rooms.HistoryAsync("lobby", after: 1)).Text);
+    }
+
+    [Fact]
+    public async Task Effects_and_outcomes_arrive_once_and_in_order_although_a_node_dies()
+    {
+        Rules = new AskingAgents();
+        var ann = await StartAsync();
+        await StartAsync("bob", ann);
+        var senders = Enumerable.Range(0, 8).ToList();
+        var numbers = Enumerable.Range(0, 100).ToList();
+        await Task.WhenAll(senders.Select(s => HeardAsync($"s{s}")));
+        await Task.WhenAll(
+            senders.Select(s => SendAsync($"s{s}", new("", [.. numbers.Select(n => $"agent r{s % 3} {s}.{n}")])))
+        );
+        await HearsAsync("r0", "0.3");
+
+        await ann.CrashAsync();
+        await DeliveredAsync();
+
+        foreach (var s in senders)
+        {
+            Assert.Equal(
+                numbers.Select(n => $"{s}.{n}"),
+                (await HeardAsync($"r{s % 3}")).Where(text => text[0] == '0' + s)
+            );
+            Assert.Equal(numbers.Select(n => $"{s}.{n}::{s}.{n}"), await HeardAsync($"s{s}"));
+        }
+    }
+
+    [Fact]
+    public async Task A_duplicate_that_no_receiver_remembers_changes_nothing()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        await SendAsync("b", new("first"));
+        var kinds = Node.Get<EntityKindsFeature>();
+        var handover = new EffectHandover(kinds, Node.Get<IChatHost>(), null, Node.Get<JobsFeature>().Intake);
+
+        await Assert.ThrowsAsync<CallFailedException>(() => RepeatAsync(Effect.Send("agent", "b", new Say("again"))));
+        await Assert.ThrowsAsync<CallFailedException>(() => RepeatAsync(Effect.Post("lobby", "again")));
+        await RepeatAsync(Effect.Job("shout"));
+
+        Assert.Equal(["first"], await HeardAsync("b"));
+        Assert.Equal(2, (await Node.Rooms.SayAsync("lobby", "eve", "next")).Seq);
+        Assert.Equal(0, Count("ac_job"));
+
+        Task RepeatAsync(Effect ended)
+        {
+            List<NewEffect> stored = [];
+            kinds.Find("agent")!.Effects.Write([ended], wantsOutcome: false, stored);
+            var (receiver, body) = stored[0];
+            var row = new EffectClaim(EffectAddress.Lane("agent/a", receiver), 1, Guid.NewGuid(), false, default);
+            return handover.AttemptAsync(new(row, "agent/a", receiver, body.ToBytes(), null));
+        }
+    }
+
+    [Fact]
+    public async Task A_failing_effect_holds_up_only_its_own_pair_until_it_is_retried_or_skipped()
+    {
+        await StartAsync();
+        await SendAsync("gone", new("hello"));
+        await Entities.DeleteAsync("gone");
+
+        await SendAsync(
+            "a",
+            new("", "agent b poison", "agent b later", "agent c free", "agnet b x", "agent gone x", "job whisper x")
+        );
+        await SendAsync("z", new("", "agent b other"));
+
+        var poisoned = await StuckAsync("The rules threw InvalidOperationException: poisoned");
+        Assert.Equal(["other"], await HeardAsync("b"));
+        Assert.Equal(["free"], await HeardAsync("c"));
+        await Node.ShowsAsync("waitingEffects", "sender receiver waiting", "agent/a agent/b 2");
+        await TestCluster.UntilAsync("it is a finding", () =>
+            Node.Get<EffectsFeature>().Warnings.Any(text => text is not null)
+        );
+        foreach (
+            var cause in new[] { "No running node has the kind 'agnet'", "The receiver is deleted", "kind 'whisper'" }
+        )
+            await Node.DoAsync("effect-skip", $"effect= {(await StuckAsync(cause)).ToUpperInvariant()} ");
+        Store.Execute("UPDATE ac_effect SET due = due + 3600000 WHERE attempts > 0");
+        await Node.DoAsync("effect-retry", $"effect={poisoned}");
+        ((Agents)Rules).Poison = "fixed";
+        await DeliveredAsync();
+        Assert.Equal(["other", "poison", "later"], await HeardAsync("b"));
+        Assert.False((await Node.TryAsync("effect-skip", $"effect={poisoned}")).Done);
+        await Assert.ThrowsAsync<ArgumentException>(() => Node.TryAsync("effect-skip", "effect=7"));
+        await TestCluster.UntilAsync("the finding is gone", () =>
+            Node.Get<EffectsFeature>().Warnings.All(text => text is null)
+        );
+    }
+
+    [Fact]
+    public async Task An_endless_exchange_is_held_up_and_the_sender_of_a_skipped_effect_is_told()
+    {
+        await StartAsync();
+        await SendAsync("a", new("", "agent b poison", "agent b echo"));
+        Store.Execute($"UPDATE ac_effect SET length = {EffectChain.LengthMax - 20}");
+        await Node.StopAsync();
+        Rules = new AskingAgents { Poison = "other" };
+        await StartAsync();
+
+        await SendAsync("c", new("", "agent d other"));
+        await Node.DoAsync("effect-skip", $"effect={await StuckAsync("poisoned")}");
+
+        await HearsAsync("c", "other:Skipped:");
+        await StuckAsync("answering each other for ever");
+        Assert.InRange(Count("ac_effect"), 1, 100);
+    }
+
+    [Fact]
+    public async Task The_effects_of_a_transaction_happen_if_and_only_if_it_commits()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        var effects = Node.Get<IEffects>();
+        await using var connection = Store.Open();
+
+        foreach (var text in new[] { "one", "undone", "two" })
+        {
+            await using var transaction = await connection.BeginTransactionAsync();
+            Effect[] three =
+            [
+                Effect.Send(" Agent", "b", new Say(text)),
+                Effect.Job("shout", text),
+                Effect.Post("lobby", text),
+            ];
+            await Assert.ThrowsAsync<ArgumentException>("effects", () =>
+                effects.AddAsync(transaction, [.. three, Effect.Send("agent", "b", "no command")])
+            );
+            await effects.AddAsync(transaction, three);
+            await (text == "undone" ? transaction.RollbackAsync() : transaction.CommitAsync());
+            await Assert.ThrowsAsync<InvalidOperationException>(() => effects.AddAsync(transaction, three));
+        }
+
+        await DeliveredAsync();
+        Assert.Equal(["one", "two"], await HeardAsync("b"));
+        Assert.Equal(["one", "two"], (await Node.Rooms.HistoryAsync("lobby", after: 1)).Select(entry => entry.Text));
+        Assert.Equal(2, Count("ac_job"));
+        await using var other = new SqliteConnection("Data Source=:memory:");
+        other.Open();
+        await Assert.ThrowsAsync<ArgumentException>("transaction", () =>
+            effects.AddAsync(other.BeginTransaction(), [])
+        );
+    }
+
+    [Fact]
+    public async Task Effects_and_deletions_wait_while_a_node_of_an_older_release_is_a_member()
+    {
+        With = akka => CoreFeatures.Of(akka).State.Capabilities.Remove(EntityKindsFeature.Capability);
+        var old = await StartAsync("old");
+        With = _ => { };
+        await StartAsync("new", old);
+
+        await SendAsync("a", new("", "agent b one", "agent b two"));
+
+        await StuckAsync("Node old runs an older release");
+        Assert.True((await Assert.ThrowsAsync<EntityException>(() => Entities.DeleteAsync("a"))).IsTransient);
+        Assert.Empty(await HeardAsync("b"));
+        await old.StopAsync();
+        await DeliveredAsync();
+        Assert.Equal(["one", "two"], await HeardAsync("b"));
+    }
+
+    [Fact]
+    public async Task A_restore_continues_the_effects_that_waited_and_repeats_no_other()
+    {
+        var target = Database is null ? $"sqlite:{Net.Folder}/restored.db" : $"postgres:{Database}";
+        Database = null;
+        await StartAsync();
+        await SendAsync("a", new("", "agent b one", "agent b poison", "agent b two") { Keys = ["open"] });
+        await HearsAsync("b", "one");
+        var made = await ToolTests.JsonAsync("backup", $"{Net.Folder}/kept", "--store", $"sqlite:{Net.Store}");
+        await Node.StopAsync();
+
+        await ToolTests.JsonAsync("restore", (string)made["backup"]!, "--store", target);
+        Database = target.Split(':', 2)[1];
+        Rules = new Agents { Poison = "fixed" };
+        await StartAsync();
+
+        await DeliveredAsync();
+        Assert.Equal(["one", "poison", "two"], await HeardAsync("b"));
+        Assert.Equal(["a"], await Entities.FindAsync("open"));
+    }
+}

@@ -1,0 +1,101 @@
+using ActorCluster.Entities;
+using ActorCluster.Hosting;
+using ActorCluster.Tests.Hosting;
+using Akka.Hosting;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Entities;
+
+/// <summary>Stored events whose types have changed since.</summary>
+public sealed class ChangedEventTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task An_event_with_a_renamed_property_opens_and_is_reported()
+    {
+        Action<AkkaConfigurationBuilder> with = akka => akka.WithEntities("account", Counting<Deposit>());
+        await using var net = new TestNet(output) { With = akka => with(akka) };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        await node.Get<IEntities<int, Deposit, Deposit>>().SendAsync("a", new Deposit(100));
+        await node.StopAsync();
+        with = akka => akka.WithEntities("account", Counting<Renamed>());
+
+        await (node = net.Start("ann")).ServesWithAsync();
+
+        Assert.Equal(1, (await node.Get<IEntities<int, Renamed, Renamed>>().GetAsync("a")).State);
+        await net.NotedAsync("the stored property 'amount'");
+    }
+
+    [Fact]
+    public void A_change_that_would_be_misread_is_named_and_can_be_rejected()
+    {
+        AssertChange<Deposit, Renamed>(new(100), "no member reads the stored property 'amount'");
+        AssertChange<Deposit, Extended>(new(100), "the property 'fee' was not stored");
+        AssertChange<Box<Deposit[]>, Box<Renamed[]>>(new([new(1)]), "'value.amount'");
+        AssertChange<Box<Colour?>, Box<Shifted?>>(new(Colour.Red), "'value' was stored as Red, but now reads as Blue");
+        AssertChange<Box<Dictionary<int, Colour>>, Box<Dictionary<int, Shifted>>>(
+            new(new() { [1] = Colour.Red }),
+            "as Blue"
+        );
+    }
+
+    [Fact]
+    public void An_optional_property_and_an_appended_member_are_no_change()
+    {
+        AssertChange<Deposit, Optional>(new(100), null);
+        AssertChange<Box<Colour>, Box<Appended>>(new(Colour.Red), null);
+    }
+
+    private static void AssertChange<TBefore, TAfter>(TBefore stored, string? change)
+        where TBefore : class
+        where TAfter : class
+    {
+        var before = new MemoryRun<int, TBefore>(Counting<TBefore>());
+        before.Send(stored);
+        var lenient = new MemoryRun<int, TAfter>(Counting<TAfter>()) { Journal = before.Journal };
+        var strict = new MemoryRun<int, TAfter>(Counting<TAfter>())
+        {
+            Journal = before.Journal,
+            Kind = new("thing", Counting<TAfter>(), new EntityOptions().Json) { RejectsChangedEvents = true },
+        };
+
+        Assert.Equal(1, lenient.Replayed().Head);
+        foreach (
+            var text in new[]
+            {
+                lenient.Kind.Changes.Warnings.SingleOrDefault(),
+                Record.Exception(strict.Replayed)?.Message,
+            }
+        )
+            Assert.True(change is null ? text is null : text?.Contains(change, StringComparison.Ordinal), text);
+    }
+
+    private static Rules<int, T> Counting<T>()
+        where T : class => new(0, (count, _) => count + 1);
+
+    private sealed record Deposit(int Amount);
+
+    private sealed record Renamed(int Cents);
+
+    private sealed record Extended(int Amount, int Fee);
+
+    private sealed record Optional(int Amount, string? Note, int Fee = 0);
+
+    private sealed record Box<T>(T Value);
+
+    private enum Colour
+    {
+        Red,
+    }
+
+    private enum Shifted
+    {
+        Blue,
+        Red,
+    }
+
+    private enum Appended
+    {
+        Red,
+        Blue,
+    }
+}

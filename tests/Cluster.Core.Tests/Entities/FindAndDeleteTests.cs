@@ -1,0 +1,197 @@
+using System.Collections.Concurrent;
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using ActorCluster.Entities;
+using ActorCluster.Feed;
+using ActorCluster.Hosting;
+using ActorCluster.Persistence;
+using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Effects;
+using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Shared;
+using ActorCluster.Users;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Entities;
+
+public sealed class SqliteFindAndDeleteTests(ITestOutputHelper output) : FindAndDeleteTests(output, null);
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class PostgresFindAndDeleteTests(ITestOutputHelper output, PostgresWriterTests.Server server)
+    : FindAndDeleteTests(output, server.Postgres),
+        IClassFixture<PostgresWriterTests.Server>;
+
+public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServer? server) : AgentNodes(output, server)
+{
+    [Fact]
+    public async Task A_look_up_has_each_acknowledged_change_in_pages()
+    {
+        await StartAsync();
+        foreach (var id in new[] { "b", "é", "Z", "a'%", "c" })
+        {
+            await SendAsync(id, new("") { Keys = ["open", $"of \"{id}\"", "open"] });
+            Assert.Equal([id], await Entities.FindAsync($"of \"{id}\""));
+        }
+
+        await SendAsync("c", new("") { Keys = ["Open"] });
+        // A rebuild that has read the entity before its last event must not bring the old keys back.
+        var late = new KeyTable(Store.Address).Replace("agent", "c", seq: 1, ["open"]);
+        await JournalStore.Of(Node.System).WriteAsync(new StatementWork(late, default));
+
+        Assert.Equal(["Z", "a'%", "b"], await Entities.FindAsync("open", limit: 3));
+        Assert.Equal(["é"], await Entities.FindAsync("open", after: "b"));
+        Assert.Equal(["c"], await Entities.FindAsync("Open"));
+        Assert.Empty(await Entities.FindAsync("op%"));
+        await Assert.ThrowsAsync<ArgumentException>("key", () => Entities.FindAsync(KeyTable.OwnerKey("eve")));
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>("limit", () => Entities.FindAsync("open", limit: 1_001));
+    }
+
+    [Fact]
+    public async Task Keys_are_rebuilt_once_all_nodes_have_their_version_and_no_look_up_is_answered_before()
+    {
+        Rules = new Rules<Agent, Say>(Rules.Initial, Rules.Apply);
+        var ann = await StartAsync();
+        var ids = Enumerable.Range(100, 250).Select(i => $"{i}").ToList();
+        await Task.WhenAll(ids.Append("damaged").Select(id => SendAsync(id, new("") { Keys = ["open"] })));
+        Store.Execute("UPDATE ac_journal SET manifest = 'later' WHERE persistence_id = 'entity/agent/damaged'");
+        await Assert.ThrowsAsync<InvalidOperationException>(() => Entities.FindAsync("open"));
+
+        Rules = new Agents();
+        await StartAsync("bob", ann);
+        var early = await Assert.ThrowsAsync<EntityException>(() => Entities.FindAsync("open"));
+        Assert.StartsWith("Node ann has another version", early.Message, StringComparison.Ordinal);
+        await ann.StopAsync();
+
+        Assert.Equal(ids, await AnswerAsync(() => Entities.FindAsync("open", limit: 1_000)));
+        await Net.NotedAsync("The keys of entity agent/damaged cannot be rebuilt");
+        await Node.StopAsync();
+        Rules = new Agents { KeysVersion = 2 };
+        await StartAsync();
+        Assert.Equal(ids, await AnswerAsync(() => Entities.FindAsync("open2", limit: 1_000)));
+        Assert.Empty(await Entities.FindAsync("open"));
+
+        await Assert.ThrowsAsync<EntityException>(() => Entities.GetAsync("damaged"));
+        await Entities.DeleteAsync("damaged");
+        Assert.True((await Entities.GetAsync("damaged")).IsDeleted);
+    }
+
+    [Fact]
+    public async Task Keys_are_rebuilt_after_a_release_without_keys_has_run_alone()
+    {
+        await StartAsync();
+        await SendAsync("a", new("") { Keys = ["open"] });
+        await Node.StopAsync();
+        Store.Execute("DELETE FROM ac_entity_key; UPDATE ac_life SET roles = 'actorcluster-entity-agent'");
+
+        await StartAsync();
+
+        Assert.Equal(["a"], await AnswerAsync(() => Entities.FindAsync("open")));
+    }
+
+    [Fact]
+    public async Task A_deleted_entity_leaves_a_tombstone_ends_its_streams_and_still_delivers_its_effects()
+    {
+        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        Clock = clock;
+        await StartAsync();
+        await SendAsync("a", new("secret", "agent b poison") { Keys = ["open"] });
+        for (var round = 0; round < 5; round++)
+            await Task.WhenAll(Enumerable.Range(0, 500).Select(_ => SendAsync("a", new(""))));
+        await using var live = Entities.ListenAsync("a", after: 2_500).GetAsyncEnumerator();
+        Assert.True(await live.MoveNextAsync());
+
+        await Entities.DeleteAsync("a");
+
+        const string OfIt = "WHERE persistence_id = 'entity/agent/a'";
+        Assert.Equal((1, 0), (Count($"ac_journal {OfIt} AND length(message) > 0"), Count($"ac_snapshot {OfIt}")));
+        Assert.False(await live.MoveNextAsync().AsTask().WaitAsync(TestCluster.DefaultTimeout));
+        Assert.Empty(await Entities.FindAsync("open"));
+        await TestCluster.UntilAsync("only the tombstone is left", () =>
+        {
+            clock.Advance(TimeSpan.FromMinutes(1));
+            return Count($"ac_journal {OfIt}") == 1 && Count("ac_entity_timer") == 0;
+        });
+        await Node.StopAsync();
+        Rules = new Agents { Poison = "fixed" };
+        await StartAsync();
+        Assert.Equal(new EntityReply(2_502, "Deleted"), await SendAsync("a", new("again")));
+        Assert.True(await Entities.GetAsync("a") is { IsDeleted: true, State.Heard: [] });
+        Assert.Empty(await Entities.ListenAsync("a").ToListAsync().AsTask().WaitAsync(TestCluster.DefaultTimeout));
+        await Entities.DeleteAsync("a");
+        await HearsAsync("b", "poison");
+    }
+
+    [Fact]
+    public async Task A_feed_handler_gets_its_kinds_events_and_deletions_and_a_failure_holds_up_one_entity()
+    {
+        var handler = new ReadModel();
+        Services = services => services.AddSingleton(handler);
+        With = akka =>
+            akka.WithEntities("agent2", new Wallets()).WithEntityFeedHandler<ReadModel, Say>("model", "Agent");
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        await AnswerAsync(() => Node.Get<IEntities<Wallet, WalletCommand, WalletEvent>>().SendAsync("w", new Pay(1)));
+
+        foreach (var (id, text) in new[] { ("a", "bad"), ("a", "held"), ("b", "one"), ("b", "two") })
+            await SendAsync(id, new(text));
+        await Node.ShowsAsync("stuck", "handler room seq", "model entity/agent/a 1");
+        await TestCluster.UntilAsync("b is handled", () => handler.Seen.Count == 2);
+        await Entities.DeleteAsync("a");
+
+        await TestCluster.UntilAsync("the deletion is handled", () => handler.Seen.Count == 3);
+        Assert.Equal(["b 1 one", "b 2 two", "a deleted"], handler.Seen);
+    }
+
+    [Fact]
+    public async Task A_users_entities_are_exported_and_erased_unless_their_rules_keep_them()
+    {
+        await StartAsync();
+        await SendAsync("cart", new("tea") { Owner = "eve" });
+        await SendAsync("bill", new("invoice") { Owner = "eve" });
+        await SendAsync("gift", new("cup") { Owner = "eve" });
+        await SendAsync("gift", new("") { Owner = "joe" });
+        var users = Node.Get<IUserData>();
+        using var file = new MemoryStream();
+
+        await users.ExportAsync("eve", file);
+        var erasure = await users.EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
+
+        using var zip = new ZipArchive(file);
+        Assert.Equal(
+            ["bill invoice invoice", "cart tea tea"],
+            JsonNode
+                .Parse(zip.GetEntry("entities.json")!.Open())!
+                .AsArray()
+                .Select(entity =>
+                    $"{entity!["id"]} {entity["state"]!["heard"]![0]} {entity["events"]![0]!["data"]!["text"]}"
+                )
+        );
+        Assert.Equal("Entity agent/bill was kept: No", erasure.Remains);
+        Assert.True((await Entities.GetAsync("cart")).IsDeleted);
+        Assert.Equal(
+            ["invoice", "cup", "farewell"],
+            [.. await HeardAsync("bill"), .. await HeardAsync("gift"), .. await HeardAsync("heir")]
+        );
+    }
+
+    private sealed class ReadModel : IEntityFeedHandler<Say>
+    {
+        public ConcurrentQueue<string> Seen { get; } = [];
+
+        public Task HandleAsync(EntityEntry<Say> entry, CancellationToken cancel)
+        {
+            Seen.Enqueue(
+                entry.Event.Text == "bad" ? throw new IOException("full") : $"{entry.Id} {entry.Seq} {entry.Event.Text}"
+            );
+            return Task.CompletedTask;
+        }
+
+        public Task HandleDeletionAsync(string id, CancellationToken cancel)
+        {
+            Seen.Enqueue($"{id} deleted");
+            return Task.CompletedTask;
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using ActorCluster.Entities;
+using ActorCluster.Hosting;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Storage;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Entities;
+
+public sealed class TimerTests(ITestOutputHelper output)
+{
+    private static readonly DateTimeOffset s_past = DateTimeOffset.FromUnixTimeMilliseconds(1_700_000_000_000);
+
+    [Fact]
+    public void A_timer_with_a_part_of_a_millisecond_is_not_due_before_its_time()
+    {
+        var run = new MemoryRun<int, Tick>(Ticks(_ => s_past.AddTicks(1)));
+
+        run.Send(new Tick(1));
+
+        Assert.Equal(1_700_000_000_001, run.Running.TimerDue);
+    }
+
+    [Fact]
+    public async Task A_rejected_timer_is_not_decided_again_after_a_restart()
+    {
+        var decisions = 0;
+        var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round)
+        {
+            Timer = round => round == 1 ? new(s_past, new Tick(2)) : null,
+            Reject = (_, tick) => tick.Round == 2 ? $"No {Interlocked.Increment(ref decisions)}" : null,
+        };
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("clock", rules) };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        var store = new TestStore(node.Node.Store);
+        await node.Get<IEntities<int, Tick, Tick>>().SendAsync("c", new Tick(1));
+        await TestCluster.UntilAsync("it has fired", () => store.Execute("SELECT 1 FROM ac_entity_timer") is null);
+
+        await node.StopAsync();
+        await (node = net.Start("ann")).ServesWithAsync();
+
+        Assert.Equal(1, (await node.Get<IEntities<int, Tick, Tick>>().GetAsync("c")).State);
+        Assert.Equal(1, decisions);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)] // It advances, but would need years of events to catch up.
+    public async Task A_timer_that_stays_due_is_reported_and_lets_commands_in(int intervalMs)
+    {
+        var rules = Ticks(round => s_past.AddMilliseconds(round * intervalMs));
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("clock", rules) };
+        var clocks = (await net.StartInOrderAsync("ann"))[0].Get<IEntities<int, Tick, Tick>>();
+        await clocks.SendAsync("c", new Tick(1));
+
+        await net.NotedAsync("stays due");
+
+        Assert.InRange((await clocks.SendAsync("c", new Tick(0))).Seq, 1_000, 6_000);
+        Assert.Equal(0, (await clocks.GetAsync("c")).State);
+    }
+
+    private static Rules<int, Tick> Ticks(Func<int, DateTimeOffset> at) =>
+        new(0, (_, tick) => tick.Round) { Timer = round => round > 0 ? new(at(round), new Tick(round + 1)) : null };
+
+    private sealed record Tick(int Round);
+}

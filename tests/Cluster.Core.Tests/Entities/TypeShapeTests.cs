@@ -1,0 +1,348 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using ActorCluster.Entities;
+
+namespace ActorCluster.Tests.Entities;
+
+/// <summary>
+/// Whatever its types, an entity decides as plain C# would, running, replayed or restored. Otherwise the command that
+/// would lose data fails with the member's name.
+/// </summary>
+public sealed class TypeShapeTests
+{
+    private static readonly string[] s_words = ["Ann", "ann", "bob", "BOB", "éve", "zed", "", "a b"];
+    private static readonly StringComparer s_anyCase = StringComparer.OrdinalIgnoreCase;
+    private static readonly Comparer<string> s_descending = Comparer<string>.Create(
+        (a, b) => string.CompareOrdinal(b, a)
+    );
+
+    private static readonly Dictionary<string, Action> s_shapes = new()
+    {
+        ["list"] = Shape(() => ImmutableList<string>.Empty, (s, w) => s.Add(w), InOrder),
+        ["array"] = Shape<string[]>(() => [], (s, w) => [.. s, w], InOrder),
+        ["immutable array"] = Shape(() => ImmutableArray<string>.Empty, (s, w) => s.Add(w), s => InOrder(s)),
+        ["read-only list"] = Shape<IReadOnlyList<string>>(() => [], (s, w) => [.. s, w], InOrder),
+        ["lazy sequence"] = Shape<IEnumerable<string>>(() => [], (s, w) => s.Append(w), InOrder),
+        ["queue"] = Shape(() => ImmutableQueue<string>.Empty, (s, w) => s.Enqueue(w), InOrder),
+        ["stack"] = Shape(() => ImmutableStack<string>.Empty, (s, w) => s.Push(w), InOrder, "Value"),
+        ["set"] = Shape(() => ImmutableHashSet<string>.Empty, (s, w) => s.Add(w), Sorted),
+        ["ordinal set"] = Shape(
+            () => ImmutableHashSet.Create<string>(StringComparer.Ordinal),
+            (s, w) => s.Add(w),
+            Sorted
+        ),
+        ["set of any case"] = Shape(() => ImmutableHashSet.Create<string>(s_anyCase), (s, w) => s.Add(w), Sorted),
+        ["set of objects"] = Shape(
+            () => ImmutableHashSet<Plain>.Empty,
+            (s, w) => s.Add(new() { Text = w }),
+            s => Sorted(s.Select(p => p.Text))
+        ),
+        ["descending set"] = Shape(() => ImmutableSortedSet.Create<string>(s_descending), (s, w) => s.Add(w), InOrder),
+        ["dictionary of any case"] = Shape(
+            () => ImmutableDictionary.Create<string, int>(s_anyCase),
+            (s, w) => s.ContainsKey(w) ? s : s.Add(w, 1),
+            s => Sorted(s.Keys)
+        ),
+        ["descending dictionary"] = Shape(
+            () => ImmutableSortedDictionary.Create<string, int>(s_descending),
+            (s, w) => s.SetItem(w, 1),
+            s => InOrder(s.Keys)
+        ),
+        ["copied dictionary"] = Shape(
+            () => new Dictionary<string, int>(s_anyCase),
+            (s, w) => new(s, s.Comparer) { [w] = 1 },
+            s => Sorted(s.Keys)
+        ),
+        ["late comparer"] = Shape(
+            () => ImmutableHashSet<string>.Empty,
+            (s, w) => s.WithComparer(s_anyCase).Add(w),
+            Sorted,
+            "Value"
+        ),
+        ["sorted set as interface"] = Shape<IImmutableSet<string>>(
+            () => ImmutableSortedSet<string>.Empty,
+            (s, w) => s.Add(w),
+            InOrder,
+            "Value"
+        ),
+        ["mutated list"] = Shape(() => new List<string>(), Mutate<List<string>>((s, w) => s.Add(w)), InOrder),
+        ["mutated set"] = Shape(
+            () => new HashSet<string>(s_anyCase),
+            Mutate<HashSet<string>>((s, w) => s.Add(w)),
+            Sorted
+        ),
+        ["dictionary with removals"] = Shape(
+            () => new Dictionary<string, int>(),
+            Mutate<Dictionary<string, int>>((s, w) => _ = s.Remove(w) || s.TryAdd(w, 1)),
+            s => Sorted(s.Keys)
+        ),
+        ["mutated class"] = Shape(() => new Plain(), Mutate<Plain>((s, w) => s.Text += w), s => s.Text),
+        ["list with a member"] = Shape(() => new Tags(), (_, w) => new Tags { Owner = w }, s => s.Owner, "Owner"),
+        ["tuple"] = Shape(() => (Text: "", Count: 0), (s, w) => (w, s.Count + 1), s => $"{s}"),
+        ["internal property"] = Shape(() => new Hidden(), (s, w) => s with { Secret = w }, s => s.Secret, "Secret"),
+        ["set as collection"] = Shape<IReadOnlyCollection<string>>(
+            () => [],
+            (s, w) => s.Append(w).ToHashSet(s_anyCase),
+            Sorted,
+            "comparer"
+        ),
+        ["wrapped dictionary"] = Shape<IReadOnlyDictionary<string, int>>(
+            () => new Dictionary<string, int>(),
+            (_, w) => new Dictionary<string, int>(s_anyCase) { [w] = 1 }.AsReadOnly(),
+            s => Sorted(s.Keys),
+            "comparer"
+        ),
+        ["sorted as read-only"] = Shape<IReadOnlyDictionary<string, int>>(
+            () => new Dictionary<string, int>(),
+            (s, w) => s.ToImmutableSortedDictionary().SetItem(w, 1),
+            s => InOrder(s.Keys)
+        ),
+        ["private setter"] = Shape(() => new Hidden(), (s, w) => s.With(w), s => s.Guarded, "Guarded"),
+        ["cached property"] = Shape(() => new Cached(""), (_, w) => new Cached(w), s => s.Upper),
+        ["derived"] = Shape(() => new Method(0), (s, w) => new Card(s.Amount + 1, w), s => $"{s}", "Card"),
+        ["declared derived"] = Shape<Door>(() => new Door(), (_, w) => new OpenDoor(w), s => $"{s}"),
+        ["object"] = Converted<object?>(() => null, (s, w) => $"{s is string}{w}", s => $"{s is string}{s}"),
+        ["ignored property"] = Converted(() => new Hidden(), (s, w) => s with { Ignored = w }, s => s.Ignored),
+        ["shared reference"] = Converted(
+            () => (One: new Plain(), Other: new Plain()),
+            (s, w) => new Plain { Text = $"{s.One == s.Other}{w}" } is var both ? (both, both) : s,
+            s => s.One.Text
+        ),
+        ["free slot"] = Converted(
+            () => new HashSet<string>(),
+            Mutate<HashSet<string>>((s, w) => _ = s.Remove(w) || s.Add(w)),
+            InOrder
+        ),
+        ["JSON"] = Shape(() => JsonElement.Parse("[ 1 ]"), (_, w) => JsonElement.Parse($"[ \"{w}\" ]"), s => $"{s[0]}"),
+        ["JSON node"] = Shape(() => new JsonObject(), (_, w) => new JsonObject { ["w"] = w }, s => s.ToJsonString()),
+        ["bytes"] = Shape(() => ReadOnlyMemory<byte>.Empty, (_, w) => new byte[w.Length], s => $"{s.Length}"),
+        ["times and numbers"] = Shape(
+            () => (DateTimeOffset.UnixEpoch, 0.10m, 0.1, new Uri("urn:b")),
+            (s, w) => (s.Item1.AddTicks(w.Length), s.Item2 * 1.5m, s.Item3 / 3, s.Item4),
+            s => $"{s} {s.Item1.Ticks}"
+        ),
+    };
+
+    public static TheoryData<string> Shapes => [.. s_shapes.Keys];
+
+    [Theory]
+    [MemberData(nameof(Shapes))]
+    public void A_state_is_kept_whole_or_its_command_fails_with_the_members_name(string shape) => s_shapes[shape]();
+
+    [Fact]
+    public void A_command_or_event_that_would_lose_a_value_names_the_member()
+    {
+        Assert.Contains("Value is a Card", FailureOf<Method>(new Card(5, "4242")), StringComparison.Ordinal);
+        Assert.Contains("Value[] is a Card", FailureOf<Method[]>([new(1), new Card(5, "")]), StringComparison.Ordinal);
+        Assert.Contains("Value.Secret", FailureOf(new Hidden { Secret = "s" }), StringComparison.Ordinal);
+        Assert.Contains("Value.Guarded", FailureOf(new Hidden().With("s")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_command_or_event_may_have_ignored_members_untyped_values_and_comparers()
+    {
+        Assert.Null(FailureOf(new Hidden { Ignored = "s" }));
+        Assert.Null(FailureOf(new Dictionary<string, object>(s_anyCase) { ["a"] = 1 }));
+    }
+
+    [Fact]
+    public void A_rule_that_mutates_the_state_and_stores_nothing_leaves_no_trace()
+    {
+        var run = new MemoryRun<List<string>, Word>(
+            new([], (state, word) => [.. state, word.Text])
+            {
+                Reject = (state, word) =>
+                {
+                    state.Add("seen");
+                    return word.Text == "no" ? "No" : null;
+                },
+            }
+        );
+
+        foreach (var word in new[] { "no", "yes", "no", "too" })
+            run.Send(new Word(word));
+
+        Assert.Equal(["yes", "too"], run.StateOf(run.Running));
+    }
+
+    [Fact]
+    public void Decide_can_compare_a_state_with_the_initial_one()
+    {
+        var initial = new Box<string[]>([]);
+        var run = new MemoryRun<Box<string[]>, Word>(
+            new(initial, (_, word) => new([word.Text])) { Reject = (state, _) => state == initial ? null : "Exists" }
+        );
+
+        Assert.Null(run.Send(new Word("a")).Rejection);
+        Assert.Equal("Exists", run.Send(new Word("b")).Rejection);
+    }
+
+    [Fact]
+    public void Events_that_were_accepted_without_the_comparer_still_open()
+    {
+        var before = RunOf(ImmutableDictionary<string, int>.Empty, []);
+        before.Send(new Word("Ann"));
+        before.Send(new Word("ann"));
+
+        var run = RunOf(ImmutableDictionary.Create<string, int>(s_anyCase), before.Journal);
+
+        Assert.Equal(["Ann", "ann"], run.StateOf(run.Restored()).Keys.Order(StringComparer.Ordinal));
+
+        static MemoryRun<ImmutableDictionary<string, int>, Word> RunOf(
+            ImmutableDictionary<string, int> initial,
+            List<JsonEvent> journal
+        ) => new(new(initial, (state, word) => state.Add(word.Text, state.Count))) { Journal = journal };
+    }
+
+    private static string? FailureOf<T>(T value) =>
+        Record.Exception(() => new MemoryRun<int, Box<T>>(new(0, (count, _) => count + 1)).Call(new(value)))?.Message;
+
+    private static string InOrder(IEnumerable<string> words) => string.Join('|', words);
+
+    private static string Sorted(IEnumerable<string> words) => InOrder(words.Order(StringComparer.Ordinal));
+
+    private static Func<T, string, T> Mutate<T>(Action<T, string> change) =>
+        (state, word) =>
+        {
+            change(state, word);
+            return state;
+        };
+
+    /// <summary>Checks a shape as a member, as a member's member, and inside a list and a dictionary.</summary>
+    private static Action Shape<T>(
+        Func<T> initial,
+        Func<T, string, T> add,
+        Func<T, string> show,
+        string? lost = null
+    ) =>
+        () =>
+        {
+            Check(
+                () => new Box<T>(initial()),
+                (s, w) => new(add(s.Value, w)),
+                s => show(s.Value),
+                lost,
+                mustFail: lost is not null
+            );
+            Check(
+                () => new Box<(int, T)>((1, initial())),
+                (s, w) => new((2, add(s.Value.Item2, w))),
+                s => show(s.Value.Item2),
+                lost,
+                mustFail: lost is not null
+            );
+            Check(
+                () => new Box<ImmutableList<T>>([]),
+                (s, w) => new([add(s.Value is [var one] ? one : initial(), w)]),
+                s => InOrder(s.Value.Select(show)),
+                lost ?? "comparer",
+                mustFail: lost is not null
+            );
+            Check(
+                () => new Box<ImmutableDictionary<int, T>>([]),
+                (s, w) => new(s.Value.SetItem(w.Length, add(s.Value.GetValueOrDefault(w.Length, initial()), w))),
+                s => Sorted(s.Value.Values.Select(show)),
+                lost ?? "comparer",
+                mustFail: lost is not null
+            );
+        };
+
+    /// <summary>
+    /// Checks a shape that JSON changes by design, against plain C# that copies it after each command.
+    /// </summary>
+    private static Action Converted<T>(Func<T> initial, Func<T, string, T> add, Func<T, string> show) =>
+        () =>
+            Check(
+                () => new Box<T>(initial()),
+                (s, w) => new(add(s.Value, w)),
+                s => show(s.Value),
+                null,
+                mustFail: false,
+                isCopied: true
+            );
+
+    private static void Check<T>(
+        Func<T> initial,
+        Func<T, string, T> add,
+        Func<T, string> show,
+        string? lost,
+        bool mustFail,
+        bool isCopied = false
+    )
+        where T : notnull
+    {
+        var rules = new Rules<T, Word>(initial(), (state, word) => add(state, word.Text))
+        {
+            Reject = (state, word) => word.Text == "?" ? $"={show(state)}" : null,
+        };
+        var kind = new MemoryRun<T, Word>(rules).Kind;
+        var failures = 0;
+        for (var seed = 0; seed < 4; seed++)
+        {
+            var run = new MemoryRun<T, Word>(rules) { Kind = kind };
+            var plain = initial();
+            foreach (var word in new Random(seed).GetItems(s_words, 10))
+            {
+                if (run.Send(new Word(word)).Error is { } error)
+                {
+                    Assert.True(lost is not null && error.Contains(lost, StringComparison.Ordinal), error);
+                    failures++;
+                }
+                else
+                {
+                    plain = isCopied ? kind.States.Copy(add(plain, word)) : add(plain, word);
+                }
+
+                foreach (var memory in new[] { run.Running, run.Replayed(), run.Restored() })
+                    Assert.Equal($"={show(plain)}", memory.Handle(run.Call(new Word("?")), 1).Result.Rejection);
+                Assert.Equal(show(plain), show(run.StateOf(run.Running)));
+            }
+        }
+
+        Assert.True(failures > 0 || !mustFail);
+    }
+
+    private sealed record Word(string Text);
+
+    private sealed record Box<T>(T Value);
+
+    private record Method(int Amount);
+
+    private sealed record Card(int Amount, string Number) : Method(Amount);
+
+    [JsonDerivedType(typeof(OpenDoor), "open")]
+    private record Door;
+
+    private sealed record OpenDoor(string By) : Door;
+
+    private sealed class Plain
+    {
+        public string Text { get; set; } = "";
+    }
+
+    private sealed class Tags : List<string>
+    {
+        public string Owner { get; init; } = "";
+    }
+
+    private sealed class Cached(string text)
+    {
+        public string Text => text;
+
+        public string Upper => field ??= text.ToUpperInvariant();
+    }
+
+    private sealed record Hidden
+    {
+        [JsonIgnore]
+        public string Ignored { get; init; } = "";
+
+        public string Guarded { get; private init; } = "";
+
+        internal string Secret { get; init; } = "";
+
+        public Hidden With(string word) => this with { Guarded = word };
+    }
+}

@@ -1,0 +1,112 @@
+using ActorCluster.Entities;
+using ActorCluster.Tests.Effects;
+using ActorCluster.Tests.Entities;
+
+namespace ActorCluster.Tests.Testing;
+
+public sealed class TestEntitiesTests
+{
+    private readonly TestEntities _kit = new();
+
+    [Fact]
+    public async Task Effects_and_outcomes_are_those_of_a_node()
+    {
+        var agents = _kit.Add("agent", new AskingAgents());
+        await agents.DeleteAsync("gone");
+
+        await agents.SendAsync(
+            "a",
+            new("", "agent b one", "agent b no", "agent gone x", "room lobby hi", "job shout a", "job shout b")
+        );
+        _kit.FailJob(_kit.Jobs[1], "hoarse");
+        _kit.CompleteJob(Effect.Job("shout", "a"), "A");
+
+        Assert.Equal(
+            ["one::one", "no:No:", "x:Deleted:", "hi::", "b:hoarse:", "a::A"],
+            (await agents.GetAsync("a")).State.Heard
+        );
+        Assert.Equal([Effect.Post("lobby", "hi")], _kit.Posts);
+        Assert.Throws<ArgumentException>(() => _kit.CompleteJob(Effect.Job("shout", "a")));
+    }
+
+    [Fact]
+    public async Task Held_effects_wait_and_an_erasure_runs_the_last_command()
+    {
+        var agents = _kit.Add("agent", new Agents());
+        await agents.SendAsync("a", new("") { Owner = "eve", Keys = ["open"] });
+        await agents.SendAsync("b", new("invoice") { Owner = "eve", Keys = ["open"] });
+        _kit.HoldEffects();
+
+        _kit.Erase("eve");
+
+        Assert.Equal(["b"], await agents.FindAsync("open"));
+        Assert.Empty((await agents.GetAsync("heir")).State.Heard);
+        _kit.ReleaseEffects();
+        Assert.Equal(["farewell"], (await agents.GetAsync("heir")).State.Heard);
+    }
+
+    [Fact]
+    public async Task A_timer_fires_at_its_own_time_on_the_clocks_way()
+    {
+        var wallets = _kit.Add("wallet", new Wallets());
+        var until = _kit.Now.AddHours(2);
+        await wallets.SendAsync("w", new Pay(5));
+        await wallets.SendAsync("w", new Limit(until));
+
+        _kit.Advance(TimeSpan.FromHours(1));
+        Assert.Equal(5, (await wallets.GetAsync("w")).State.Balance);
+        _kit.Advance(TimeSpan.FromDays(1));
+
+        Assert.Equal([new("w", 3, until, null, new Expired())], await wallets.ListenAsync("w", after: 2).ToListAsync());
+    }
+
+    [Theory]
+    [InlineData("agent b poison", "from agent/a to agent/b would be stuck: The rules threw")]
+    [InlineData("agnet b x", "The kind 'agnet' was not added")]
+    [InlineData("agent b echo", "answering each other for ever")]
+    public async Task What_would_be_stuck_fails_the_call(string effect, string cause)
+    {
+        var agents = _kit.Add("agent", new Agents());
+
+        var failure = await Assert.ThrowsAsync<EntityException>(() => agents.SendAsync("a", new("", effect)));
+
+        Assert.Contains(cause, failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(101, "agent b x", 1, "", "more than 100 effects")]
+    [InlineData(1, "agent b x", 33, "", "more than 32 keys")]
+    [InlineData(1, "agent b x", 1, "\n", "invalid key")]
+    [InlineData(1, "agent  x", 1, "", "Use 1 to 128 characters")]
+    [InlineData(1, "job shout \0", 1, "", "is not valid text")]
+    public async Task A_command_with_bad_effects_or_keys_stores_nothing(
+        int effects,
+        string effect,
+        int keys,
+        string keyEnd,
+        string cause
+    )
+    {
+        var agents = _kit.Add("agent", new Agents());
+        var command = new Say("x", [.. Enumerable.Repeat(effect, effects)])
+        {
+            Keys = [.. Enumerable.Range(0, keys).Select(i => $"{i}{keyEnd}")],
+        };
+
+        var failure = await Assert.ThrowsAsync<EntityException>(() => agents.SendAsync("a", command));
+
+        Assert.Contains(cause, failure.Message, StringComparison.Ordinal);
+        Assert.Equal((0, 0), ((await agents.GetAsync("a")).Seq, (await agents.GetAsync("b")).Seq));
+        Assert.Empty(await agents.FindAsync("0"));
+    }
+
+    [Fact]
+    public async Task The_replay_reveals_a_rule_that_is_not_pure()
+    {
+        var wallets = _kit.Add("wallet", new Rules<Wallet, Say>(new(0), (_, _) => new(1, Note: $"{Guid.NewGuid()}")));
+
+        var failure = await Assert.ThrowsAsync<EntityException>(() => wallets.SendAsync("w", new("x")));
+
+        Assert.Contains("another value for Wallet.Note", failure.Message, StringComparison.Ordinal);
+    }
+}
