@@ -92,8 +92,14 @@ internal sealed class BenchNode : IAsyncDisposable
             : settings.Contains(Feeds.Wanted) ? akka.WithFeedHandler<Feeds.Handler>("bench")
             : settings.Contains(SlowFeeds.Wanted) ? akka.WithFeedHandler<SlowFeeds.Handler>("bench")
             : settings.Contains(EntityCommands.Wanted) ? akka.WithEntities("account", new AccountRules())
+            : settings.Contains(EffectRuns.Wanted)
+                ? akka.WithEntities("account", new AccountRules()).WithEntities("payer", new PayerRules())
+            : settings.Contains(KeyLookUps.Wanted) ? akka.WithEntities("ticket", new TicketRules())
             : akka;
     }
+
+    public T Get<T>()
+        where T : notnull => _host.Services.GetRequiredService<T>();
 
     /// <summary>Returns when all its shards are on other nodes.</summary>
     public async Task EmptyAsync()

@@ -1,5 +1,6 @@
 using ActorCluster.MultiNode.Tests.Nemesis;
 using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
+using ActorCluster.MultiNode.Tests.Nemesis.Orders;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Tests.Shared;
 
@@ -9,6 +10,7 @@ return args switch
     ["nemesis", .. var rest] => await NemesisCommand.RunAsync(rest),
     _ when args.Contains($"{BlockingServer.Flag}=true") => await BlockingServer.RunAsync(args),
     _ when args.Contains($"{HubServer.Flag}=true") => await HubServer.RunAsync(args),
+    _ when args.Contains(OrderServer.Flag) => await OrderServer.RunAsync(args),
     _ when args.Contains(AuctionServer.Flag) => await AuctionServer.RunAsync(args),
     _ when args.Any(arg => arg.StartsWith($"--{StockServer.Downing}=", StringComparison.Ordinal)) =>
         await StockServer.RunAsync(args),

@@ -25,6 +25,8 @@ internal static class NemesisCommand
                 await Console.Error.WriteLineAsync($"nemesis: {finding}");
             if (report.Auctions is not null)
                 Console.WriteLine(report.Auctions);
+            if (report.Orders is not null)
+                Console.WriteLine(report.Orders);
             Console.WriteLine(options.Json ? NemesisJson.OneLine(report) : Summary(report));
             return report.IsClean ? 0 : 1;
         }

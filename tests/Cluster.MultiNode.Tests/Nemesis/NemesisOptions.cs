@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
+using ActorCluster.MultiNode.Tests.Nemesis.Orders;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -38,6 +39,9 @@ internal sealed record NemesisOptions
     /// Auctions run beside the chat, under mixed faults, on <see cref="AuctionServer"/> in place of the sample.
     /// </summary>
     public bool HasAuctions { get; init; }
+
+    /// <summary>Like <see cref="HasAuctions"/>, for orders on <see cref="OrderServer"/>.</summary>
+    public bool HasOrders { get; init; }
 
     /// <summary>Of the scenario.</summary>
     public int Runs { get; init; } = 1;
@@ -94,12 +98,13 @@ internal sealed record NemesisOptions
                 "--scenario" => Next() switch
                 {
                     AuctionHouse.Scenario => options with { HasAuctions = true },
+                    Shop.Scenario => options with { HasOrders = true },
                     var name when name == MirrorRun.Scenario || Scenarios.All.ContainsKey(name) => options with
                     {
                         Scenario = name,
                     },
                     var name => throw new FormatException(
-                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}, {MirrorRun.Scenario}."
+                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}, {Shop.Scenario}, {MirrorRun.Scenario}."
                     ),
                 },
                 "--existing-cluster" => options with
@@ -135,9 +140,9 @@ internal sealed record NemesisOptions
             throw new FormatException(
                 "The scenario mirror runs the generated files, so it takes no --nodes, --set or --existing-cluster."
             );
-        if (options is { HasAuctions: true } and not { Before: null, ExistingCluster: null })
+        if (options is ({ HasAuctions: true } or { HasOrders: true }) and not { Before: null, ExistingCluster: null })
             throw new FormatException(
-                "The scenario auctions has its own server, so it takes neither --before nor --existing-cluster."
+                "This scenario has its own server, so it takes neither --before nor --existing-cluster."
             );
         return options is { Before: not null, Scenario: not null } and not { Scenario: "rolling", Runs: 1 }
             ? throw new FormatException("--before goes with mixed faults, or with one run of the scenario rolling.")

@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
+using ActorCluster.MultiNode.Tests.Nemesis.Orders;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -62,6 +63,9 @@ internal sealed record NemesisReport
 
     /// <summary>Null in a run without auctions.</summary>
     public AuctionReport? Auctions { get; init; }
+
+    /// <summary>Null in a run without orders.</summary>
+    public OrderReport? Orders { get; init; }
 
     /// <summary>Of a scenario: how long users waited in each run, ascending.</summary>
     public IReadOnlyList<long>? ServedMs { get; init; }

@@ -3,6 +3,7 @@ using System.Globalization;
 using ActorCluster.Demo;
 using ActorCluster.Demo.Checking;
 using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
+using ActorCluster.MultiNode.Tests.Nemesis.Orders;
 using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
@@ -118,6 +119,8 @@ internal sealed class NemesisRun : IAsyncDisposable
                 more = [.. more, $"--Cluster:Store:Postgres={store.BehindOneName()}"];
             if (options.HasAuctions)
                 more = [.. more, AuctionServer.Flag];
+            if (options.HasOrders)
+                more = [.. more, OrderServer.Flag];
             if (options.ExistingCluster is null)
                 return NodeAt(i, folder, network[i], clocks, more);
             var seeds = string.Join(',', Enumerable.Range(0, options.Nodes).Select(seed => network[seed].Link));
@@ -170,7 +173,7 @@ internal sealed class NemesisRun : IAsyncDisposable
         )
         {
             Release =
-                isStock || more.Contains(AuctionServer.Flag)
+                isStock || more.Contains(AuctionServer.Flag) || more.Contains(OrderServer.Flag)
                     ? typeof(StockServer).Assembly.Location
                     : SampleNode.Assembly,
         };
@@ -182,9 +185,10 @@ internal sealed class NemesisRun : IAsyncDisposable
         await using var crowd = await Crowd.GatherAsync(hosts, _options.Users, _options.Pause);
         var attendees = await Attendees.GatherAsync(hosts, crowd.Errors);
         using var auctions = _options.HasAuctions ? new AuctionHouse(hosts) : null;
+        using var shop = _options.HasOrders ? await Shop.OpenAsync(hosts, Arena.Store) : null;
         await using (attendees)
             await (_options.Scenario is { } scenario ? PlayAsync(scenario, crowd) : DisturbAsync(crowd));
-        return await JudgeAsync(crowd, attendees, auctions);
+        return await JudgeAsync(crowd, attendees, auctions, shop);
     }
 
     private async Task PlayAsync(string scenario, Crowd crowd)
@@ -329,7 +333,7 @@ internal sealed class NemesisRun : IAsyncDisposable
             );
     }
 
-    private async Task<NemesisReport> JudgeAsync(Crowd crowd, Attendees attendees, AuctionHouse? auctions)
+    private async Task<NemesisReport> JudgeAsync(Crowd crowd, Attendees attendees, AuctionHouse? auctions, Shop? shop)
     {
         if (!await crowd.StopTalkingAsync(RecoveryMax))
             Violate($"Commands were not answered at the end: {crowd.Describe(0)}");
@@ -337,6 +341,9 @@ internal sealed class NemesisRun : IAsyncDisposable
             if (!await crowd.ReachAsync(JournalReader.ReadHeads(admin), RecoveryMax))
                 Violate("Somebody was not delivered all there is at the end.");
         await crowd.DisposeAsync();
+        OrderReport? ordered;
+        await using (var admin = await Arena.Store.OpenAsync())
+            ordered = shop is null ? null : await shop.JudgeAsync(admin, RecoveryMax, Violate);
         AuctionReport? sold;
         await using (var admin = await Arena.Store.OpenAsync())
             sold = auctions is null ? null : await auctions.JudgeAsync(admin, RecoveryMax, Violate);
@@ -398,6 +405,7 @@ internal sealed class NemesisRun : IAsyncDisposable
             ClientErrors = crowd.Errors.Count,
             InConference = attendees.Acknowledged,
             Auctions = sold,
+            Orders = ordered,
             ServedMs = _served.Count > 0 ? [.. _served.Order()] : null,
             Terms = _sink.Order.Terms,
             Effects = _sink.Order.Effects,
