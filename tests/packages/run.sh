@@ -67,18 +67,18 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
   $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
-    Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json{,.Serialization})
+    Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
   "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
-  "$root"/docs/{streaming,assistants,aspire,akka,dotnet-client}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
-for example in auction existing-cluster moderation shop signalr; do
+  "$root"/docs/{effects,entity-keys,streaming,assistants,aspire,akka,dotnet-client}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
+for example in auction existing-cluster moderation orders shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
 
 # A project that does not build fails its own check, which finds no assembly.
-solution readers readers/*/*.csproj readers/auction/*/*.csproj FromProjects/*.csproj
+solution readers readers/*/*.csproj readers/{auction,orders}/*/*.csproj FromProjects/*.csproj
 [ -n "$is_long" ] || build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
 out=bin/Release/net10.0
 # The programs below run for seconds, so profiling themselves and spinning would only take the cores from each other.
@@ -209,6 +209,14 @@ moderation() {
     answers 401 -o /dev/null -w '%{http_code}' -d '{}' "$one/webhook" && stop $first
 }
 
+orders() {
+  reserve_ports && serve Orders one "$one" && first=$! || return
+  said=$(timeout 90 dotnet test ../Orders.Tests/$out/Orders.Tests.dll 2>&1) && [[ $said =~ Passed:\ +5, ]] || { echo "$said"; return 1; }
+  answers '"ready"' "$one/health/ready" && block sh ../README.md | sed "s/localhost:8080/${one#http://}/" | bash || return
+  answers '"Paid"' "$one/orders/o1" && answers Declined "$one/orders/o2" && answers '"available":8' "$one/stock/tea" &&
+    answers '[]' "$one/customers/ann/open" && answers 'o1 is paid' "$one/news" && stop $first
+}
+
 signalr() {
   [ "$(grep -o 'dependency id="[^"]*"' "$work"/cache/actorcluster.signalr/*/*.nuspec | cut -d'"' -f2 | sort -u | xargs)" = "Akka.Cluster Akka.Hosting" ] &&
     reserve_ports && serve Online one "$one" --Seed "$seed" && answers 'Who is online' "$one" || return
@@ -305,6 +313,7 @@ check from_packages readers/FromPackages "the manual's first server failed from 
 check existing_cluster readers/existing-cluster "examples/existing-cluster failed."
 check signalr readers/signalr "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting."
 check auction readers/auction/Site "examples/auction or its tests failed."
+check orders readers/orders/Orders "examples/orders or its tests failed."
 check shop readers/shop "examples/shop failed."
 check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 10."
 check moderation readers/moderation "examples/moderation failed."
