@@ -50,7 +50,7 @@ public sealed partial class LayerTests
 
     [Fact]
     public void No_type_uses_a_later_layer() =>
-        Assert.Equal("", string.Join('\n', Violations(s_product.Value, LayersOfTheSources())));
+        Assert.All(Violations(s_product.Value, LayersOfTheSources()), violation => Assert.Fail(violation));
 
     [Fact]
     public void No_part_of_the_rooms_uses_a_later_part()
@@ -103,6 +103,8 @@ public sealed partial class LayerTests
                 from target in dependency
                     .TargetGenericArguments.Select(argument => argument.Type)
                     .Append(dependency.Target)
+                // The loader confuses type parameters that have the same name. No type can use those of another.
+                where target is not GenericParameter
                 where LayerOf(NameOf(target), layers) > LayerOf(NameOf(type), layers)
                 select $"{NameOf(type)} uses {NameOf(target)}"
             ).Distinct(),

@@ -32,7 +32,12 @@ internal static class UserVerb
                     .ConfigureAwait(false);
                 await using var zip = await ZipFile.OpenReadAsync(path, CancellationToken.None).ConfigureAwait(false);
                 var missing = zip.Entries.Count(ExportJson.IsMissing);
+                var incomplete = zip.Entries.Count(entry =>
+                    entry.FullName.StartsWith(ExportJson.Entities, StringComparison.Ordinal)
+                );
                 var json = new JsonObject { ["file"] = path };
+                if (incomplete > 0)
+                    json["incompleteKinds"] = incomplete;
                 if (missing > 0)
                     json["missing"] = missing;
                 Output
@@ -40,6 +45,8 @@ internal static class UserVerb
                     .Show(json, printer =>
                     {
                         printer.Line(path);
+                        if (incomplete > 0)
+                            printer.Line("The export may lack entities. To see why, run: actorcluster check");
                         if (missing == 0)
                             return;
                         printer.Line(
@@ -48,7 +55,7 @@ internal static class UserVerb
                         );
                         printer.Line("That check does not list the files that were given up with files give-up.");
                     });
-                return missing == 0 ? 0 : 1;
+                return missing + incomplete == 0 ? 0 : 1;
             }
         );
         return verb;

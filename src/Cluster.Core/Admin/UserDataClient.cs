@@ -98,7 +98,7 @@ internal sealed class UserDataClient(
         var isStored = await CallFailedException
             .OfStoreAsync(async () =>
                 await traces.AnyAsync(cancel).ConfigureAwait(false)
-                || await new UserEntities(kinds, user).AnyAsync(cancel).ConfigureAwait(false)
+                || await new UserEntities(kinds, user).MayHaveAnyAsync(cancel).ConfigureAwait(false)
             )
             .WaitAsync(cancel)
             .ConfigureAwait(false);
@@ -131,9 +131,7 @@ internal sealed class UserDataClient(
         await RequireKnownAsync(user, cancel).ConfigureAwait(false);
         try
         {
-            await new UserExport(user, rooms.Journal, new UserEntities(kinds, user))
-                .WriteAsync(target, cancel)
-                .ConfigureAwait(false);
+            await new UserExport(user, rooms.Journal, kinds).WriteAsync(target, cancel).ConfigureAwait(false);
             return new Outcome(true, "");
         }
         catch (DbException cause)

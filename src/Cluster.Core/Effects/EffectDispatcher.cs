@@ -81,8 +81,9 @@ internal sealed class EffectDispatcher
 
     private async Task<string?> ReadWarningAsync() =>
         await _rows.OldestStuckAsync().ConfigureAwait(false) is [var (id, sender, receiver)]
-            ? $"Effect {id} from {EffectAddress.GroupOf(sender).TrimEnd(':')} to "
-                + $"{EffectAddress.GroupOf(receiver).TrimEnd(':')} is stuck, and later effects between the two wait. "
+            ? $"Effect {id} ({EffectAddress.GroupOf(sender).TrimEnd(':')} to "
+                + $"{EffectAddress.GroupOf(receiver).TrimEnd(':')}) is stuck. "
+                + "Only the later effects from that one sender to that one receiver wait. "
                 + "'actorcluster effects' shows all stuck effects with their causes, and can retry or skip them."
             : null;
 
@@ -105,10 +106,12 @@ internal sealed class EffectDispatcher
     {
         for (var tries = 1; !_isStopped; await Task.Delay(s_tryAgainAfter * tries++).ConfigureAwait(false))
         {
-            if (await _rows.HeadAsync(lane).ConfigureAwait(false) is not { } effect || !_placement.DeliversNow(effect))
+            if (await _rows.HeadAsync(lane).ConfigureAwait(false) is not { } effect)
                 return false;
             try
             {
+                if (!_placement.DeliversNow(effect))
+                    return false;
                 await DeliverAsync(effect).ConfigureAwait(false);
                 return effect.HasMore;
             }

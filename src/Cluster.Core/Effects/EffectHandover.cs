@@ -63,9 +63,21 @@ internal sealed class EffectHandover(
             );
         if (outcome is null)
             return null;
-        return KindOf(effect.Receiver).CommandFor(effect.Sender, effect.Body, outcome) is { } command
-            ? await SendAsync(effect, command, user: null).ConfigureAwait(false)
-            : outcome;
+        var kind = KindOf(effect.Receiver);
+        NamedJson? answer;
+        try
+        {
+            answer = kind.CommandFor(effect.Sender, effect.Body, outcome);
+        }
+        catch (InvalidDataException)
+        {
+            var key = kind.KeyOf(EffectAddress.NameOf(effect.Receiver));
+            if ((await JsonQuery.AskAsync(kinds.Host.Calls, key).ConfigureAwait(false)).IsDeleted)
+                return new(JsonResult.Deleted);
+            throw;
+        }
+
+        return answer is { } command ? await SendAsync(effect, command, user: null).ConfigureAwait(false) : outcome;
     }
 
     private async Task<StoredOutcome?> SendAsync(WaitingEffect effect, NamedJson command, string? user)

@@ -5,7 +5,6 @@ using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
-using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Effects;
@@ -17,7 +16,7 @@ internal sealed class EffectsFeature(
     ChatFeature chat,
     ChatHost rooms,
     JobsFeature jobs
-) : NodeFeature, IPreparationStep
+) : NodeFeature
 {
     private const int ExpectedMax = 10_000;
 
@@ -32,29 +31,18 @@ internal sealed class EffectsFeature(
     private volatile EffectDispatcher? _dispatcher;
     private int _expected;
 
-    /// <summary>The id of the cluster's database; null until the node has migrated it.</summary>
-    public string? DatabaseId { get; private set; }
-
     public override IEnumerable<string?> Warnings =>
         _placement?.SweepsFor(EffectAddress.Jobs) == true ? [_dispatcher?.Warning] : [];
 
-    public override void Configure(NodeContext context)
-    {
-        var groups = kinds.Kinds.Select(kind => kind.Name);
-        _placement = new EffectPlacement(node, chat.Plan is null ? groups : groups.Append(EffectAddress.Rooms));
-    }
-
-    public override IPreparationStep SchemaStep(NodeContext context) => this;
-
-    async Task IPreparationStep.CommittedAsync(StoreSession db) =>
-        DatabaseId = (string?)await db.ScalarAsync(KnownStore.IdQuery(node.Store)).ConfigureAwait(false);
+    public override void Configure(NodeContext context) =>
+        _placement = new EffectPlacement(node, [.. kinds.Kinds], hasRooms: chat.Plan is not null);
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
         var handover = new EffectHandover(kinds, rooms, context.Services.GetService<MessageFilters>(), jobs.Intake);
         var dispatcher = _dispatcher = new(JournalStore.Of(context.System), _placement!, handover, context.Log);
         kinds.Rows.EffectCommitted += dispatcher.Wake;
-        if (kinds.Kinds.Any(kind => kind.WantsOutcomes))
+        if (kinds.Kinds.Any(kind => kind.OutcomeBuild is not null))
             jobs.AttemptRecorded += id => dispatcher.Wake($"{EffectAddress.JobLanePrefix}{id}");
         return Task.CompletedTask;
     }

@@ -23,8 +23,8 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
         ArgumentNullException.ThrowIfNull(transaction);
         ArgumentNullException.ThrowIfNull(effects);
         var written = Write(effects);
-        var database = feature.DatabaseId
-            ?? throw new InvalidOperationException(node.NotStarted ?? "This node has not reached its database yet.");
+        if (node.Origin is not { } origin)
+            throw new InvalidOperationException(node.NotStarted ?? "This node has not reached its database yet.");
         if (transaction.Connection is not { } connection)
             throw new InvalidOperationException("The transaction has ended. Add the effects before you commit it.");
 
@@ -36,25 +36,22 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
             await transaction.ReleaseAsync(Savepoint, cancel).ConfigureAwait(false);
         }
 
-        if (await DatabaseIdAsync(connection, RunAsync).ConfigureAwait(false) != database)
+        if (!await IsOnClusterDatabaseAsync(connection, transaction, origin).ConfigureAwait(false))
             throw new ArgumentException(
                 $"The transaction is not on the cluster's database ({node.Store}). Effects can be committed only with "
                     + "tables of the same PostgreSQL database or SQLite file.",
                 nameof(transaction)
             );
         foreach (var effect in written)
-            await RunAsync(kinds.Host.Setup.Journal.Effects.Add(EffectAddress.Application, effect))
-                .ConfigureAwait(false);
-        foreach (var receiver in written.Select(effect => effect.Receiver).Distinct())
-            feature.Expect(EffectAddress.Lane(EffectAddress.Application, receiver));
-
-        async Task<object?> RunAsync(StoreStatement statement)
         {
             await using var command = connection.CreateCommand();
             command.Transaction = transaction;
-            statement.Fill(command);
-            return await command.ExecuteScalarAsync(cancel).ConfigureAwait(false);
+            kinds.Host.Setup.Journal.Effects.Add(EffectAddress.Application, effect).Fill(command);
+            await command.ExecuteNonQueryAsync(cancel).ConfigureAwait(false);
         }
+
+        foreach (var receiver in written.Select(effect => effect.Receiver).Distinct())
+            feature.Expect(EffectAddress.Lane(EffectAddress.Application, receiver));
     }
 
     private List<NewEffect> Write(IEnumerable<Effect> effects)
@@ -62,7 +59,7 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
         List<NewEffect> written = [];
         try
         {
-            _codec.Write(effects, wantsOutcome: false, written);
+            _codec.Write(effects, outcomeBuild: null, written);
         }
         catch (InvalidDataException cause)
         {
@@ -72,17 +69,30 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
         return new ChainClock().Number(written, cause: null);
     }
 
-    /// <summary>
-    /// Returns null for a database without a cluster, and avoids an error that would abort the transaction.
-    /// </summary>
-    private async Task<string?> DatabaseIdAsync(DbConnection connection, Func<StoreStatement, Task<object?>> run)
+    /// <summary>A role that may not read the server's id gets an identity without that first part.</summary>
+    private static bool AreSame(string one, string other) =>
+        one == other || ((one[0] == '/' || other[0] == '/') && one.Split('/', 2)[1] == other.Split('/', 2)[1]);
+
+    /// <summary>Compares locations, because a restored copy has the same contents and the same id.</summary>
+    private async Task<bool> IsOnClusterDatabaseAsync(
+        DbConnection connection,
+        DbTransaction transaction,
+        StoreOrigin origin
+    )
     {
         var store = node.Store;
-        if (store.IsPostgres ? connection is SqliteConnection : connection is NpgsqlConnection)
-            return null;
-        var count = new StoreStatement(store.Sql.CountNamed, ("name", store.Table(EffectTable.Name)));
-        return await run(count).ConfigureAwait(false) is 0L
-            ? null
-            : (string?)await run(new(KnownStore.IdQuery(store))).ConfigureAwait(false);
+        if (!store.IsPostgres)
+            return File.Exists(connection.DataSource)
+                && StoreLocation.RealPathOf(connection.DataSource) == origin.CurrentIdentity;
+        if (connection is SqliteConnection)
+            return false;
+        var theirs = await store
+            .Engine.IdentityAsync(StoreSession.On(connection, transaction), store)
+            .ConfigureAwait(false);
+        if (AreSame(theirs, origin.CurrentIdentity))
+            return true;
+        // The database may have moved to another server since this node started.
+        await using var own = await store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);
+        return AreSame(theirs, await store.Engine.IdentityAsync(own, store).ConfigureAwait(false));
     }
 }

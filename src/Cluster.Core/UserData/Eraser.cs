@@ -27,7 +27,7 @@ internal sealed class Eraser(
     RoomJournal journal,
     JournalStore writer,
     NodeCaches caches,
-    UserEntities entities
+    EntityEraser entities
 )
 {
     private const int MaxParallelRooms = 64;

@@ -11,6 +11,14 @@ namespace ActorCluster.UserData;
 /// </summary>
 internal static class ExportJson
 {
+    /// <summary>
+    /// Before and after its name, the marks of the empty entry for a kind that was not searched whole.
+    /// </summary>
+    public const string Entities = "entities/";
+
+    /// <inheritdoc cref="Entities" />
+    public const string Incomplete = ".incomplete";
+
     /// <summary>The suffix of the empty entry for a file whose content is lost or damaged.</summary>
     public const string Lost = ".lost";
 

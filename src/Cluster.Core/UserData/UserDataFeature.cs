@@ -151,7 +151,7 @@ internal sealed class UserDataFeature(
             journal,
             writer.DisposeWith(context.System),
             new NodeCaches(node, context.System),
-            new UserEntities(entities, erasure.User)
+            new EntityEraser(entities, erasure.User)
         );
         if (erasure.IsContentErased)
         {

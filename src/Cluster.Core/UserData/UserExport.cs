@@ -14,7 +14,7 @@ namespace ActorCluster.UserData;
 /// Writes one user's data as a ZIP file; see docs/user-data.md. The data is JSON instead of CSV, so that no spreadsheet
 /// interprets a text as a formula.
 /// </summary>
-internal sealed class UserExport(string user, RoomJournal journal, UserEntities entities)
+internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFeature kinds)
 {
     /// <summary>
     /// A file up to this size is verified before its ZIP entry is started, because a started entry cannot be removed.
@@ -40,7 +40,8 @@ internal sealed class UserExport(string user, RoomJournal journal, UserEntities 
     {
         // Probe the stores first: until the first byte is sent, an HTTP caller can still get a proper error response.
         await new FileInventory(journal.Files.Contents).ProbeStoresOfAsync(user).ConfigureAwait(false);
-        var hasEntities = await entities.AnyAsync(cancel).ConfigureAwait(false);
+        var entities = new UserEntities(kinds, user);
+        var hasEntities = await entities.MayHaveAnyAsync(cancel).ConfigureAwait(false);
 
         // The archive is not disposed after a failure. That would finish the file, and a partial export would look
         // complete.
@@ -53,7 +54,13 @@ internal sealed class UserExport(string user, RoomJournal journal, UserEntities 
         await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel))
             .ConfigureAwait(false);
         if (hasEntities)
-            await AddAsync(zip, "entities.json", (json, _) => entities.ExportAsync(json, cancel)).ConfigureAwait(false);
+            await AddAsync(zip, "entities.json", (json, _) => EntityExport.WriteAsync(json, kinds, entities, cancel))
+                .ConfigureAwait(false);
+        foreach (var kind in await entities.IncompleteKindsAsync().ConfigureAwait(false))
+            await zip.CreateEntry($"{ExportJson.Entities}{kind}{ExportJson.Incomplete}")
+                .Open()
+                .DisposeAsync()
+                .ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 

@@ -30,8 +30,6 @@ internal sealed class KnownStore(string dataFolder, StoreAddress store)
             $"INSERT INTO {store.Table("ac_store")} VALUES(1, '{Guid.NewGuid():n}') ON CONFLICT DO NOTHING",
         ];
 
-    public static string IdQuery(StoreAddress store) => $"SELECT id FROM {store.Table("ac_store")}";
-
     /// <summary>Checks that the database with this id is the one that the node used at its last start.</summary>
     /// <exception cref="ClusterStartException">It is another database, or the data folder cannot be used.</exception>
     public void Check(string id)

@@ -6,7 +6,9 @@ namespace ActorCluster.Tests.Effects;
 
 public sealed record Agent(ImmutableList<string> Heard, string[] Keys, string? Owner);
 
-/// <summary>Records a text. Each of <c>Then</c> is an effect: a kind, "job" or "room", a name, and a text.</summary>
+/// <summary>
+/// Records a text. Each of <c>Then</c> is an effect: a kind, "job" or "room", a name, a text, and optionally an owner.
+/// </summary>
 public sealed record Say(string Text, params string[] Then)
 {
     public string[]? Keys { get; init; }
@@ -51,7 +53,11 @@ public class Agents : IEntityRules<Agent, Say, Say>
                 {
                     "job" => Effect.Job(words[1], words[2]),
                     "room" => Effect.Post(words[1], words[2]),
-                    var kind => Effect.Send(kind, words[1], new Say(words[2]) { From = context.Id }),
+                    var kind => Effect.Send(
+                        kind,
+                        words[1],
+                        new Say(words[2]) { From = context.Id, Owner = words.ElementAtOrDefault(3) }
+                    ),
                 }
             );
 
@@ -69,6 +75,8 @@ public sealed class AskingAgents : Agents, IEntityRules<Agent, Say, Say>
     public Say? OnOutcome(EffectOutcome outcome)
     {
         var asked = (outcome.Effect.Command as Say)?.Text ?? outcome.Effect.Input ?? outcome.Effect.Text;
+        if (asked == "riddle")
+            throw new FormatException("puzzled");
         var events = string.Concat(outcome.Events.Select(happened => ((Say)happened).Text));
         return new($"{asked}:{outcome.Rejection}:{events}{outcome.Result}");
     }

@@ -3,6 +3,7 @@ using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Persistence;
@@ -95,7 +96,7 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         Task RepeatAsync(Effect ended)
         {
             List<NewEffect> stored = [];
-            kinds.Find("agent")!.Effects.Write([ended], wantsOutcome: false, stored);
+            kinds.Find("agent")!.Effects.Write([ended], outcomeBuild: null, stored);
             var (receiver, body) = stored[0];
             var row = new EffectClaim(EffectAddress.Lane("agent/a", receiver), 1, Guid.NewGuid(), false, default);
             return handover.AttemptAsync(new(row, "agent/a", receiver, body.ToBytes(), null));
@@ -229,5 +230,48 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         await DeliveredAsync();
         Assert.Equal(["one", "poison", "two"], await HeardAsync("b"));
         Assert.Equal(["a"], await Entities.FindAsync("open"));
+        await using var original = new SqliteConnection($"Data Source={Net.Store};Pooling=false");
+        original.Open();
+        await Assert.ThrowsAsync<ArgumentException>("transaction", () =>
+            Node.Get<IEffects>().AddAsync(original.BeginTransaction(), [])
+        );
+    }
+
+    [Fact]
+    public async Task In_a_rolling_update_an_outcome_is_read_by_the_build_that_sent_its_effect()
+    {
+        var old = await StartAsync("old");
+        Rules = new AskingAgents();
+        await StartAsync("new", old);
+        var ids = Enumerable.Range(0, 24).ToList();
+        await Task.WhenAll(ids.Select(id => HeardAsync($"r{id}")));
+        await using (var db = await Store.Address.OpenAsync(SessionKind.ShortStatements))
+        {
+            var kind = Node.Get<EntityKindsFeature>().Find("agent")!;
+            List<NewEffect> ofTheNewBuild = [];
+            kind.Effects.Write(
+                ids.Select(id => Effect.Send("agent", $"r{id}", new Say("x"))),
+                kind.OutcomeBuild,
+                ofTheNewBuild
+            );
+            await db.RunAllAsync(ofTheNewBuild.Select(effect => new EffectTable(Store.Address).Add("agent/a", effect)));
+        }
+
+        await DeliveredAsync();
+
+        Assert.Equal(ids.Select(_ => "x::x"), await HeardAsync("a"));
+    }
+
+    [Fact]
+    public async Task An_outcome_that_cannot_be_read_is_dropped_once_its_entity_is_deleted()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        await SendAsync("a", new("", "agent b riddle"));
+        await StuckAsync("OnOutcome threw");
+
+        await Entities.DeleteAsync("a");
+
+        await DeliveredAsync();
     }
 }

@@ -45,6 +45,18 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
         AssertChange<Box<Colour>, Box<Appended>>(new(Colour.Red), null);
     }
 
+    [Fact]
+    public void A_snapshot_with_other_enum_members_is_ignored_and_one_that_does_not_name_them_is_taken()
+    {
+        var before = new MemoryRun<Colour, Deposit>(new(default, (_, _) => Colour.Red));
+        before.Send(new Deposit(1));
+        var snapshot = (JsonSnapshot)before.Running.Save(1)!;
+        var after = new MemoryRun<Shifted, Deposit>(new(default, (_, _) => Shifted.Red));
+
+        Assert.False(after.Replayed().TryRestore(snapshot, 1));
+        Assert.True(after.Replayed().TryRestore(snapshot with { Version = snapshot.Version[..18] }, 1));
+    }
+
     private static void AssertChange<TBefore, TAfter>(TBefore stored, string? change)
         where TBefore : class
         where TAfter : class

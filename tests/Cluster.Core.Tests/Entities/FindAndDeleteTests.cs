@@ -72,6 +72,10 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         Assert.Equal(ids, await AnswerAsync(() => Entities.FindAsync("open2", limit: 1_000)));
         Assert.Empty(await Entities.FindAsync("open"));
 
+        using var export = new MemoryStream();
+        await Node.Get<IUserData>().ExportAsync("perhaps its owner", export);
+        using var zip = new ZipArchive(export);
+        Assert.NotNull(zip.GetEntry("entities/agent.incomplete"));
         await Assert.ThrowsAsync<EntityException>(() => Entities.GetAsync("damaged"));
         await Entities.DeleteAsync("damaged");
         Assert.True((await Entities.GetAsync("damaged")).IsDeleted);
@@ -174,6 +178,19 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
             ["invoice", "cup", "farewell"],
             [.. await HeardAsync("bill"), .. await HeardAsync("gift"), .. await HeardAsync("heir")]
         );
+    }
+
+    [Fact]
+    public async Task An_erasure_includes_the_entities_that_effects_under_way_give_the_user_and_names_stuck_effects()
+    {
+        await StartAsync();
+        await SendAsync("other", new("", "agent stuck poison eve"));
+        await SendAsync("z", new("", [.. Enumerable.Repeat("agent a x", 99), "agent a mine eve"]) { Owner = "eve" });
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
+
+        Assert.True((await Entities.GetAsync("a")).IsDeleted);
+        Assert.Contains("An effect from agent/other to agent/stuck waits", erasure.Remains, StringComparison.Ordinal);
     }
 
     private sealed class ReadModel : IEntityFeedHandler<Say>

@@ -80,6 +80,15 @@ public sealed class TypeShapeTests
         ),
         ["mutated class"] = Shape(() => new Plain(), Mutate<Plain>((s, w) => s.Text += w), s => s.Text),
         ["list with a member"] = Shape(() => new Tags(), (_, w) => new Tags { Owner = w }, s => s.Owner, "Owner"),
+        ["optional struct"] = Shape(() => new Dated(), (s, w) => s with { At = s.At.AddDays(w.Length) }, s => $"{s}"),
+        ["priority queue"] = Shape(
+            () => new PriorityQueue<string, int>(),
+            (_, w) => new([(w, 1)]),
+            s => $"{s.Count}",
+            "PriorityQueue"
+        ),
+        ["lazy value"] = Shape<Lazy<int>?>(() => null, (_, w) => new(w.Length + 1), s => $"{s?.Value}", "Value"),
+        ["derived list"] = Shape(() => new List<string>(), (_, w) => new Tags { Owner = w }, InOrder, "Tags"),
         ["tuple"] = Shape(() => (Text: "", Count: 0), (s, w) => (w, s.Count + 1), s => $"{s}"),
         ["internal property"] = Shape(() => new Hidden(), (s, w) => s with { Secret = w }, s => s.Secret, "Secret"),
         ["set as collection"] = Shape<IReadOnlyCollection<string>>(
@@ -307,6 +316,8 @@ public sealed class TypeShapeTests
     private sealed record Word(string Text);
 
     private sealed record Box<T>(T Value);
+
+    private sealed record Dated(DateTimeOffset At = default, Guid Id = default);
 
     private record Method(int Amount);
 

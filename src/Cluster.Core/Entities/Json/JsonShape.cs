@@ -49,6 +49,23 @@ internal static class JsonShape
     public static JsonTypeInfo? ItemOf(JsonTypeInfo? type) =>
         type is null ? null : InfoOf(type.ElementType, type.Options);
 
+    /// <summary>Returns a type and all types that its values can contain, each once and in a fixed order.</summary>
+    public static List<JsonTypeInfo> TypesIn(JsonTypeInfo root)
+    {
+        List<JsonTypeInfo> types = [root];
+        for (var i = 0; i < types.Count; i++)
+        {
+            var derived = types[i]
+                .PolymorphismOptions?.DerivedTypes.Select(listed => InfoOf(listed.DerivedType, root.Options));
+            var parts = types[i].Properties.Select(TypeOf).Append(ItemOf(types[i])).Concat(derived ?? []);
+            types.AddRange([
+                .. parts.OfType<JsonTypeInfo>().ExceptBy(types.Select(known => known.Type), part => part.Type),
+            ]);
+        }
+
+        return types;
+    }
+
     private static JsonTypeInfo? InfoOf(Type? type, JsonSerializerOptions options) =>
         type is not null && options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var info)
             ? info

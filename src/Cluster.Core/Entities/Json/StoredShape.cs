@@ -17,7 +17,7 @@ internal sealed class StoredShape
     private string? _change;
 
     /// <summary>Returns whether a value of the type may contain an enum.</summary>
-    public static bool HasEnums(JsonTypeInfo type) => HasEnums(type, []);
+    public static bool HasEnums(JsonTypeInfo type) => JsonShape.TypesIn(type).Exists(part => part.Type.IsEnum);
 
     /// <summary>Returns the value for <see cref="NamedJson.Enums"/>.</summary>
     public static IReadOnlyDictionary<string, string>? EnumsIn(byte[] json, JsonTypeInfo type) => Of(json, type)._enums;
@@ -35,14 +35,6 @@ internal sealed class StoredShape
         }
 
         return null;
-    }
-
-    private static bool HasEnums(JsonTypeInfo? type, HashSet<Type> seen)
-    {
-        if (type is null || !seen.Add(type.Type))
-            return false;
-        var parts = type.Properties.Select(JsonShape.TypeOf).Append(JsonShape.ItemOf(type));
-        return type.Type.IsEnum || type.PolymorphismOptions is not null || parts.Any(part => HasEnums(part, seen));
     }
 
     private static StoredShape Of(byte[] json, JsonTypeInfo type)

@@ -26,6 +26,8 @@ internal sealed class TypeFacts
         IsOpaque = type.IsEnum || (!IsCollection && IsOfTheFramework(type));
         IsKeyed = IsSetOrDictionary(type);
         Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
+        Internals = IsOpaque ? InternalsOf(type) : null;
+        HasOwnProperties = Fields.Any(member => member.Name != "Count" && type.GetMember(member.Name).Length > 0);
         IsImmutable = type.Namespace == "System.Collections.Immutable";
         HasHiddenState = type.Name is "Lazy`1" or "Dictionary`2" or "HashSet`1";
         if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
@@ -59,6 +61,14 @@ internal sealed class TypeFacts
     /// <summary>The fields that hold the application's data, each with the name that it has in the source.</summary>
     public (FieldInfo Field, string Name)[] Fields { get; }
 
+    /// <summary>Whether any of <see cref="Fields"/> is a public member, apart from a collection's count.</summary>
+    public bool HasOwnProperties { get; }
+
+    /// <summary>
+    /// Reads the contents of a class of the framework that has no value equality; null for other types.
+    /// </summary>
+    public Func<object, object?>[]? Internals { get; }
+
     public static TypeFacts Of(Type type) => s_known.GetOrAdd(type, static type => new TypeFacts(type));
 
     /// <summary>Returns whether a rule may be able to change a value of this type in place.</summary>
@@ -88,6 +98,19 @@ internal sealed class TypeFacts
         if (isReadOnly && !type.IsSealed && options.TryGetTypeInfo(type, out var info))
             parts = parts.Concat(info.PolymorphismOptions?.DerivedTypes.Select(derived => derived.DerivedType) ?? []);
         return !isReadOnly || parts.Any(part => MayBeMutable(part, options, seen));
+    }
+
+    private static Func<object, object?>[]? InternalsOf(Type type)
+    {
+        if (type.Name == typeof(Lazy<>).Name)
+            return [type.GetProperty("Value")!.GetValue];
+        return type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object)
+            ?
+            [
+                .. type.GetFields(Declared & ~BindingFlags.DeclaredOnly)
+                    .Select(field => (Func<object, object?>)field.GetValue),
+            ]
+            : null;
     }
 
     private static bool IsSetOrDictionary(Type type) =>

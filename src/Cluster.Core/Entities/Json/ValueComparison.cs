@@ -46,12 +46,8 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
                 && (json.ValueKind == JsonValueKind.Undefined || JsonElement.DeepEquals(json, (JsonElement)copy)),
             DateTimeOffset time => time.EqualsExact((DateTimeOffset)copy),
             IComparable => value.Equals(copy),
-            _ => value.Equals(copy) || ContentOf(value) == ContentOf(copy),
+            _ => value.Equals(copy) || value.ToString() == copy.ToString(),
         };
-
-    /// <summary>The text by which a type without value equality is compared. A lazy value is only a cache.</summary>
-    private static string? ContentOf(object value) =>
-        value.GetType().Name == typeof(Lazy<>).Name ? null : value.ToString();
 
     private static string TypeDifference(object value, object copy) =>
         $" is a {value.GetType().Name}, but reads back as a {copy.GetType().Name}. "
@@ -80,14 +76,18 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
 
         var facts = TypeFacts.Of(value.GetType());
         var isSameType = value.GetType() == copy.GetType();
-        if (!isSameType && !(facts.IsCollection && copy is IEnumerable))
+        if (!isSameType && !(facts.IsCollection && copy is IEnumerable && !facts.HasOwnProperties))
             return TypeDifference(value, copy);
         if (isState && IsExact)
             IsExact = !facts.HasHiddenState && (facts.IsOpaque || depth == 0 || IsFirstReferenceTo(value));
-        if (facts.IsOpaque)
+        if (facts is { IsOpaque: true, Internals: null })
             return AreEqual(value, copy) ? null : NotStored;
         if (depth >= CycleDepth && !(_visited ??= new(ReferenceEqualityComparer.Instance)).Add(copy))
             return null;
+        if (facts.Internals is { } internals)
+            return internals.All(read => Compare(read(value), read(copy), isWritten: false, depth + 1) is null)
+                ? null
+                : $" is a {value.GetType().Name}, whose content JSON does not store. Use a list or a plain value.";
         return (facts.IsCollection ? CompareItems(value, copy, facts, isWritten, depth) : null)
             ?? (isSameType ? CompareFields(value, copy, facts, isWritten, depth) : null);
     }

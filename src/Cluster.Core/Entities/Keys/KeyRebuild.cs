@@ -54,8 +54,9 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         if (other is not null)
             return $"Entities of the kind {kind.Name} cannot be found while node {other} has other keys.";
         return progress is { Unreadable: > 0 } && progress.Position >= progress.Target
-            ? $"The keys of {progress.Unreadable} entities of the kind {kind.Name} could not be rebuilt, so look-ups "
-                + "may miss them. The log names them (event 2372). Fix the rules, and raise KeysVersion."
+            ? $"The keys of {progress.Unreadable} entities of the kind {kind.Name} could not be rebuilt, so look-ups, "
+                + "exports and erasures may miss them. The log names them (event 2372). "
+                + "Fix the rules, and raise KeysVersion."
             : null;
     }
 

@@ -1,7 +1,4 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
-using System.Text.Json.Schema;
 using System.Text.Json.Serialization.Metadata;
 
 namespace ActorCluster.Entities;
@@ -11,6 +8,9 @@ internal abstract class EntityKind(string name)
 {
     /// <summary>The first character of the keys of the application's entities. No other key begins with it.</summary>
     private const char KeyMarker = '\u0005';
+
+    /// <summary>The end of <see cref="KeysVersion"/> for a kind with owners.</summary>
+    public const string WithOwners = "o";
 
     private const string IdPrefix = "entity/";
 
@@ -31,7 +31,8 @@ internal abstract class EntityKind(string name)
 
     public bool HasEffects { get; protected init; }
 
-    public bool WantsOutcomes { get; protected init; }
+    /// <summary>Identifies the build of the rules' assembly, if they handle outcomes; otherwise null.</summary>
+    public string? OutcomeBuild { get; protected init; }
 
     /// <summary>Whether the application can look entities up by keys of its own.</summary>
     public bool HasLookUps { get; protected init; }
@@ -116,6 +117,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     where TEvent : class
 {
     private readonly JsonSerializerOptions _json;
+    private readonly string _versionWithoutEnums;
 
     /// <exception cref="InvalidOperationException">
     /// The commands or events have no stable names, or the initial state has a timer.
@@ -131,16 +133,19 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         States = new StateCodec<TState>(_json, rules.Initial);
         Effects = new EffectCodec(kind => FindKind(kind), _json);
         HasEffects = Implements(nameof(rules.EffectsOf));
-        WantsOutcomes = Implements(nameof(rules.OnOutcome));
+        if (Implements(nameof(rules.OnOutcome)))
+            OutcomeBuild = rules.GetType().Module.ModuleVersionId.ToString("n")[..8];
         HasLookUps = Implements(nameof(rules.KeysOf));
         HasOwners = Implements(nameof(rules.OwnerOf));
-        KeysVersion = $"{rules.KeysVersion}.{rules.StateVersion}{(HasLookUps ? "k" : "")}{(HasOwners ? "o" : "")}";
+        KeysVersion =
+            $"{rules.KeysVersion}.{rules.StateVersion}{(HasLookUps ? "k" : "")}{(HasOwners ? WithOwners : "")}";
         if (rules.TimerOf(rules.Initial) is not null)
             throw new InvalidOperationException(
                 "The initial state cannot have a timer, since every id has that state. Let an event set it."
             );
-        var shape = Encoding.UTF8.GetBytes(_json.GetJsonSchemaAsNode(typeof(TState)).ToJsonString());
-        StateVersion = $"{rules.StateVersion}:{Convert.ToHexStringLower(SHA256.HashData(shape), 0, 8)}";
+        var state = _json.GetTypeInfo(typeof(TState));
+        _versionWithoutEnums = $"{rules.StateVersion}:{StateSchema.HashOf(state)}";
+        StateVersion = _versionWithoutEnums + StateSchema.EnumSuffixOf(state);
     }
 
     public IEntityRules<TState, TCommand, TEvent> Rules { get; }
@@ -162,6 +167,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     /// hash invalidates older snapshots when the state gains a property, because they would lack its value.
     /// </summary>
     public string StateVersion { get; }
+
+    /// <summary>The snapshots of release 0.3.0 do not record the members of enums.</summary>
+    public bool AcceptsSnapshot(string version) => version == StateVersion || version == _versionWithoutEnums;
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
 

@@ -123,7 +123,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public bool TryRestore(object snapshot, long seq)
     {
-        if (snapshot is not JsonSnapshot saved || saved.Version != kind.StateVersion)
+        if (snapshot is not JsonSnapshot saved || !kind.AcceptsSnapshot(saved.Version))
             return false;
         try
         {

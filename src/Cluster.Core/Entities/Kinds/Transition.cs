@@ -44,7 +44,7 @@ internal readonly record struct Transition<TState>(
             if (kind.HasEffects)
                 kind.Effects.Write(
                     kind.Rules.EffectsOf(kind.States.Lend(state), readBack, context) ?? [],
-                    kind.WantsOutcomes,
+                    kind.OutcomeBuild,
                     effects ??= []
                 );
         }

@@ -12,7 +12,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
 
     /// <summary>Appends the stored forms of effects to those that the same command has already.</summary>
     /// <exception cref="InvalidDataException">There are too many effects, or a command cannot be stored.</exception>
-    public void Write(IEnumerable<Effect> effects, bool wantsOutcome, List<NewEffect> into)
+    public void Write(IEnumerable<Effect> effects, string? outcomeBuild, List<NewEffect> into)
     {
         foreach (var effect in effects)
         {
@@ -31,7 +31,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
                 Text = effect.Input ?? effect.Text,
                 Type = effect.Type.Length > 0 ? effect.Type : null,
                 Data = effect.Data,
-                WantsOutcome = wantsOutcome,
+                OutcomeBuild = outcomeBuild,
             };
             into.Add(new NewEffect(EffectAddress.ReceiverOf(effect), body));
         }

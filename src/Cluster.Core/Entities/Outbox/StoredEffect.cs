@@ -25,7 +25,11 @@ internal sealed record EffectBody
 
     public JsonElement? Data { get; init; }
 
-    public bool WantsOutcome { get; init; }
+    /// <summary>The sender's <see cref="EntityKind.OutcomeBuild"/>.</summary>
+    public string? OutcomeBuild { get; init; }
+
+    [JsonIgnore]
+    public bool WantsOutcome => OutcomeBuild is not null;
 
     public static EffectBody Read(byte[] bytes) => JsonSerializer.Deserialize(bytes, EffectJson.Default.EffectBody)!;
 

@@ -43,7 +43,7 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
 
     public async Task<string?> AfterMigrationsAsync(StoreSession db)
     {
-        _id = (string)(await db.ScalarAsync(KnownStore.IdQuery(store)).ConfigureAwait(false))!;
+        _id = (string)(await db.ScalarAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false))!;
         known?.Check(_id);
         Origin = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
         return null;

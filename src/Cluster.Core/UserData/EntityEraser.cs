@@ -1,0 +1,139 @@
+using System.Collections.Concurrent;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using ActorCluster.Common;
+using ActorCluster.Effects;
+using ActorCluster.Entities;
+using ActorCluster.Storage;
+
+namespace ActorCluster.UserData;
+
+/// <summary>
+/// Deletes one user's entities. An effect that is under way may give the user another entity, so it waits for such
+/// effects, and searches again until it finds nothing to delete.
+/// </summary>
+internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
+{
+    private const int SearchesMax = 10;
+    private const int RemainsNamedMax = 20;
+    private const int EffectChecksMax = 20;
+
+    private static readonly TimeSpan s_effectCheckEvery = TimeSpan.FromMilliseconds(250);
+
+    private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
+    private readonly UserEntities _owned = new(kinds, user);
+
+    /// <summary>Returns a description of what is left; empty for nothing.</summary>
+    public async Task<string> EraseAsync(CancellationToken stop)
+    {
+        var remains = new List<string>();
+        for (var search = 1; await EraseFoundAsync(remains, stop).ConfigureAwait(false); search++)
+        {
+            if (search < SearchesMax)
+                continue;
+            remains.Insert(0, "The user keeps getting new entities. Erase again.");
+            break;
+        }
+
+        if (remains.Count > RemainsNamedMax)
+            remains = [.. remains.Take(RemainsNamedMax), "Further entities or effects are left."];
+        foreach (var kind in await _owned.IncompleteKindsAsync().ConfigureAwait(false))
+            remains.Add($"Entities of the kind {kind} whose keys could not be rebuilt were not searched.");
+        return string.Join(" | ", remains.Select(text => OneLine.Sanitize(text)));
+    }
+
+    /// <summary>Returns whether it has deleted any entity.</summary>
+    private async Task<bool> EraseFoundAsync(List<string> remains, CancellationToken stop)
+    {
+        var hasDeleted = false;
+        Note(await WaitingEffectsAsync(NamesTheUser(), stop).ConfigureAwait(false));
+        await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
+        {
+            ConcurrentBag<string> deleted = [];
+            Note(
+                await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, deleted, stop)))
+                    .ConfigureAwait(false)
+            );
+            Note(await WaitingEffectsAsync(Involves(deleted), stop).ConfigureAwait(false));
+            hasDeleted |= !deleted.IsEmpty;
+        }
+
+        return hasDeleted;
+
+        void Note(IEnumerable<string?> left) =>
+            remains.AddRange([.. left.OfType<string>().Except(remains).Take(RemainsNamedMax + 1 - remains.Count)]);
+    }
+
+    private async Task<string?> EraseAsync(
+        string kind,
+        string id,
+        ConcurrentBag<string> deleted,
+        CancellationToken stop
+    )
+    {
+        var entity = $"{kind}/{id}";
+        if (kinds.Find(kind) is not { } known)
+            return $"Entity {entity} was kept: the node that runs erasures lacks its kind. Delete it with DeleteAsync.";
+        try
+        {
+            var result = await kinds.DeleteAsync(known.KeyOf(id), user).WaitAsync(stop).ConfigureAwait(false);
+            if (!result.IsDeleted)
+                return (result.Error ?? result.Rejection) is { } reason ? $"Entity {entity} was kept: {reason}" : null;
+        }
+        catch (CallFailedException failure) when (!failure.IsRetryable)
+        {
+            return $"Entity {entity} was kept: {failure.Message}";
+        }
+
+        deleted.Add(entity);
+        return null;
+    }
+
+    /// <summary>
+    /// The SQL condition that an effect has the user's id as a JSON string, in either usual spelling.
+    /// </summary>
+    private StoreStatement NamesTheUser()
+    {
+        var sql = _journal.Store.Sql;
+        return new(
+            $"{sql.HasBytes("body", "plain")} OR {sql.HasBytes("body", "escaped")}",
+            ("plain", Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping)),
+            ("escaped", Quoted(JavaScriptEncoder.Default))
+        );
+
+        byte[] Quoted(JavaScriptEncoder encoder) =>
+            [(byte)'"', .. JsonEncodedText.Encode(user, encoder).EncodedUtf8Bytes, (byte)'"'];
+    }
+
+    private StoreStatement Involves(IEnumerable<string> entities)
+    {
+        var sql = _journal.Store.Sql;
+        return new($"{sql.Among("sender", "ids")} OR {sql.Among("receiver", "ids")}", ("ids", sql.List(entities)));
+    }
+
+    /// <summary>
+    /// Describes the effects that meet an SQL condition, and are not handed over within a few seconds.
+    /// </summary>
+    private async Task<List<string>> WaitingEffectsAsync(StoreStatement condition, CancellationToken stop)
+    {
+        var query = condition with
+        {
+            Sql = $"""
+                SELECT DISTINCT sender, receiver FROM {_journal.Store.Table(EffectTable.Name)}
+                WHERE {condition.Sql} LIMIT {RemainsNamedMax + 1}
+                """,
+        };
+        for (var checks = 1; ; checks++, await Task.Delay(s_effectCheckEvery, stop).ConfigureAwait(false))
+        {
+            var waiting = await _journal
+                .Reader.ReadAsync(query, row => Describe(row.GetString(0), row.GetString(1)))
+                .ConfigureAwait(false);
+            if (waiting.Count == 0 || checks == EffectChecksMax)
+                return waiting;
+        }
+
+        static string Describe(string sender, string receiver) =>
+            $"An effect from {EffectLog.Shown(sender)} to {EffectLog.Shown(receiver)} waits, and may have the user's "
+            + "data. Erase again once 'actorcluster effects' no longer shows it.";
+    }
+}
