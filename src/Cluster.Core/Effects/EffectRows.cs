@@ -47,15 +47,15 @@ internal sealed class EffectRows
         _reader = new StoreReader(store, connectionsMax: 2);
         _table = store.Table(EffectTable.Name);
         // It is not kept prepared, because a plan for the usually empty table would scan it during a burst.
-        var heads = $"""
-            SELECT {Columns}, k.slot FROM {store.Sql.KeyRows} k {FirstOf("k.id")}
-            """;
+        var heads = $"SELECT {Columns}, k.slot FROM {store.Sql.KeyRows} k {FirstOf("k.id", rows: 2)}";
         _heads = new(async keys =>
         {
             var found = new WaitingEffect?[keys.Count];
-            await _reader
-                .ReadAsync(new(heads, store.Sql.Keys(keys)), row => found[row.GetInt64(12)] = Read(row))
+            var rows = await _reader
+                .ReadAsync(new(heads, store.Sql.Keys(keys)), row => (row.GetInt64(11), Read(row)))
                 .ConfigureAwait(false);
+            foreach (var (slot, effect) in rows)
+                found[slot] = found[slot] is { } other ? Earlier(effect, other) with { HasMore = true } : effect;
             return found;
         });
     }
@@ -63,8 +63,7 @@ internal sealed class EffectRows
     private string Columns =>
         $"""
             e.lane, e.number, e.id, e.chain, e.length, e.sender, e.receiver, e.body, e.outcome, e.attempts,
-            e.due <= {_store.Sql.NowMs},
-            (SELECT 1 FROM {_table} m WHERE m.lane = e.lane ORDER BY m.number LIMIT 1 OFFSET 1)
+            e.due <= {_store.Sql.NowMs}
             """;
 
     /// <summary>Returns the first row of a lane; null if it is empty. Concurrent calls share a query.</summary>
@@ -98,7 +97,7 @@ internal sealed class EffectRows
                 SELECT e.lane, e.receiver, e.due <= {_store.Sql.NowMs} AND coalesce(
                     (SELECT j.state FROM {_store.Table(JobSchema.Jobs)} j WHERE j.id = e.id), '')
                     NOT IN ('Queued', 'Running')
-                FROM lanes k {FirstOf("k.name")}
+                FROM lanes k {FirstOf("k.name", rows: 1)}
                 ORDER BY k.place
                 """,
                 ("after", after)
@@ -134,6 +133,9 @@ internal sealed class EffectRows
             [.. EffectTable.KeyOf(effect.Place), ("chain", EffectChain.Begin().Id)]
         );
 
+    private static WaitingEffect Earlier(WaitingEffect one, WaitingEffect other) =>
+        (one.Place.Number, one.Place.Id).CompareTo((other.Place.Number, other.Place.Id)) < 0 ? one : other;
+
     private static WaitingEffect Read(DbDataReader row)
     {
         var chain = new EffectChain(row.GetInt64(3), row.GetInt32(4));
@@ -143,9 +145,9 @@ internal sealed class EffectRows
         {
             Attempts = row.GetInt32(9),
             IsDue = row.GetBoolean(10),
-            HasMore = !row.IsDBNull(11),
         };
     }
 
-    private string FirstOf(string lane) => _store.Sql.LookUpFirst(_table, "e", $"e.lane = {lane}", "e.number, e.id");
+    private string FirstOf(string lane, int rows) =>
+        _store.Sql.LookUpFirst(_table, "e", $"e.lane = {lane}", "e.number, e.id", rows);
 }

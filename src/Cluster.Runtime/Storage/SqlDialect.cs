@@ -88,8 +88,8 @@ internal abstract class SqlDialect
     /// </summary>
     public abstract string LookUp(string table, string alias, string condition);
 
-    /// <summary>Like <see cref="LookUp"/>, but joins only the first row in the given order.</summary>
-    public abstract string LookUpFirst(string table, string alias, string condition, string order);
+    /// <summary>Like <see cref="LookUp"/>, but joins only the first rows in the given order.</summary>
+    public abstract string LookUpFirst(string table, string alias, string condition, string order, int rows);
 
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
     public abstract string JsonElements(string parameter);

@@ -11,6 +11,9 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
 
     public override EffectClaim? Claim => Effect;
 
+    /// <summary>Whether only the calling node knows the id, so that each retry has the same bytes.</summary>
+    public bool HasPrivateId { get; init; }
+
     /// <summary>
     /// The call's name in traces and metrics: the kind of entity, a slash and the command's name. The kind and the
     /// slash are taken from the key, which is a marker character followed by <c>kind/id</c>.
@@ -91,7 +94,9 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
     /// <inheritdoc cref="JsonCall.Fingerprint" />
     public uint Fingerprint { get; init; }
 
-    /// <summary>The command's <see cref="CommandMeaning"/>; 0 in the events of release 0.3.0.</summary>
+    /// <summary>
+    /// The command's <see cref="CommandMeaning"/>; 0 for a private id, and in the events of release 0.3.0.
+    /// </summary>
     public uint Meaning { get; init; }
 
     /// <summary>

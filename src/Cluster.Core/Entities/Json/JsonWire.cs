@@ -38,6 +38,7 @@ internal static class JsonWire
             Claim = ToWire(call.Claim),
             Command = Wrap(call.Command.Json),
             Trace = call.Trace,
+            PrivateId = call.HasPrivateId,
         };
         if (call.User is not null)
             wire.User = call.User;
@@ -51,6 +52,7 @@ internal static class JsonWire
         return new JsonCall(wire.Key, wire.Number, id, command, wire.HasUser ? wire.User : null)
         {
             Trace = wire.Trace,
+            HasPrivateId = wire.PrivateId,
             Effect = From(wire.Claim),
         };
     }

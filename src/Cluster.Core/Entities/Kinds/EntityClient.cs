@@ -31,8 +31,7 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         var written = EntityApi.WriteCommand(_kind, command, user, once);
         var commandId = once is { } given ? CommandIds.Of(given.ToByteArray(bigEndian: true)) : _ids.Next();
         return SendAsync(
-            new JsonCall(key, _calls.NextNumber(), commandId, written, user),
-            reusesId: once is null,
+            new JsonCall(key, _calls.NextNumber(), commandId, written, user) { HasPrivateId = once is null },
             cancel
         );
     }
@@ -121,12 +120,12 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
 
     private string KeyOf(string id) => EntityApi.KeyOf(_kind, id);
 
-    private async Task<EntityReply> SendAsync(JsonCall call, bool reusesId, CancellationToken cancel)
+    private async Task<EntityReply> SendAsync(JsonCall call, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
         var result = await ResultAsync(call.Key, _calls.CallAsync<JsonResult>(call), isCommand: true, cancel)
             .ConfigureAwait(false);
-        if (reusesId)
+        if (call.HasPrivateId)
             _ids.Release(call.Id);
         return new EntityReply(result.Seq, result.Rejection);
     }

@@ -50,7 +50,7 @@ internal sealed class KnownCommands(JsonCodec commands)
             {
                 Command = call.Id,
                 Fingerprint = call.Fingerprint,
-                Meaning = commands.MeaningOf(call.Command, call.User),
+                Meaning = call.HasPrivateId ? 0 : commands.MeaningOf(call.Command, call.User),
             }
             : last;
 

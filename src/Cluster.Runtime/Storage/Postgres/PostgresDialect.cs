@@ -74,8 +74,8 @@ internal sealed class PostgresDialect : SqlDialect
     public override string LookUp(string table, string alias, string condition) =>
         $"CROSS JOIN LATERAL (SELECT * FROM {table} {alias} WHERE {condition} OFFSET 0) {alias}";
 
-    public override string LookUpFirst(string table, string alias, string condition, string order) =>
-        LookUp(table, alias, $"{condition} ORDER BY {order} LIMIT 1");
+    public override string LookUpFirst(string table, string alias, string condition, string order, int rows) =>
+        LookUp(table, alias, $"{condition} ORDER BY {order} LIMIT {rows}");
 
     public override string JsonElements(string parameter) => $"json_array_elements(CAST(@{parameter} AS json))";
 

@@ -78,11 +78,11 @@ internal sealed class SqliteDialect : SqlDialect
     public override string LookUp(string table, string alias, string condition) =>
         $"CROSS JOIN {table} {alias} ON {condition}";
 
-    public override string LookUpFirst(string table, string alias, string condition, string order) =>
+    public override string LookUpFirst(string table, string alias, string condition, string order, int rows) =>
         LookUp(
             table,
             alias,
-            $"{alias}.rowid = (SELECT rowid FROM {table} {alias} WHERE {condition} ORDER BY {order} LIMIT 1)"
+            $"{alias}.rowid IN (SELECT rowid FROM {table} {alias} WHERE {condition} ORDER BY {order} LIMIT {rows})"
         );
 
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
