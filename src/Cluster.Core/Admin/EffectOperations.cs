@@ -51,7 +51,19 @@ internal sealed class EffectOperations(NodeState node)
                 """
             )
             .ConfigureAwait(false);
-        return new() { ["stuckEffects"] = new JsonArray([.. stuck]), ["waitingEffects"] = new JsonArray([.. waiting]) };
+        var total = await db.CountAsync(
+                $"""
+                SELECT count(*)
+                FROM (SELECT 1 FROM {_table} WHERE attempts >= {EffectTable.StuckAttempts} LIMIT {CountedMax}) e
+                """
+            )
+            .ConfigureAwait(false);
+        return new()
+        {
+            ["stuckEffectCount"] = total,
+            ["stuckEffects"] = new JsonArray([.. stuck]),
+            ["waitingEffects"] = new JsonArray([.. waiting]),
+        };
     }
 
     public (string Description, Func<Task<Outcome>> Run) PrepareRetry(AdminArguments arguments) =>

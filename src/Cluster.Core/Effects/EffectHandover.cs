@@ -16,6 +16,7 @@ internal sealed class EffectHandover(
 {
     private readonly TrustedCalls _rooms = new(chat);
     private readonly CommandDispatcher _messages = new(chat) { Filters = filters };
+    private readonly StoredEntities _stored = new(kinds.Journal);
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
 
     /// <summary>
@@ -49,6 +50,16 @@ internal sealed class EffectHandover(
             _ => new($"{job.State}"),
         };
 
+    private async Task<bool> IsDeletedAsync(string address)
+    {
+        var id = EntityKind.PersistenceIdAt(address);
+        var newest = await _journal.HighestOfAsync(id).ConfigureAwait(false);
+        return await _stored
+            .EventsAsync(id, newest - 1, CancellationToken.None)
+            .AnyAsync(row => row.Event.Content.IsDeletion)
+            .ConfigureAwait(false);
+    }
+
     private EntityKind KindOf(string receiver)
     {
         var name = EffectAddress.GroupOf(receiver);
@@ -71,8 +82,7 @@ internal sealed class EffectHandover(
         }
         catch (InvalidDataException)
         {
-            var key = kind.KeyOf(EffectAddress.NameOf(effect.Receiver));
-            if ((await JsonQuery.AskAsync(kinds.Host.Calls, key).ConfigureAwait(false)).IsDeleted)
+            if (await IsDeletedAsync(effect.Receiver).ConfigureAwait(false))
                 return new(JsonResult.Deleted);
             throw;
         }
@@ -92,7 +102,8 @@ internal sealed class EffectHandover(
             Effect = effect.Claim,
         };
         var result = await calls.CallAsync<JsonResult>(call).ConfigureAwait(false);
-        if (result.ErrorFor(effect.Body) is { } error)
+        var isSenderDeleted = result.IsDeleted && await IsDeletedAsync(effect.Sender).ConfigureAwait(false);
+        if (result.ErrorFor(effect.Body, isSenderDeleted) is { } error)
             throw new InvalidDataException(error);
         return result.IsSettled ? null : new StoredOutcome(result.Rejection);
     }

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
@@ -12,7 +13,9 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
 {
     private const string Savepoint = "actorcluster_effects";
 
+    private readonly Lock _lock = new();
     private readonly EffectCodec _codec = new(kinds.Find, EntityKind.Complete(new EntityOptions().Json));
+    private long _lastNumber;
 
     public async Task AddAsync(
         DbTransaction transaction,
@@ -46,12 +49,30 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
         {
             await using var command = connection.CreateCommand();
             command.Transaction = transaction;
-            kinds.Host.Setup.Journal.Effects.Add(EffectAddress.Application, effect).Fill(command);
+            (await InsertOfAsync(effect, transaction.IsolationLevel).ConfigureAwait(false)).Fill(command);
             await command.ExecuteNonQueryAsync(cancel).ConfigureAwait(false);
         }
 
         foreach (var receiver in written.Select(effect => effect.Receiver).Distinct())
             feature.Expect(EffectAddress.Lane(EffectAddress.Application, receiver));
+    }
+
+    /// <summary>
+    /// A serializable transaction on PostgreSQL must not read the table, or it would conflict with all others that add
+    /// effects. So the node reads the lane for it, and a counter orders the rows that the node cannot see yet.
+    /// </summary>
+    private async Task<StoreStatement> InsertOfAsync(NewEffect effect, IsolationLevel isolation)
+    {
+        var journal = kinds.Host.Setup.Journal;
+        if (!node.Store.IsPostgres || isolation != IsolationLevel.Serializable)
+            return journal.Effects.Add(EffectAddress.Application, effect);
+        var query = journal.Effects.LastNumberIn(EffectAddress.Lane(EffectAddress.Application, effect.Receiver));
+        var committed = await journal.Reader.ReadAsync(query, row => row.GetInt64(0)).ConfigureAwait(false);
+        lock (_lock)
+        {
+            _lastNumber = Math.Max(_lastNumber, committed[0]) + 1;
+            return journal.Effects.AddAt(_lastNumber, EffectAddress.Application, effect);
+        }
     }
 
     private List<NewEffect> Write(IEnumerable<Effect> effects)

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using ActorCluster.Common;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
@@ -14,13 +12,15 @@ namespace ActorCluster.UserData;
 /// </summary>
 internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
 {
-    private const int SearchesMax = 10;
+    public const int SearchesMax = 10;
     private const int RemainsNamedMax = 20;
+    private const int EntitiesPerQuery = 10_000;
     private const int EffectChecksMax = 20;
 
     private static readonly TimeSpan s_effectCheckEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
+    private readonly ConcurrentBag<string> _deleted = [];
     private readonly UserEntities _owned = new(kinds, user);
 
     /// <summary>Returns a description of what is left; empty for nothing.</summary>
@@ -42,34 +42,29 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         return string.Join(" | ", remains.Select(text => OneLine.Sanitize(text)));
     }
 
-    /// <summary>Returns whether it has deleted any entity.</summary>
+    /// <summary>Replaces the list with what is left now. Returns whether it has deleted any entity.</summary>
     private async Task<bool> EraseFoundAsync(List<string> remains, CancellationToken stop)
     {
-        var hasDeleted = false;
-        Note(await WaitingEffectsAsync(NamesTheUser(), stop).ConfigureAwait(false));
+        var deletedBefore = _deleted.Count;
+        remains.Clear();
+        Note(await WaitingEffectsAsync(_owned.EffectNamesThem(), stop).ConfigureAwait(false));
+        foreach (var some in _deleted.Chunk(EntitiesPerQuery))
+            Note(await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false));
         await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
         {
-            ConcurrentBag<string> deleted = [];
             Note(
-                await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, deleted, stop)))
+                await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, stop)))
                     .ConfigureAwait(false)
             );
-            Note(await WaitingEffectsAsync(Involves(deleted), stop).ConfigureAwait(false));
-            hasDeleted |= !deleted.IsEmpty;
         }
 
-        return hasDeleted;
+        return _deleted.Count > deletedBefore;
 
         void Note(IEnumerable<string?> left) =>
             remains.AddRange([.. left.OfType<string>().Except(remains).Take(RemainsNamedMax + 1 - remains.Count)]);
     }
 
-    private async Task<string?> EraseAsync(
-        string kind,
-        string id,
-        ConcurrentBag<string> deleted,
-        CancellationToken stop
-    )
+    private async Task<string?> EraseAsync(string kind, string id, CancellationToken stop)
     {
         var entity = $"{kind}/{id}";
         if (kinds.Find(kind) is not { } known)
@@ -85,24 +80,8 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
             return $"Entity {entity} was kept: {failure.Message}";
         }
 
-        deleted.Add(entity);
+        _deleted.Add(entity);
         return null;
-    }
-
-    /// <summary>
-    /// The SQL condition that an effect has the user's id as a JSON string, in either usual spelling.
-    /// </summary>
-    private StoreStatement NamesTheUser()
-    {
-        var sql = _journal.Store.Sql;
-        return new(
-            $"{sql.HasBytes("body", "plain")} OR {sql.HasBytes("body", "escaped")}",
-            ("plain", Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping)),
-            ("escaped", Quoted(JavaScriptEncoder.Default))
-        );
-
-        byte[] Quoted(JavaScriptEncoder encoder) =>
-            [(byte)'"', .. JsonEncodedText.Encode(user, encoder).EncodedUtf8Bytes, (byte)'"'];
     }
 
     private StoreStatement Involves(IEnumerable<string> entities)

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using ActorCluster.Entities;
 using ActorCluster.Storage;
 
@@ -13,9 +15,36 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
     private readonly string _key = KeyTable.OwnerKey(user);
 
+    /// <summary>
+    /// The SQL condition that an effect has the user's id as a JSON string, in either usual spelling.
+    /// </summary>
+    public StoreStatement EffectNamesThem()
+    {
+        var sql = _journal.Store.Sql;
+        return new(
+            $"{sql.HasBytes("body", "plain")} OR {sql.HasBytes("body", "escaped")}",
+            ("plain", Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping)),
+            ("escaped", Quoted(JavaScriptEncoder.Default))
+        );
+
+        byte[] Quoted(JavaScriptEncoder encoder) =>
+            [(byte)'"', .. JsonEncodedText.Encode(user, encoder).EncodedUtf8Bytes, (byte)'"'];
+    }
+
     public async Task<bool> MayHaveAnyAsync(CancellationToken cancel) =>
         await PagesAsync(cancel).AnyAsync(cancel).ConfigureAwait(false)
-        || await IncompleteKindsAsync().ConfigureAwait(false) is not [];
+        || await IncompleteKindsAsync().ConfigureAwait(false) is not []
+        || await IsInAnEffectAsync().ConfigureAwait(false);
+
+    private async Task<bool> IsInAnEffectAsync()
+    {
+        var (condition, values) = EffectNamesThem();
+        var any = new StoreStatement(
+            $"SELECT 1 FROM {_journal.Store.Table(EffectTable.Name)} WHERE {condition} LIMIT 1",
+            values
+        );
+        return await _journal.Reader.ReadAsync(any, _ => true).ConfigureAwait(false) is not [];
+    }
 
     /// <summary>
     /// Returns the kinds that have entities whose owner is unknown, because a rebuild could not read them.

@@ -165,7 +165,10 @@ internal sealed class EntitySimulation(long nowUnixMs)
             new JsonCall(to.Key, ++_calls, claim.CommandId, command, user) { Effect = claim },
             NowUnixMs
         );
-        if (turn.Result.ErrorFor(effect.Stored.Body) is { } error)
+        if (
+            turn.Result.ErrorFor(effect.Stored.Body, effect.Sender.Memory.Query(withState: false).IsDeleted) is
+            { } error
+        )
             throw new InvalidDataException(error, turn.Cause);
         // As on a node, the outcome precedes the receiver's own effects.
         if (effect.Outcome is null)

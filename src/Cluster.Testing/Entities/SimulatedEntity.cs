@@ -32,6 +32,7 @@ internal sealed class SimulatedEntity(EntityKind kind, string key)
             var replayed = kind.NewMemory(key);
             foreach (var stored in Events)
                 replayed.Replay(stored, replayed.Head + 1);
+            replayed.EndReplay();
             if (kind.FindDifferingMember(StateOf(Memory), StateOf(replayed)) is { } member)
                 throw new InvalidDataException(
                     $"It gives another value for {member}. Apply must use no clock, randomness or shared data."

@@ -1,5 +1,7 @@
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
+using ActorCluster.Persistence;
+using ActorCluster.UserData;
 
 namespace ActorCluster.Testing;
 
@@ -33,7 +35,9 @@ public sealed class TestEntities
     /// Adds a kind as <c>WithEntities</c> does, and returns its entities. Their <c>ListenAsync</c> ends after the
     /// events that are stored.
     /// </summary>
-    /// <exception cref="ClusterStartException">The name is invalid or in use, or a type cannot be stored.</exception>
+    /// <exception cref="ClusterStartException">
+    /// The name is invalid or in use, a type cannot be stored, or a rule's signature is wrong.
+    /// </exception>
     public IEntities<TState, TCommand, TEvent> Add<TState, TCommand, TEvent>(
         string kind,
         IEntityRules<TState, TCommand, TEvent> rules,
@@ -47,6 +51,8 @@ public sealed class TestEntities
         ArgumentNullException.ThrowIfNull(rules);
         var kinds = _simulation.Kinds;
         var created = EntityExtensions.CreateKind(kind, rules, options ?? new(), kinds.Values, kinds.GetValueOrDefault);
+        if (created.IgnoredRule is { } mistake)
+            throw new ClusterStartException(mistake);
         kinds.Add(created.Name, created);
         return new SimulatedKind<TState, TCommand, TEvent>(_simulation, created);
     }
@@ -70,7 +76,11 @@ public sealed class TestEntities
 
     /// <summary>Ends one of <see cref="Jobs"/> with a result.</summary>
     /// <exception cref="ArgumentException">The job is not among them.</exception>
-    public void CompleteJob(Effect job, string result = "") => _simulation.EndJob(job, new(Result: result));
+    public void CompleteJob(Effect job, string result = "") =>
+        _simulation.EndJob(
+            job,
+            StoredText.Validate(result) is { } error ? new($"The result {error}") : new(Result: result)
+        );
 
     /// <summary>Ends one of <see cref="Jobs"/> as if all its attempts had failed.</summary>
     /// <exception cref="ArgumentException">The job is not among them.</exception>
@@ -83,7 +93,24 @@ public sealed class TestEntities
     /// <summary>Deletes a user's entities as an erasure does, unless their rules keep them.</summary>
     public void Erase(string user)
     {
-        foreach (var entity in _simulation.WithKey(KeyTable.OwnerKey(user)))
-            _simulation.Send(entity, NamedJson.Deletion, user, once: null);
+        var wasHeld = _simulation.HoldsEffects;
+        for (var (search, hasDeleted) = (1, true); hasDeleted && search <= EntityEraser.SearchesMax; search++)
+        {
+            // A node deletes the entities of one search at the same time, before their effects arrive.
+            _simulation.HoldsEffects = true;
+            try
+            {
+                var owned = _simulation.WithKey(KeyTable.OwnerKey(user));
+                hasDeleted = owned
+                    .ConvertAll(entity => _simulation.Send(entity, NamedJson.Deletion, user, once: null))
+                    .Exists(result => result.IsDeleted);
+            }
+            finally
+            {
+                _simulation.HoldsEffects = wasHeld;
+            }
+
+            _simulation.Run();
+        }
     }
 }

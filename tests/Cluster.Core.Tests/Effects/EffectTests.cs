@@ -18,7 +18,26 @@ public sealed class SqliteEffectTests(ITestOutputHelper output) : EffectTests(ou
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresEffectTests(ITestOutputHelper output, PostgresWriterTests.Server server)
     : EffectTests(output, server.Postgres),
-        IClassFixture<PostgresWriterTests.Server>;
+        IClassFixture<PostgresWriterTests.Server>
+{
+    [Fact]
+    public async Task Serializable_transactions_do_not_conflict_over_their_effects()
+    {
+        await StartAsync();
+        await using var one = Store.Open();
+        await using var other = Store.Open();
+        var both = new[] { one, other }
+            .Select(connection => connection.BeginTransaction(System.Data.IsolationLevel.Serializable))
+            .ToList();
+
+        for (var i = 0; i < 4; i++)
+            await Node.Get<IEffects>().AddAsync(both[i % 2], [Effect.Send("agent", $"r{i % 2}", new Say($"{i}"))]);
+        both.ForEach(transaction => transaction.Commit());
+
+        await DeliveredAsync();
+        Assert.Equal(["0", "2", "1", "3"], [.. await HeardAsync("r0"), .. await HeardAsync("r1")]);
+    }
+}
 
 public abstract class EffectTests(ITestOutputHelper output, PostgresServer? server) : AgentNodes(output, server)
 {

@@ -29,6 +29,7 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     public void A_change_that_would_be_misread_is_named_and_can_be_rejected()
     {
         AssertChange<Deposit, Renamed>(new(100), "no member reads the stored property 'amount'");
+        AssertChange<Deposit, Guarded>(new(100), "'amount' has no setter");
         AssertChange<Deposit, Extended>(new(100), "the property 'fee' was not stored");
         AssertChange<Box<Deposit[]>, Box<Renamed[]>>(new([new(1)]), "'value.amount'");
         AssertChange<Box<Colour?>, Box<Shifted?>>(new(Colour.Red), "'value' was stored as Red, but now reads as Blue");
@@ -87,6 +88,11 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     private sealed record Deposit(int Amount);
 
     private sealed record Renamed(int Cents);
+
+    private sealed record Guarded
+    {
+        public int Amount { get; private set; }
+    }
 
     private sealed record Extended(int Amount, int Fee);
 

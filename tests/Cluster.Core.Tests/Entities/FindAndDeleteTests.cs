@@ -193,6 +193,24 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         Assert.Contains("An effect from agent/other to agent/stuck waits", erasure.Remains, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_effect_between_two_erased_entities_is_dropped_and_one_of_a_deleted_entity_is_named()
+    {
+        await StartAsync();
+        await SendAsync("heir", new("") { Owner = "eve" });
+        await SendAsync("diary", new("", "agent stuck poison") { Owner = "kim" });
+        await Entities.DeleteAsync("diary");
+        var users = Node.Get<IUserData>();
+
+        Assert.Equal("", (await users.EraseAsync("eve")).Remains);
+        Assert.StartsWith(
+            "An effect from agent/diary",
+            (await users.EraseAsync("kim")).Remains,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(1, Count("ac_effect"));
+    }
+
     private sealed class ReadModel : IEntityFeedHandler<Say>
     {
         public ConcurrentQueue<string> Seen { get; } = [];

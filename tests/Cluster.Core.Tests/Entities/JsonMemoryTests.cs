@@ -130,6 +130,7 @@ public sealed class JsonMemoryTests
         var kind = new EntityKind<int[], Release, Release>("hold", new Holds(), new EntityOptions().Json);
         var memory = kind.NewMemory(kind.KeyOf("h"));
         memory.Replay(new JsonEvent(kind.Events.Write(new Release(0)).Written, Now, null), 1);
+        memory.EndReplay();
 
         for (var i = 0; i < 10 && memory.TimerDue != 0; i++)
             memory.Fire(Now);
@@ -239,6 +240,7 @@ public sealed class JsonMemoryTests
         var memory = NewMemory();
         foreach (var stored in _journal)
             memory.Replay(Stored(stored), memory.Head + 1);
+        memory.EndReplay();
         return memory;
     }
 

@@ -62,6 +62,7 @@ internal sealed class MemoryRun<TState, TEvent>(Rules<TState, TEvent> rules)
         var memory = Kind.NewMemory(Kind.KeyOf("t"));
         foreach (var stored in Journal)
             memory.Replay(JsonRow.Read(JsonRow.Manifest, JsonRow.Write(stored)), memory.Head + 1);
+        memory.EndReplay();
         return memory;
     }
 

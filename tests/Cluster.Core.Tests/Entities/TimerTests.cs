@@ -58,6 +58,21 @@ public sealed class TimerTests(ITestOutputHelper output)
         Assert.Equal(0, (await clocks.GetAsync("c")).State);
     }
 
+    [Fact]
+    public void A_replay_asks_only_for_the_timer_of_the_last_state()
+    {
+        var before = new MemoryRun<int, Tick>(Ticks(_ => s_past));
+        before.Send(new Tick(1));
+        before.Send(new Tick(2));
+
+        var run = new MemoryRun<int, Tick>(Ticks(round => round == 2 ? s_past : throw new InvalidOperationException()))
+        {
+            Journal = before.Journal,
+        };
+
+        Assert.Equal(s_past.ToUnixTimeMilliseconds(), run.Replayed().TimerDue);
+    }
+
     private static Rules<int, Tick> Ticks(Func<int, DateTimeOffset> at) =>
         new(0, (_, tick) => tick.Round) { Timer = round => round > 0 ? new(at(round), new Tick(round + 1)) : null };
 

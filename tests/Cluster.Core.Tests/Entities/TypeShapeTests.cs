@@ -89,6 +89,31 @@ public sealed class TypeShapeTests
         ),
         ["lazy value"] = Shape<Lazy<int>?>(() => null, (_, w) => new(w.Length + 1), s => $"{s?.Value}", "Value"),
         ["derived list"] = Shape(() => new List<string>(), (_, w) => new Tags { Owner = w }, InOrder, "Tags"),
+        ["set as mutable collection"] = Shape<ICollection<string>>(
+            () => new HashSet<string>(),
+            Mutate<ICollection<string>>((s, w) => s.Add(w)),
+            Sorted,
+            "HashSet"
+        ),
+        ["sorted as mutable dictionary"] = Shape<IDictionary<string, int>>(
+            () => new SortedDictionary<string, int>(),
+            Mutate<IDictionary<string, int>>((s, w) => s[w] = 1),
+            s => InOrder(s.Keys),
+            "SortedDictionary"
+        ),
+        ["sentinel"] = Converted(
+            () => (Tier: new Plain(), Was: false),
+            (s, _) => (Plain.Gold, s.Tier == Plain.Gold),
+            s => $"{s.Was}"
+        ),
+        ["shared and mutated"] = () =>
+            Check(
+                () => new List<Plain>(),
+                Mutate<List<Plain>>((s, _) => s.Add(s.FirstOrDefault(new Plain()))),
+                s => $"{s.Distinct().Count()}",
+                "also referred to",
+                mustFail: true
+            ),
         ["tuple"] = Shape(() => (Text: "", Count: 0), (s, w) => (w, s.Count + 1), s => $"{s}"),
         ["internal property"] = Shape(() => new Hidden(), (s, w) => s with { Secret = w }, s => s.Secret, "Secret"),
         ["set as collection"] = Shape<IReadOnlyCollection<string>>(
@@ -330,6 +355,8 @@ public sealed class TypeShapeTests
 
     private sealed class Plain
     {
+        public static readonly Plain Gold = new();
+
         public string Text { get; set; } = "";
     }
 

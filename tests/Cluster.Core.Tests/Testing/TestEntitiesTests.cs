@@ -1,4 +1,5 @@
 using ActorCluster.Entities;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Effects;
 using ActorCluster.Tests.Entities;
 
@@ -108,5 +109,32 @@ public sealed class TestEntitiesTests
         var failure = await Assert.ThrowsAsync<EntityException>(() => wallets.SendAsync("w", new("x")));
 
         Assert.Contains("another value for Wallet.Note", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_method_that_only_looks_like_a_rule_is_named()
+    {
+        foreach (
+            var (rules, name) in new (Agents, string)[]
+            {
+                (new Unlisted(), "Unlisted.OnOutcome"),
+                (new Misdeclared(), "Misdeclared.StateVersion"),
+            }
+        )
+            Assert.Contains(
+                name,
+                Assert.Throws<ClusterStartException>(() => _kit.Add("agent", rules)).Message,
+                StringComparison.Ordinal
+            );
+    }
+
+    private sealed class Unlisted : Agents
+    {
+        public Say? OnOutcome(EffectOutcome outcome) => new(outcome.Rejection ?? Poison);
+    }
+
+    private sealed class Misdeclared : Agents, IEntityRules<Agent, Say, Say>
+    {
+        public static int StateVersion => 2;
     }
 }

@@ -348,6 +348,7 @@ internal abstract class EntityActor : PersistentActor
         _replies.SendUpTo(_writingUpTo);
         if (_state != EntityState.Recovering)
             return;
+        _memory.EndReplay();
         _state = EntityState.Serving;
 
         // The memory's head differs from the journal's last sequence number if, during this recovery, the retention

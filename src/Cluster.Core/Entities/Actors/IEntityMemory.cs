@@ -28,6 +28,10 @@ internal interface IEntityMemory
     /// </exception>
     void Replay(object stored, long seq);
 
+    /// <summary>Called after the last stored event.</summary>
+    /// <exception cref="InvalidDataException">The entity cannot work with its state.</exception>
+    void EndReplay() { }
+
     /// <summary>Loads a snapshot into an empty memory. Returns false if all events must be replayed instead.</summary>
     /// <exception cref="InvalidDataException">The snapshot cannot be read.</exception>
     bool TryRestore(object snapshot, long seq);

@@ -99,7 +99,7 @@ internal class JsonCodec
                 ? StoredShape.FindChange(stored, _options.GetTypeInfo(type))
                 : null;
         }
-        catch (Exception cause) when (cause is JsonException or InvalidOperationException)
+        catch (Exception cause) // Constructors and converters are the application's code.
         {
             throw new InvalidDataException($"The {_noun} '{stored.Name}' cannot be read: {cause.Message}", cause);
         }

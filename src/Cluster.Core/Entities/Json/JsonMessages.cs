@@ -79,10 +79,10 @@ internal sealed record JsonResult(long Seq) : ISized
 
     /// <summary>
     /// Returns why an effect with this result is held up; null if it has ended. A deleted receiver is a rejection only
-    /// for a sender that gets the outcome, and can compensate.
+    /// for a sender that gets the outcome and can compensate, or is deleted too.
     /// </summary>
-    public string? ErrorFor(EffectBody effect) =>
-        Error ?? (IsDeleted && !effect.WantsOutcome ? "The receiver is deleted." : null);
+    public string? ErrorFor(EffectBody effect, bool isSenderDeleted) =>
+        Error ?? (IsDeleted && !effect.WantsOutcome && !isSenderDeleted ? "The receiver is deleted." : null);
 }
 
 /// <summary>An event of one of the application's entities, as its row keeps it.</summary>

@@ -37,7 +37,8 @@ internal static class JsonRoundTrip
         object copy,
         Type type,
         JsonSerializerOptions options,
-        string noun
+        string noun,
+        bool isChangedInPlace = false
     )
     {
         var strict = new ValueComparison(options, noun == State, allowsConversions: false);
@@ -55,6 +56,7 @@ internal static class JsonRoundTrip
         {
             try
             {
+                comparison.IsChangedInPlace = isChangedInPlace;
                 return comparison.FindDifference(value, copy);
             }
             catch (Exception cause) // Enumerators and Equals are the application's code.

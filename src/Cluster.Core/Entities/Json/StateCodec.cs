@@ -55,11 +55,13 @@ internal sealed class StateCodec<TState>
 
     /// <summary>Returns a state's JSON, and the equal copy that deserializing it gives.</summary>
     /// <inheritdoc cref="JsonRoundTrip.WriteAndVerify" path="/exception" />
-    public (byte[] Json, TState ReadBack, bool IsExact) WriteAndVerify(TState state)
+    public (byte[] Json, TState ReadBack, bool IsExact) WriteAndVerify(TState state, bool isChangedInPlace)
     {
         var json = Write(state);
         var copy = Read(json);
-        var (loss, isExact) = Compare(state, copy);
+        var (loss, isExact) = Compare(state, copy, isChangedInPlace);
+        // Rules may recognize the initial state by equality, which a copy of its lists does not keep.
+        isExact &= !state.Equals(_initial) || copy.Equals(_initial);
         return (InitialLoss ?? loss) is { } reason ? throw new InvalidDataException(reason) : (json, copy, isExact);
     }
 
@@ -73,6 +75,6 @@ internal sealed class StateCodec<TState>
     /// <summary>Returns the state without what JSON loses, as a running entity of release 0.3.0 had it.</summary>
     public TState AsPlainJson(TState state) => (TState)JsonRoundTrip.Read(Write(state), typeof(TState), _options, Noun);
 
-    private (string? Loss, bool IsExact) Compare(TState state, TState copy) =>
-        JsonRoundTrip.Compare(state, copy, typeof(TState), _options, Noun);
+    private (string? Loss, bool IsExact) Compare(TState state, TState copy, bool isChangedInPlace = false) =>
+        JsonRoundTrip.Compare(state, copy, typeof(TState), _options, Noun, isChangedInPlace);
 }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -56,6 +57,28 @@ internal sealed class StoredShape
             }
         && property.Options.DefaultIgnoreCondition == JsonIgnoreCondition.Never;
 
+    /// <summary>A property without a field is computed, and may give something else than it did.</summary>
+    private static bool IsNoLongerSet(
+        JsonPropertyInfo property,
+        JsonTypeInfo type,
+        JsonElement owner,
+        JsonElement stored
+    )
+    {
+        if (
+            property is not { Set: null, AssociatedParameter: null, AttributeProvider: MemberInfo member }
+            || JsonShape.TypeOf(property) is not { } valueType
+        )
+            return false;
+        return TypeFacts
+                .Of(type.Type)
+                .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase))
+            && !JsonElement.DeepEquals(
+                stored,
+                JsonSerializer.SerializeToElement(property.Get!(owner.Deserialize(type)!), valueType)
+            );
+    }
+
     private void Visit(JsonElement value, JsonTypeInfo? type, string path)
     {
         switch (value.ValueKind)
@@ -83,6 +106,8 @@ internal sealed class StoredShape
             if (JsonShape.PropertyOf(type, name) is { } property)
             {
                 missing.Remove(property);
+                if (IsNoLongerSet(property, type!, value, member.Value))
+                    _change ??= $"the stored property '{Below(path, name)}' has no setter or constructor parameter";
                 Visit(member.Value, JsonShape.TypeOf(property), Below(path, name));
             }
             else if (!JsonShape.HasFixedMembers(type))

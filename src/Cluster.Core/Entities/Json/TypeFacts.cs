@@ -29,6 +29,10 @@ internal sealed class TypeFacts
         Internals = IsOpaque ? InternalsOf(type) : null;
         HasOwnProperties = Fields.Any(member => member.Name != "Count" && type.GetMember(member.Name).Length > 0);
         IsImmutable = type.Namespace == "System.Collections.Immutable";
+        IsMutable = IsCollection
+            ? type.Namespace == "System.Collections.Generic"
+            : Fields.Any(member => !member.Field.IsInitOnly);
+        HasIdentity = !IsCollection && !IsOpaque && !HasValueEquality(type);
         HasHiddenState = type.Name is "Lazy`1" or "Dictionary`2" or "HashSet`1";
         if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
             _wrapped = type.GetProperty("Dictionary", Declared) ?? type.GetProperty("Set", Declared);
@@ -69,6 +73,12 @@ internal sealed class TypeFacts
     /// </summary>
     public Func<object, object?>[]? Internals { get; }
 
+    /// <summary>Whether an object of the type can itself be changed, whatever its members' types.</summary>
+    public bool IsMutable { get; }
+
+    /// <summary>Whether the type is a class of the application whose objects equal only themselves.</summary>
+    public bool HasIdentity { get; }
+
     public static TypeFacts Of(Type type) => s_known.GetOrAdd(type, static type => new TypeFacts(type));
 
     /// <summary>Returns whether a rule may be able to change a value of this type in place.</summary>
@@ -100,11 +110,14 @@ internal sealed class TypeFacts
         return !isReadOnly || parts.Any(part => MayBeMutable(part, options, seen));
     }
 
+    private static bool HasValueEquality(Type type) =>
+        type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);
+
     private static Func<object, object?>[]? InternalsOf(Type type)
     {
         if (type.Name == typeof(Lazy<>).Name)
             return [type.GetProperty("Value")!.GetValue];
-        return type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object)
+        return !HasValueEquality(type)
             ?
             [
                 .. type.GetFields(Declared & ~BindingFlags.DeclaredOnly)

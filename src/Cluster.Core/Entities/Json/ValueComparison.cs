@@ -27,8 +27,15 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         " is not stored, or not read. Make it a public property with a setter or a constructor parameter, "
         + "or mark a cache with [JsonIgnore].";
 
+    private const string Shared =
+        " is also referred to by another member, but reads back as an object of its own. "
+        + "Keep it in one place, and refer to it by an id.";
+
     private HashSet<object>? _visited;
-    private HashSet<object>? _originals;
+    private Dictionary<object, object>? _copies;
+
+    /// <summary>Whether the rules mutate the state, so that it matters which members share an object.</summary>
+    public bool IsChangedInPlace { get; set; }
 
     /// <summary>
     /// Whether rules cannot tell a state from its copy. They can although no data is lost if, for example, two members
@@ -78,8 +85,14 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         var isSameType = value.GetType() == copy.GetType();
         if (!isSameType && !(facts.IsCollection && copy is IEnumerable && !facts.HasOwnProperties))
             return TypeDifference(value, copy);
-        if (isState && IsExact)
-            IsExact = !facts.HasHiddenState && (facts.IsOpaque || depth == 0 || IsFirstReferenceTo(value));
+        if (isState && !facts.IsOpaque && depth > 0 && !IsFirstReference(value, copy))
+        {
+            if (IsChangedInPlace && facts.IsMutable)
+                return Shared;
+            IsExact = false;
+        }
+
+        IsExact &= !facts.HasHiddenState && (depth == 0 || !facts.HasIdentity);
         if (facts is { IsOpaque: true, Internals: null })
             return AreEqual(value, copy) ? null : NotStored;
         if (depth >= CycleDepth && !(_visited ??= new(ReferenceEqualityComparer.Instance)).Add(copy))
@@ -92,9 +105,30 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
             ?? (isSameType ? CompareFields(value, copy, facts, isWritten, depth) : null);
     }
 
-    private bool IsFirstReferenceTo(object value) =>
-        value is ValueType or ICollection { Count: 0 }
-        || (_originals ??= new(ReferenceEqualityComparer.Instance)).Add(value);
+    private bool IsFirstReference(object value, object copy)
+    {
+        if (value is ValueType || (value is ICollection { Count: 0 } && !IsChangedInPlace))
+            return true;
+        _copies ??= new(ReferenceEqualityComparer.Instance);
+        return _copies.TryAdd(value, copy) || ReferenceEquals(_copies[value], copy);
+    }
+
+    /// <summary>Rules can add items through these interfaces, so the copy must treat them as the value would.</summary>
+    private string? CompareAs(Type? declared, object? value, object? copy, bool isWritten, int depth)
+    {
+        if (
+            !isState
+            || value is not IEnumerable
+            || copy is null
+            || declared?.Name is not ("ICollection`1" or "ISet`1" or "IDictionary`2")
+        )
+            return Compare(value, copy, isWritten, depth);
+        var facts = TypeFacts.Of(value.GetType());
+        var ofCopy = TypeFacts.Of(copy.GetType());
+        return facts.IsKeyed == ofCopy.IsKeyed && facts.IsSorted == ofCopy.IsSorted
+            ? Compare(value, copy, isWritten, depth)
+            : TypeDifference(value, copy);
+    }
 
     /// <summary>A collection may gain the comparer of the initial state, but must not lose one, or its order.</summary>
     private string? CompareComparers(object value, TypeFacts facts, object copy, TypeFacts ofCopy)
@@ -119,7 +153,10 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
             )
                 continue;
             var isFieldWritten = isWritten && property is not null;
-            if (Compare(field.GetValue(value), field.GetValue(copy), isFieldWritten, depth + 1) is { } difference)
+            if (
+                CompareAs(field.FieldType, field.GetValue(value), field.GetValue(copy), isFieldWritten, depth + 1) is
+                { } difference
+            )
                 return $".{name}{difference}";
         }
 
@@ -138,17 +175,20 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         var copies = ItemsOf(copy);
         if (items.Count != copies.Count)
             return NotStored;
+        var itemType = copy.GetType().GetElementType() ?? copy.GetType().GenericTypeArguments.FirstOrDefault();
         var difference = InOrder(items, copies);
-        if (difference is null || !ofCopy.IsKeyed)
+        if (difference is null || !ofCopy.IsKeyed || difference.EndsWith(Shared, StringComparison.Ordinal))
             return difference;
         _visited?.Clear();
+        _copies?.Clear();
+        IsExact = false;
         return InOrder(SortedByJson(items), SortedByJson(copies));
 
         string? InOrder(List<object?> left, List<object?> right)
         {
             for (var i = 0; i < left.Count; i++)
             {
-                if (Compare(left[i], right[i], isWritten, depth + 1) is { } found)
+                if (CompareAs(itemType, left[i], right[i], isWritten, depth + 1) is { } found)
                     return found == NotStored ? " reads back with other items, or in another order." : $"[]{found}";
             }
 

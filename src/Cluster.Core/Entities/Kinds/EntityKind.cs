@@ -29,6 +29,9 @@ internal abstract class EntityKind(string name)
 
     public ChangedEvents Changes { get; } = new(name);
 
+    /// <inheritdoc cref="OptionalRules.FindIgnored" path="/summary" />
+    public string? IgnoredRule { get; protected init; }
+
     public bool HasEffects { get; protected init; }
 
     /// <summary>Identifies the build of the rules' assembly, if they handle outcomes; otherwise null.</summary>
@@ -132,11 +135,13 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         Events = new JsonCodec<TEvent>(_json, "event");
         States = new StateCodec<TState>(_json, rules.Initial);
         Effects = new EffectCodec(kind => FindKind(kind), _json);
-        HasEffects = Implements(nameof(rules.EffectsOf));
-        if (Implements(nameof(rules.OnOutcome)))
+        var optional = new OptionalRules(rules.GetType(), typeof(IEntityRules<TState, TCommand, TEvent>));
+        IgnoredRule = optional.FindIgnored();
+        HasEffects = optional.Has(nameof(rules.EffectsOf));
+        if (optional.Has(nameof(rules.OnOutcome)))
             OutcomeBuild = rules.GetType().Module.ModuleVersionId.ToString("n")[..8];
-        HasLookUps = Implements(nameof(rules.KeysOf));
-        HasOwners = Implements(nameof(rules.OwnerOf));
+        HasLookUps = optional.Has(nameof(rules.KeysOf));
+        HasOwners = optional.Has(nameof(rules.OwnerOf));
         KeysVersion =
             $"{rules.KeysVersion}.{rules.StateVersion}{(HasLookUps ? "k" : "")}{(HasOwners ? WithOwners : "")}";
         if (rules.TimerOf(rules.Initial) is not null)
@@ -186,6 +191,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
             is { } difference
             ? typeof(TState).Name + difference.Split(' ')[0]
             : null;
+
+    /// <exception cref="InvalidDataException">The rules have failed.</exception>
+    public EntityTimer<TCommand>? TimerOf(TState state) => Guarded("TimerOf", () => Rules.TimerOf(state));
 
     public TState Apply(TState state, TEvent happened) =>
         Rules.Apply(state, happened) ?? throw new InvalidDataException("Apply returned null.");
@@ -249,14 +257,6 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         {
             throw new InvalidDataException($"{rule} threw {cause.GetType().Name}: {cause.Message}", cause);
         }
-    }
-
-    /// <summary>Returns whether the rules replace a default method. A kind pays nothing for the others.</summary>
-    private bool Implements(string method)
-    {
-        var map = Rules.GetType().GetInterfaceMap(typeof(IEntityRules<TState, TCommand, TEvent>));
-        var slot = Array.FindIndex(map.InterfaceMethods, declared => declared.Name == method);
-        return map.TargetMethods[slot].DeclaringType != map.InterfaceType;
     }
 
     private TEvent? Upgrade(NamedJson stored)

@@ -72,6 +72,7 @@ internal sealed class EntityKindFeature : RegionFeature
         [
             .. base.Warnings,
             .. Kind.Changes.Warnings,
+            Kind.IgnoredRule,
             _rebuild?.Warning,
             Kind.InitialLoss is { } loss ? $"The kind {Kind.Name} can store no command. {loss}" : null,
         ];

@@ -105,7 +105,6 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             _state = ApplyStored(domainEvent);
             if (row.CopiesState)
                 _state = kind.States.Copy(_state);
-            _timer = kind.Rules.TimerOf(_state);
         }
         catch (Exception cause)
         {
@@ -117,6 +116,13 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
         _stateJson = null;
         RecordEvent(row);
+    }
+
+    /// <remarks>Only the last state has a timer. The rules need not expect one from the middle of a command.</remarks>
+    public void EndReplay()
+    {
+        if (Head > 0 && !_isDeleted)
+            _timer = kind.TimerOf(_state);
     }
 
     public void SkipTo(long seq) => Head = seq;

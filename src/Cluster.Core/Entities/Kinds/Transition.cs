@@ -35,12 +35,15 @@ internal readonly record struct Transition<TState>(
             );
         var written = new NamedJson[events.Count];
         List<NewEffect>? effects = null;
+        var isChangedInPlace = false;
         for (var i = 0; i < written.Length; i++)
         {
             (written[i], var readBack) = kind.Events.Write(
                 events[i] ?? throw new InvalidDataException("Decide returned a null event.")
             );
+            var before = state;
             state = kind.Apply(state, readBack);
+            isChangedInPlace |= kind.States.MayBeMutable && ReferenceEquals(before, state);
             if (kind.HasEffects)
                 kind.Effects.Write(
                     kind.Rules.EffectsOf(kind.States.Lend(state), readBack, context) ?? [],
@@ -49,7 +52,9 @@ internal readonly record struct Transition<TState>(
                 );
         }
 
-        var (json, copy, isExact) = kind.States.WriteAndVerify(state);
+        var (json, copy, isExact) = kind.States.WriteAndVerify(state, isChangedInPlace);
+        if (effects is { Count: > 0 } && kind.Rules.OwnerOf(copy) is { } owner)
+            effects = effects.ConvertAll(effect => effect with { Body = effect.Body with { Owner = owner } });
         return new(written, copy, json, (IReadOnlyList<NewEffect>?)effects ?? []) { IsExact = isExact };
     }
 }

@@ -20,6 +20,8 @@ internal sealed class EffectTable
 
     public const string IsClaimed = "lane = @lane AND number = @number AND id = @id";
 
+    private readonly string _lastSql;
+    private readonly string _addAtSql;
     private readonly StoreStatement _add;
     private readonly StoreStatement _remove;
     private readonly StoreStatement _answer;
@@ -31,13 +33,9 @@ internal sealed class EffectTable
         var insert = $"INSERT INTO {table}(lane, number, id, sender, receiver, body, chain, length, since, due)";
         var answer = $"sender = e.receiver, receiver = e.sender, since = {now}, due = {now} + {GraceMs}";
         const string IsListed = "e.lane = r.lane AND e.number = r.number AND e.id = r.id";
-        _add = new(
-            $"""
-            {insert}
-            VALUES(@lane, {LastIn("@lane")} + 1, @id, @sender, @receiver, @body, @chain, @length,
-                {now}, {now} + {GraceMs})
-            """
-        )
+        _lastSql = $"SELECT {LastIn("@lane")}";
+        _addAtSql = AddAt("@number");
+        _add = new(AddAt($"{LastIn("@lane")} + 1"))
         {
             ForArrays = $"""
                 {insert}
@@ -70,6 +68,12 @@ internal sealed class EffectTable
                 """,
         };
 
+        string AddAt(string number) =>
+            $"""
+                {insert}
+                VALUES(@lane, {number}, @id, @sender, @receiver, @body, @chain, @length, {now}, {now} + {GraceMs})
+                """;
+
         string LastIn(string lane) =>
             $"coalesce((SELECT l.number FROM {table} l WHERE l.lane = {lane} ORDER BY l.number DESC LIMIT 1), 0)";
     }
@@ -94,6 +98,13 @@ internal sealed class EffectTable
     /// <summary>Returns the parameters of <see cref="IsClaimed"/>.</summary>
     public static (string Name, object Value)[] KeyOf(EffectClaim claim) =>
         [("lane", claim.Lane), ("number", claim.Number), ("id", claim.Id.ToString())];
+
+    /// <summary>Returns the query for the highest number in a lane, which is 0 if it is empty.</summary>
+    public StoreStatement LastNumberIn(string lane) => new(_lastSql, ("lane", lane));
+
+    /// <summary>Like <see cref="Add"/>, but with a given number, so that the statement reads no row.</summary>
+    public StoreStatement AddAt(long number, string sender, NewEffect effect) =>
+        new(_addAtSql, [.. Add(sender, effect).Values, ("number", number)]);
 
     public StoreStatement Add(string sender, NewEffect effect) =>
         _add with

@@ -18,6 +18,9 @@ internal sealed record EffectBody
 
     public string? User { get; init; }
 
+    /// <summary>The owner of the sending entity, whose erasure looks for this effect; null for none.</summary>
+    public string? Owner { get; init; }
+
     /// <summary>A job's input, or a message's text.</summary>
     public string? Text { get; init; }
 
