@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using ActorCluster.Common;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.UserData;
@@ -49,7 +50,14 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         remains.Clear();
         Note(await WaitingEffectsAsync(_owned.EffectNamesThem(), stop).ConfigureAwait(false));
         foreach (var some in _deleted.Chunk(EntitiesPerQuery))
-            Note(await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false));
+        {
+            if (await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false) is not [_, ..] waiting)
+                continue;
+            Note(waiting);
+            var mark = new StatementWork([_owned.NameThemInEffects(Involves(some))], stop);
+            await kinds.Journal.WriteAsync(mark).ConfigureAwait(false);
+        }
+
         await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
         {
             Note(

@@ -31,6 +31,24 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
             [(byte)'"', .. JsonEncodedText.Encode(user, encoder).EncodedUtf8Bytes, (byte)'"'];
     }
 
+    /// <summary>
+    /// Returns the statement that adds the member <c>erased</c> to the JSON of the effects that meet an SQL condition.
+    /// A deleted entity has no owner, so a later erasure could not find its effects otherwise.
+    /// </summary>
+    public StoreStatement NameThemInEffects(StoreStatement condition)
+    {
+        var named = EffectNamesThem();
+        byte[] start = [.. "{\"erased\":\""u8, .. JsonEncodedText.Encode(user).EncodedUtf8Bytes, .. "\","u8];
+        return new(
+            $"""
+            UPDATE {_journal.Store.Table(EffectTable.Name)}
+            SET body = CAST(@start || substr(body, 2) AS {_journal.Store.Sql.BlobType})
+            WHERE ({condition.Sql}) AND NOT ({named.Sql})
+            """,
+            [("start", start), .. condition.Values, .. named.Values]
+        );
+    }
+
     public async Task<bool> MayHaveAnyAsync(CancellationToken cancel) =>
         await PagesAsync(cancel).AnyAsync(cancel).ConfigureAwait(false)
         || await IncompleteKindsAsync().ConfigureAwait(false) is not []

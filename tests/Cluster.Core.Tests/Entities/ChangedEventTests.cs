@@ -44,6 +44,20 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     {
         AssertChange<Deposit, Optional>(new(100), null);
         AssertChange<Box<Colour>, Box<Appended>>(new(Colour.Red), null);
+        AssertChange<Box<Rights>, Box<Combined>>(new(Rights.Read | Rights.Write), null);
+    }
+
+    [Fact]
+    public void A_snapshot_that_grew_from_another_initial_state_is_ignored()
+    {
+        var before = From(12);
+        before.Send(new Deposit(1));
+        var snapshot = before.Running.Save(1)!;
+
+        Assert.True(From(12).Replayed().TryRestore(snapshot, 1));
+        Assert.False(From(21).Replayed().TryRestore(snapshot, 1));
+
+        static MemoryRun<Deposit, Deposit> From(int amount) => new(new(new(amount), (state, _) => state));
     }
 
     [Fact]
@@ -103,6 +117,21 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     private enum Colour
     {
         Red,
+    }
+
+    [Flags]
+    private enum Rights
+    {
+        Read = 1,
+        Write = 2,
+    }
+
+    [Flags]
+    private enum Combined
+    {
+        Read = 1,
+        Write = 2,
+        All = 3,
     }
 
     private enum Shifted

@@ -211,6 +211,21 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         Assert.Equal(1, Count("ac_effect"));
     }
 
+    [Fact]
+    public async Task A_repeated_erasure_still_names_a_stuck_effect_for_an_entity_that_the_first_has_deleted()
+    {
+        await StartAsync();
+        await SendAsync("diary", new("") { Owner = "zoë" });
+        await SendAsync("other", new("", "agent diary poison"));
+        await Node.Get<IUserData>().EraseAsync("zoë");
+
+        var again = await Node.Get<IUserData>().EraseAsync("zoë");
+
+        Assert.StartsWith("An effect from agent/other to agent/diary", again.Remains, StringComparison.Ordinal);
+        var body = (byte[])Store.Execute("SELECT body FROM ac_effect")!;
+        Assert.Equal("command", EffectBody.Read(body).Command?.Name);
+    }
+
     private sealed class ReadModel : IEntityFeedHandler<Say>
     {
         public ConcurrentQueue<string> Seen { get; } = [];

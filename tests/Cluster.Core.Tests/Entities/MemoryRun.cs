@@ -73,6 +73,7 @@ internal sealed class MemoryRun<TState, TEvent>(Rules<TState, TEvent> rules)
             return Replayed();
         var memory = Kind.NewMemory(Kind.KeyOf("t"));
         Assert.True(memory.TryRestore(snapshot, Running.Head));
+        memory.EndReplay();
         return memory;
     }
 }

@@ -43,6 +43,31 @@ public sealed class TimerTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_rejected_timer_is_due_again_once_the_rules_give_it_another_command(bool hasLaterEvent)
+    {
+        var command = new Tick(-1);
+        var run = new MemoryRun<int, Tick>(
+            new(0, (_, tick) => tick.Round)
+            {
+                Timer = round => round > 0 ? new(s_past, command) : null,
+                Reject = (_, tick) => tick.Round < 0 ? "No" : null,
+            }
+        );
+        run.Send(new Tick(1));
+        run.Running.Fire(s_past.ToUnixTimeMilliseconds());
+        if (hasLaterEvent)
+            run.Send(new Tick(2));
+        Func<IJsonMemory> load = hasLaterEvent ? run.Replayed : run.Restored;
+        Assert.Equal(0, load().TimerDue);
+
+        command = new Tick(0);
+
+        Assert.Equal(s_past.ToUnixTimeMilliseconds(), load().TimerDue);
+    }
+
+    [Theory]
     [InlineData(0)]
     [InlineData(1)] // It advances, but would need years of events to catch up.
     public async Task A_timer_that_stays_due_is_reported_and_lets_commands_in(int intervalMs)

@@ -13,6 +13,7 @@ namespace ActorCluster.Tests.Entities;
 public sealed class TypeShapeTests
 {
     private static readonly string[] s_words = ["Ann", "ann", "bob", "BOB", "éve", "zed", "", "a b"];
+    private static readonly Box<IReadOnlyList<string>> s_nobody = new([]);
     private static readonly StringComparer s_anyCase = StringComparer.OrdinalIgnoreCase;
     private static readonly Comparer<string> s_descending = Comparer<string>.Create(
         (a, b) => string.CompareOrdinal(b, a)
@@ -105,6 +106,21 @@ public sealed class TypeShapeTests
             () => (Tier: new Plain(), Was: false),
             (s, _) => (Plain.Gold, s.Tier == Plain.Gold),
             s => $"{s.Was}"
+        ),
+        ["constant with a list"] = Converted(
+            () => (Panel: s_nobody, Rounds: 0, Padding: new string('x', 3_000)),
+            (s, _) => s.Rounds == 0 || s.Panel == s_nobody ? (s_nobody, s.Rounds + 1, s.Padding) : s,
+            s => $"{s.Rounds}"
+        ),
+        ["constant list"] = Converted(
+            () => (Words: Array.Empty<string>(), Was: false),
+            (s, _) => (s_words, s.Words == s_words),
+            s => $"{s.Was}"
+        ),
+        ["keys of a JSON node"] = Converted(
+            () => (Node: (JsonNode?)null, Padding: new string('x', 3_000)),
+            (s, w) => (Mutate<JsonNode>((node, key) => node[key] = 1)(s.Node ?? new JsonObject(), w), s.Padding),
+            s => $"{s.Node}"
         ),
         ["shared and mutated"] = () =>
             Check(

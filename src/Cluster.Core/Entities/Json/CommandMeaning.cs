@@ -15,6 +15,9 @@ internal sealed class CommandMeaning
 {
     private readonly ConcurrentDictionary<JsonPropertyInfo, JsonElement?> _defaults = new();
 
+    /// <summary>Whether properties count although they have their default value.</summary>
+    public bool CountsDefaults { get; init; }
+
     /// <summary>Returns the hash, which is never 0.</summary>
     public uint Of(NamedJson command, string? user, JsonTypeInfo type)
     {
@@ -63,7 +66,7 @@ internal sealed class CommandMeaning
             var hash = Hash(member.Value, property is null ? JsonShape.ItemOf(type) : JsonShape.TypeOf(property));
             var counts = property is null
                 ? !JsonShape.HasFixedMembers(type) || JsonShape.IsMetadata(declared, name)
-                : !IsComputed(property, member.Value) && !IsDefault(type!, property, member.Value);
+                : !IsComputed(property, member.Value) && (CountsDefaults || !IsDefault(type!, property, member.Value));
             if (counts)
                 sum += Mix(Fnv.Of(name), hash);
         }

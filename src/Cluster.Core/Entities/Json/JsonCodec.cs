@@ -119,6 +119,19 @@ internal class JsonCodec
     public uint MeaningOf(NamedJson command, string? user) =>
         _types.TryGetValue(command.Name, out var type) ? _meaning.Of(command, user, _options.GetTypeInfo(type)) : 0;
 
+    /// <summary>Returns the hash of a timer's command, which is never 0.</summary>
+    public uint MeaningOfTimer(object command)
+    {
+        try
+        {
+            return MeaningOf(WriteUnverified(command), user: null);
+        }
+        catch (InvalidDataException)
+        {
+            return Fnv.Of(command.GetType().Name) | 1; // Such a command is never stored, so it needs no JSON name.
+        }
+    }
+
     /// <summary>
     /// Returns whether two values have the same type and JSON. <c>Equals</c> would compare classes and lists by
     /// reference.

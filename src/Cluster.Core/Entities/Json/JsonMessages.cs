@@ -114,6 +114,12 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
     /// </summary>
     public long TimerFired { get; init; }
 
+    /// <summary>
+    /// If that timer has caused no event: the <see cref="CommandMeaning"/> of its command. Otherwise 0. Rules that give
+    /// it another command make it due again.
+    /// </summary>
+    public uint TimerRejected { get; init; }
+
     public override JsonItem ToItem(long seq) => new(seq, AtUnixMs, Content, User);
 }
 
@@ -137,4 +143,8 @@ internal sealed record JsonSnapshot(
     byte[] State,
     long TimerFired,
     IReadOnlyList<ClientCommands> Clients
-) : IWire, IReplacingSnapshot;
+) : IWire, IReplacingSnapshot
+{
+    /// <inheritdoc cref="JsonEvent.TimerRejected" />
+    public uint TimerRejected { get; init; }
+}

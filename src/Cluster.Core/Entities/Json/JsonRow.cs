@@ -33,6 +33,8 @@ internal static class JsonRow
                 json.WriteNumber("meaning", stored.Meaning);
             if (stored.TimerFired != 0)
                 json.WriteNumber("fired", stored.TimerFired);
+            if (stored.TimerRejected != 0)
+                json.WriteNumber("rejected", stored.TimerRejected);
             if (stored.CopiesState)
                 json.WriteBoolean("copied", true);
             WriteData(json, stored.Content);
@@ -59,6 +61,7 @@ internal static class JsonRow
                 Meaning = row.TryGetProperty("meaning", out var meaning) ? meaning.GetUInt32() : 0,
                 CopiesState = row.TryGetProperty("copied", out _),
                 TimerFired = row.TryGetProperty("fired", out var fired) ? fired.GetInt64() : 0,
+                TimerRejected = row.TryGetProperty("rejected", out var rejected) ? rejected.GetUInt32() : 0,
             };
         }
         catch (Exception cause)

@@ -151,11 +151,15 @@ internal static class JsonWire
             Version = snapshot.Version,
             State = Wrap(snapshot.State),
             TimerFired = snapshot.TimerFired,
+            TimerRejected = snapshot.TimerRejected,
             Clients = { snapshot.Clients.Select(ClientWire.ToWire) },
         };
 
     private static JsonSnapshot From(Proto.Snapshot wire) =>
-        new(wire.Version, wire.State.ToByteArray(), wire.TimerFired, [.. wire.Clients.Select(ClientWire.From)]);
+        new(wire.Version, wire.State.ToByteArray(), wire.TimerFired, [.. wire.Clients.Select(ClientWire.From)])
+        {
+            TimerRejected = wire.TimerRejected,
+        };
 
     /// <summary>Wraps the bytes without copying them, which is safe because they are never modified.</summary>
     private static ByteString Wrap(byte[] json) => UnsafeByteOperations.UnsafeWrap(json);

@@ -11,6 +11,9 @@ internal sealed class StateCodec<TState>
 {
     private const string Noun = JsonRoundTrip.State;
 
+    /// <summary>Up to this size, copying the state after each event adds little to a replay.</summary>
+    private const int CheapCopyBytesMax = 2_048;
+
     private readonly JsonSerializerOptions _options;
     private readonly CollectionComparers? _comparers;
     private readonly TState _initial;
@@ -60,8 +63,9 @@ internal sealed class StateCodec<TState>
         var json = Write(state);
         var copy = Read(json);
         var (loss, isExact) = Compare(state, copy, isChangedInPlace);
-        // Rules may recognize the initial state by equality, which a copy of its lists does not keep.
-        isExact &= !state.Equals(_initial) || copy.Equals(_initial);
+        // Rules may recognize a constant by equality, which a copy of its lists does not keep.
+        if (isExact && (json.Length <= CheapCopyBytesMax || state.Equals(_initial)))
+            isExact = state.Equals(copy);
         return (InitialLoss ?? loss) is { } reason ? throw new InvalidDataException(reason) : (json, copy, isExact);
     }
 

@@ -14,14 +14,15 @@ internal sealed class StoredShape
     private const int EnumValuesMax = 64;
 
     /// <summary>The member that each number of an enum stands for, under <c>path:number</c>.</summary>
-    private Dictionary<string, string>? _enums;
+    private Dictionary<string, object>? _enums;
     private string? _change;
 
     /// <summary>Returns whether a value of the type may contain an enum.</summary>
     public static bool HasEnums(JsonTypeInfo type) => JsonShape.TypesIn(type).Exists(part => part.Type.IsEnum);
 
     /// <summary>Returns the value for <see cref="NamedJson.Enums"/>.</summary>
-    public static IReadOnlyDictionary<string, string>? EnumsIn(byte[] json, JsonTypeInfo type) => Of(json, type)._enums;
+    public static IReadOnlyDictionary<string, string>? EnumsIn(byte[] json, JsonTypeInfo type) =>
+        Of(json, type)._enums?.ToDictionary(place => place.Key, place => $"{place.Value}");
 
     /// <summary>Describes how the type differs from the one that wrote the value; null if it still fits.</summary>
     public static string? FindChange(NamedJson stored, JsonTypeInfo type)
@@ -31,7 +32,7 @@ internal sealed class StoredShape
             return shape._change;
         foreach (var (place, member) in stored.Enums)
         {
-            if (shape._enums?.GetValueOrDefault(place) is { } now && now != member)
+            if (shape._enums?.GetValueOrDefault(place) is { } now && !IsNameOf(now, member))
                 return $"'{place.Split(':')[0]}' was stored as {member}, but now reads as {now}";
         }
 
@@ -45,6 +46,10 @@ internal sealed class StoredShape
         shape.Visit(document.RootElement, type, "");
         return shape;
     }
+
+    /// <summary>A value can have several names, by an alias or as a combination of flags.</summary>
+    private static bool IsNameOf(object value, string name) =>
+        Enum.TryParse(value.GetType(), name, out var named) && named.Equals(value);
 
     private static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
@@ -91,7 +96,7 @@ internal sealed class StoredShape
                     Visit(item, JsonShape.ItemOf(type), path);
                 break;
             case JsonValueKind.Number when type is { Type.IsEnum: true } && (_enums ??= []).Count < EnumValuesMax:
-                _enums.TryAdd($"{path}:{value}", $"{value.Deserialize(type)}");
+                _enums.TryAdd($"{path}:{value}", value.Deserialize(type)!);
                 break;
         }
     }

@@ -22,7 +22,7 @@ internal sealed class TypeFacts
 
     private TypeFacts(Type type)
     {
-        IsCollection = type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable));
+        IsCollection = HasItems(type);
         IsOpaque = type.IsEnum || (!IsCollection && IsOfTheFramework(type));
         IsKeyed = IsSetOrDictionary(type);
         Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
@@ -32,7 +32,9 @@ internal sealed class TypeFacts
         IsMutable = IsCollection
             ? type.Namespace == "System.Collections.Generic"
             : Fields.Any(member => !member.Field.IsInitOnly);
-        HasIdentity = !IsCollection && !IsOpaque && !HasValueEquality(type);
+        var comparesACollection =
+            type.Name != typeof(KeyValuePair<,>).Name && Fields.Any(member => HasItems(member.Field.FieldType));
+        HasIdentity = !IsCollection && !IsOpaque && (comparesACollection || !HasValueEquality(type));
         HasHiddenState = type.Name is "Lazy`1" or "Dictionary`2" or "HashSet`1";
         if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
             _wrapped = type.GetProperty("Dictionary", Declared) ?? type.GetProperty("Set", Declared);
@@ -76,7 +78,7 @@ internal sealed class TypeFacts
     /// <summary>Whether an object of the type can itself be changed, whatever its members' types.</summary>
     public bool IsMutable { get; }
 
-    /// <summary>Whether the type is a class of the application whose objects equal only themselves.</summary>
+    /// <summary>Whether the type is the application's, and its equality depends on a reference.</summary>
     public bool HasIdentity { get; }
 
     public static TypeFacts Of(Type type) => s_known.GetOrAdd(type, static type => new TypeFacts(type));
@@ -109,6 +111,8 @@ internal sealed class TypeFacts
             parts = parts.Concat(info.PolymorphismOptions?.DerivedTypes.Select(derived => derived.DerivedType) ?? []);
         return !isReadOnly || parts.Any(part => MayBeMutable(part, options, seen));
     }
+
+    private static bool HasItems(Type type) => type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable));
 
     private static bool HasValueEquality(Type type) =>
         type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);

@@ -25,7 +25,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
 
     private const string NotStored =
         " is not stored, or not read. Make it a public property with a setter or a constructor parameter, "
-        + "or mark a cache with [JsonIgnore].";
+        + "or mark a cache with [JsonIgnore]. If it is such a property, use another type or a JsonConverter.";
 
     private const string Shared =
         " is also referred to by another member, but reads back as an object of its own. "
@@ -79,7 +79,10 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (value is null || copy is null)
             return NotStored;
         if (value is JsonNode node)
+        {
+            IsExact = false; // The copy compares keys as the serializer does, and converts values differently.
             return JsonNode.DeepEquals(node, copy as JsonNode) ? null : NotStored;
+        }
 
         var facts = TypeFacts.Of(value.GetType());
         var isSameType = value.GetType() == copy.GetType();

@@ -120,7 +120,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     where TEvent : class
 {
     private readonly JsonSerializerOptions _json;
-    private readonly string _versionWithoutEnums;
+    private readonly string _schemaVersion;
 
     /// <exception cref="InvalidOperationException">
     /// The commands or events have no stable names, or the initial state has a timer.
@@ -149,8 +149,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
                 "The initial state cannot have a timer, since every id has that state. Let an event set it."
             );
         var state = _json.GetTypeInfo(typeof(TState));
-        _versionWithoutEnums = $"{rules.StateVersion}:{StateSchema.HashOf(state)}";
-        StateVersion = _versionWithoutEnums + StateSchema.EnumSuffixOf(state);
+        _schemaVersion = $"{rules.StateVersion}:{StateSchema.HashOf(state)}";
+        var initial = new CommandMeaning { CountsDefaults = true }.Of(new("", States.InitialJson), user: null, state);
+        StateVersion = $"{_schemaVersion}{StateSchema.EnumSuffixOf(state)}:{initial:x8}";
     }
 
     public IEntityRules<TState, TCommand, TEvent> Rules { get; }
@@ -168,13 +169,13 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public override Type EventType => typeof(TEvent);
 
     /// <summary>
-    /// The version that is stored with snapshots: the rules' own version and a hash of the state's JSON schema. The
-    /// hash invalidates older snapshots when the state gains a property, because they would lack its value.
+    /// The version that is stored with snapshots: the rules' own version and hashes of the state's JSON schema, its
+    /// enums and the initial state. After a change to any of them, a snapshot would differ from a replay.
     /// </summary>
     public string StateVersion { get; }
 
-    /// <summary>The snapshots of release 0.3.0 do not record the members of enums.</summary>
-    public bool AcceptsSnapshot(string version) => version == StateVersion || version == _versionWithoutEnums;
+    /// <summary>The snapshots of release 0.3.0 record neither the members of enums nor the initial state.</summary>
+    public bool AcceptsSnapshot(string version) => version == StateVersion || version == _schemaVersion;
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
 

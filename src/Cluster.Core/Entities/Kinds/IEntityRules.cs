@@ -17,7 +17,9 @@ public interface IEntityRules<TState, TCommand, TEvent>
     where TCommand : class
     where TEvent : class
 {
-    /// <summary>The state of an entity without events.</summary>
+    /// <summary>
+    /// The state of an entity without events. Each replay starts from it, so a change affects all entities.
+    /// </summary>
     TState Initial { get; }
 
     /// <summary>

@@ -30,6 +30,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>The <see cref="TimeOf"/> the current timer if it has fired; otherwise 0.</summary>
     private long _timerFired;
 
+    /// <inheritdoc cref="JsonEvent.TimerRejected" />
+    private uint _timerRejected;
+
     /// <summary>
     /// The time of the newest event, in milliseconds since 1970; 0 if no event was applied since the snapshot.
     /// </summary>
@@ -63,7 +66,11 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         var turn = TryDecide(call: null, nowUnixMs);
         if (turn is { Events.Count: 0, Result.Error: null })
+        {
             _timerFired = TimeOf(_timer);
+            _timerRejected = kind.Commands.MeaningOfTimer(_timer!.Command);
+        }
+
         return turn;
     }
 
@@ -123,6 +130,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         if (Head > 0 && !_isDeleted)
             _timer = kind.TimerOf(_state);
+        if (_timerRejected != 0 && _timer is not null && _timerRejected != kind.Commands.MeaningOfTimer(_timer.Command))
+            _timerFired = _timerRejected = 0;
     }
 
     public void SkipTo(long seq) => Head = seq;
@@ -144,6 +153,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
         _stateJson = saved.State;
         _timerFired = saved.TimerFired;
+        _timerRejected = saved.TimerRejected;
         _known.Window.Restore(saved.Clients);
         Head = seq;
         return true;
@@ -154,6 +164,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _known.Window.Expire(nowUnixMs);
         return !_isDeleted && Query(withState: true).State is { } state
             ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _known.Window.Save())
+            {
+                TimerRejected = _timerRejected,
+            }
             : null;
     }
 
@@ -229,7 +242,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         if (!next.IsExact)
             rows[^1] = rows[^1] with { CopiesState = true };
         if ((call is null || _timerFired != 0) && IsCurrent(timer))
-            rows[^1] = rows[^1] with { TimerFired = TimeOf(timer) };
+            rows[^1] = rows[^1] with { TimerFired = TimeOf(timer), TimerRejected = call is null ? 0 : _timerRejected };
 
         // Nothing fails from here on, so a command changes all of the memory or none of it.
         var changedKeys = _keys?.SequenceEqual(keys!) == true ? null : keys;
@@ -284,6 +297,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         _headAt = row.AtUnixMs;
         _timerFired = row.TimerFired;
+        _timerRejected = row.TimerRejected;
         _known.RecordEvent(row, ++Head);
     }
 
