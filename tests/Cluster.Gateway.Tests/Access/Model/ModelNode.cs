@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization.Metadata;
 using ActorCluster.Admin;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Authentication;
@@ -37,6 +38,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
     public TenantPolicy Policy { get; } = new();
 
     public FeedRecorder Feed { get; } = new();
+
+    public IEntities<Note, Note, Note> Notes => Get<IEntities<Note, Note, Note>>();
 
     public T Get<T>()
         where T : notnull => _app!.Services.GetRequiredService<T>();
@@ -121,6 +124,7 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
                 .WithPresence()
                 .WithChatRooms()
                 .WithConferences()
+                .WithEntities("note", new Notes())
                 .WithFeedHandler<FeedRecorder>("events")
                 .WithMissedMessageHandler<FeedRecorder>("missed", feed => feed.Concurrency = 256)
         );

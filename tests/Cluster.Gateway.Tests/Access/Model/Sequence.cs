@@ -34,7 +34,7 @@ internal sealed class Sequence
             .. queries.All,
             .. userData.All,
         ];
-        all = all.Concat(new DraftSteps(Scene).All);
+        all = all.Concat(new DraftSteps(Scene).All).Concat(new EntitySteps(Scene).All);
         if (HasPolicy)
             all = all.Concat(_policy.All);
         _steps = [.. all.SelectMany(step => Enumerable.Repeat(step, step.Weight * dice.Of(0, 1, 1, 1, 3)))];

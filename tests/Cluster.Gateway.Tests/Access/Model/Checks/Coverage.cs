@@ -12,7 +12,7 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 internal sealed class Coverage
 {
     /// <summary>
-    /// The model has none of the application's entities. <see cref="ClientEntityTests"/> checks who may use them.
+    /// The model's clients use no entities. <see cref="ClientEntityTests"/> checks who may use them.
     /// </summary>
     /// <remarks><c>focus</c> only keeps frames back, which <see cref="RoomListTests"/> checks.</remarks>
     private static readonly string[] s_coveredElsewhere =

@@ -56,7 +56,7 @@ internal sealed class Queries(World world, Call call)
     {
         var profile = world.Profiles[User];
         var facts = new Facts()
-            .Require(Facts.Shows("export", profile.Status))
+            .Require(Facts.Shows("export", [profile.Status, .. profile.Notes]))
             .Allow(Facts.Shows("export", profile.DisplayName));
         foreach (var room in world.Rooms)
         {

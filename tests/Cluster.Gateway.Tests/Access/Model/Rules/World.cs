@@ -135,6 +135,9 @@ internal sealed class Profile(string displayName)
 
     public string Status { get; private set; } = "";
 
+    /// <summary>The entities that they own.</summary>
+    public HashSet<string> Notes { get; } = [];
+
     public bool IsInvisible { get; private set; }
 
     /// <summary>The node is known to count them as connected.</summary>

@@ -71,6 +71,11 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
     {
         if (await QueryAsync(call) is { } body)
             return new Answer(Outcome.Accepted, body);
+        if (call.Flag("effect"))
+            return new Answer(
+                await Notes.PostAsync(node, Addresses.KeyOf(call.Room!), call.Text("text")),
+                new JsonObject { ["seq"] = await HeadAsync(call.Room!) }
+            );
         var reply = await (
             call.Room is ConferenceModel
                 ? InConferenceAsync(call, call.Room.Name)

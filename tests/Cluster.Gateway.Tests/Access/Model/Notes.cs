@@ -1,0 +1,34 @@
+using ActorCluster.Entities;
+
+namespace ActorCluster.Gateway.Tests.Access.Model;
+
+/// <summary>The state, command and event of <see cref="Notes"/>.</summary>
+internal sealed record Note(string Text = "", string? Owner = null, string? PostIn = null, string? Outcome = null);
+
+/// <summary>Entities that a user owns, or that post their text in a room and record the outcome.</summary>
+internal sealed class Notes : IEntityRules<Note, Note, Note>
+{
+    public Note Initial => new();
+
+    /// <summary>Posts a system message by an effect, and returns the code of its outcome.</summary>
+    public static async Task<string> PostAsync(ModelNode node, string room, string text)
+    {
+        var id = $"{Guid.NewGuid()}";
+        using var limit = new CancellationTokenSource(ModelRun.Patience);
+        await node.Notes.SendAsync(id, new(text, PostIn: room));
+        return (await node.Notes.ListenAsync(id, after: 1, limit.Token).FirstAsync()).Event.Outcome!;
+    }
+
+    public Decision<Note> Decide(Note state, Note command, CommandContext context) => command;
+
+    public Note Apply(Note state, Note happened) => happened;
+
+    public IEnumerable<Effect> EffectsOf(Note state, Note happened, CommandContext context) =>
+        happened.PostIn is { } room ? [Effect.Post(room, happened.Text)] : [];
+
+    public Note? OnOutcome(EffectOutcome outcome) => new(Outcome: outcome.Rejection ?? Outcome.Accepted);
+
+    public IEnumerable<string> KeysOf(Note state) => state.Owner is { } owner ? [owner] : [];
+
+    public string? OwnerOf(Note state) => state.Owner;
+}
