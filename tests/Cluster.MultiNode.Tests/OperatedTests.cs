@@ -110,6 +110,7 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("stuckEffects: none", "effects");
         foreach (var verb in new[] { "retry", "skip" })
             await SaysAsync("is not among the stuck effects", "effects", verb, $"{Guid.NewGuid()}");
+        await SaysAsync("Pair or Cause", "effects", "skip", $"{Guid.NewGuid()}", "--scope", "all");
         await SaysAsync("Add --yes", "user", "erase", "ann");
         await SaysAsync("User ann is erased", "user", "erase", "ann", "--yes");
         await SaysAsync("Done", "user", "erasures");

@@ -148,8 +148,11 @@ internal static class NodeVerbs
         verb.Add(StuckEffectVerb("skip", "Drops a stuck effect, so that the later effects of its sender follow."));
         return verb;
 
+        static Option<string> Scope() =>
+            Flag("--scope", "'pair' adds the effects that wait behind it, and 'cause' those that fail alike.");
+
         static Command StuckEffectVerb(string name, string description) =>
-            Verb(name, description, [Operand("effect")], (parseResult, arguments) =>
+            Verb(name, description, [Operand("effect"), Scope()], (parseResult, arguments) =>
                 new NodeClient(parseResult).RunActionAsync($"effect-{name}", arguments)
             );
     }

@@ -67,7 +67,8 @@ internal static class UserVerb
         var yes = new Option<bool>("--yes") { Description = "Confirms the erasure." };
         var verb = new Command(
             "erase",
-            "Permanently deletes a user's messages, files, reactions and status, and waits until that is done."
+            "Permanently deletes a user's messages, files, reactions, status and entities, "
+                + "and waits until that is done."
         )
         {
             user,

@@ -7,14 +7,18 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Lists the effects that wait or are stuck, and retries or skips one. Any node can do that.</summary>
+/// <summary>Lists the effects that wait or are stuck, and retries or skips them. Any node can do that.</summary>
 internal sealed class EffectOperations(NodeState node)
 {
     /// <summary>The view counts at most this many rows, so that it stays quick however many wait.</summary>
     private const int CountedMax = 100_000;
 
+    /// <summary>An action is one transaction, during which SQLite takes no other write.</summary>
+    private const int ChangedMax = 1_000;
+
     private readonly string _table = node.Store.Table(EffectTable.Name);
     private readonly EffectRows _rows = new(node.Store);
+    private readonly EffectTable _statements = new(node.Store);
 
     public async Task<JsonObject> ViewAsync(StoreSession db, int limit)
     {
@@ -89,10 +93,7 @@ internal sealed class EffectOperations(NodeState node)
     }
 
     private StoreStatement Skip(WaitingEffect effect) =>
-        new EffectTable(node.Store).Settle(
-            TryRead(effect.BodyBytes) is null ? effect.Place : effect.Claim,
-            StoredOutcome.Skipped
-        );
+        _statements.Settle(TryRead(effect.BodyBytes) is null ? effect.Place : effect.Claim, StoredOutcome.Skipped);
 
     private (string Description, Func<Task<Outcome>> Run) Prepare(
         string verb,
@@ -105,20 +106,41 @@ internal sealed class EffectOperations(NodeState node)
             throw new ArgumentException(
                 $"effect is '{arguments["effect"]}'; give the effect's whole id, as 'actorcluster effects' shows it."
             );
-        return ($"{verb} effect {id}", RunAsync);
+        var scope = arguments["scope"].Length == 0 ? EffectScope.Effect : arguments.Choice<EffectScope>("scope");
+        return ($"{verb} effect {id}{(scope == EffectScope.Effect ? "" : $" with the scope {scope}")}", RunAsync);
 
         async Task<Outcome> RunAsync()
         {
-            var connection = node.AdminConnection;
-            if (await connection.ReadAsync(db => _rows.FindFailedAsync(db, id)).ConfigureAwait(false) is not { } effect)
+            var found = await node
+                .AdminConnection.ReadAsync(db => _rows.FindFailedAsync(db, id, scope, ChangedMax + 1))
+                .ConfigureAwait(false);
+            if (found is not [var effect, ..])
                 return new(false, $"Effect {id} is not among the stuck effects.");
-            var statement = change(effect);
             var name = $"Effect {id} from {EffectLog.Shown(effect.Sender)} to {EffectLog.Shown(effect.Receiver)}";
-            return
-                await connection.WriteAsync(db => db.RunAsync(statement.Sql, statement.Values!)).ConfigureAwait(false)
-                > 0
-                ? new(true, $"{name} {done}")
-                : new(false, $"{name} is no longer stuck.");
+            var rest = found.Count > ChangedMax ? " That is the limit of one action, and more are left." : "";
+            return await ChangeAsync([.. found.Take(ChangedMax).Select(change)]).ConfigureAwait(false) switch
+            {
+                0 => new(false, $"{name} is no longer stuck."),
+                1 => new(true, $"{name} {done}"),
+                var count => new(true, $"{name} {done} The action covered {count} effects.{rest}"),
+            };
         }
     }
+
+    /// <summary>
+    /// Returns the number of changed rows. If the first statement changes none, the others do not run.
+    /// </summary>
+    private Task<int> ChangeAsync(List<StoreStatement> statements) =>
+        node.AdminConnection.TransactAsync(async db =>
+        {
+            var changed = 0;
+            foreach (var statement in statements)
+            {
+                changed += await db.RunAsync(statement.Sql, statement.Values!).ConfigureAwait(false);
+                if (changed == 0)
+                    break;
+            }
+
+            return changed;
+        });
 }

@@ -31,6 +31,18 @@ internal sealed record WaitingEffect(
     public bool HasMore { get; init; }
 }
 
+/// <summary>Which effects an operator's action on a stuck effect covers.</summary>
+internal enum EffectScope
+{
+    Effect,
+
+    /// <summary>Also those that wait behind it.</summary>
+    Pair,
+
+    /// <summary>Also the others that have failed with the same cause.</summary>
+    Cause,
+}
+
 /// <summary>Reads the outbox for delivery, and records failed attempts. Thread-safe.</summary>
 internal sealed class EffectRows
 {
@@ -70,16 +82,29 @@ internal sealed class EffectRows
     public Task<WaitingEffect?> HeadAsync(string lane) =>
         _heads.ReadAsync(new QueryKey(lane, 0), CancellationToken.None);
 
-    /// <summary>Returns the row with an id, if an attempt of it has failed; otherwise null.</summary>
-    public async Task<WaitingEffect?> FindFailedAsync(StoreSession db, Guid id) =>
-        (
-            await db.ReadAsync(
-                    Read,
-                    $"SELECT {Columns} FROM {_table} e WHERE id = @id AND attempts > 0",
-                    ("id", $"{id}")
-                )
-                .ConfigureAwait(false)
-        ).FirstOrDefault();
+    /// <summary>
+    /// Returns the rows in the scope of the row with an id, in their order. Returns none unless an attempt of that row
+    /// has failed. Effects and outcomes are never in the same scope.
+    /// </summary>
+    public Task<List<WaitingEffect>> FindFailedAsync(StoreSession db, Guid id, EffectScope scope, int limit)
+    {
+        var inScope = scope switch
+        {
+            EffectScope.Pair => "e.lane = f.lane",
+            EffectScope.Cause => "e.cause = f.cause AND e.attempts > 0",
+            _ => "e.lane = f.lane AND e.number = f.number AND e.id = f.id",
+        };
+        return db.ReadAsync(
+            Read,
+            $"""
+            SELECT {Columns} FROM {_table} f
+            JOIN {_table} e ON {inScope} AND (e.outcome IS NULL) = (f.outcome IS NULL)
+            WHERE f.id = @id AND f.attempts > 0
+            ORDER BY e.id <> f.id, e.lane, e.number, e.id LIMIT {limit}
+            """,
+            ("id", $"{id}")
+        );
+    }
 
     /// <summary>
     /// Returns the next lanes in the order of their names. It jumps from lane to lane in the index, so the rows behind

@@ -46,8 +46,6 @@ public static class EntityExtensions
         where TCommand : class
         where TEvent : class
     {
-        ArgumentNullException.ThrowIfNull(kind);
-        ArgumentNullException.ThrowIfNull(rules);
         options ??= new EntityOptions();
         var node = CoreFeatures.Of(akka);
         var kinds = node.Get<EntityKindsFeature>();
@@ -70,6 +68,8 @@ public static class EntityExtensions
         where TCommand : class
         where TEvent : class
     {
+        ArgumentNullException.ThrowIfNull(kind);
+        ArgumentNullException.ThrowIfNull(rules);
         var name = kind.Trim().ToLowerInvariant();
         string? error = null;
         if (!PlainName.IsValid(name))

@@ -36,6 +36,7 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
             break;
         }
 
+        await kinds.Deleted.FinishInterruptedAsync().WaitAsync(stop).ConfigureAwait(false);
         if (remains.Count > RemainsNamedMax)
             remains = [.. remains.Take(RemainsNamedMax), "Further entities or effects are left."];
         foreach (var kind in await _owned.IncompleteKindsAsync().ConfigureAwait(false))
@@ -51,15 +52,15 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         Note(await WaitingEffectsAsync(_owned.EffectNamesThem(), stop).ConfigureAwait(false));
         foreach (var some in _deleted.Chunk(EntitiesPerQuery))
         {
-            if (await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false) is not [_, ..] waiting)
-                continue;
-            Note(waiting);
-            var mark = new StatementWork([_owned.NameThemInEffects(Involves(some))], stop);
-            await kinds.Journal.WriteAsync(mark).ConfigureAwait(false);
+            Note(await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false));
+            await MarkWaitingEffectsAsync(some, stop).ConfigureAwait(false);
         }
 
         await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
         {
+            // After a crash, nothing else would connect the user with the effects of entities that are deleted by then.
+            await MarkWaitingEffectsAsync(page.Select(entity => $"{entity.Kind}/{entity.Id}"), stop)
+                .ConfigureAwait(false);
             Note(
                 await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, stop)))
                     .ConfigureAwait(false)
@@ -91,6 +92,9 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         _deleted.Add(entity);
         return null;
     }
+
+    private Task MarkWaitingEffectsAsync(IEnumerable<string> entities, CancellationToken stop) =>
+        kinds.Journal.WriteAsync(new StatementWork([_owned.NameThemInEffects(Involves(entities))], stop));
 
     private StoreStatement Involves(IEnumerable<string> entities)
     {

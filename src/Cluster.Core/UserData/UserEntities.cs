@@ -12,6 +12,9 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
 {
     private const int PageSize = 100;
 
+    /// <summary>A younger effect is probably being handed over, and a lock on its row would hold that up.</summary>
+    private const int MarkAfterMs = 500;
+
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
     private readonly string _key = KeyTable.OwnerKey(user);
 
@@ -44,6 +47,7 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
             UPDATE {_journal.Store.Table(EffectTable.Name)}
             SET body = CAST(@start || substr(body, 2) AS {_journal.Store.Sql.BlobType})
             WHERE ({condition.Sql}) AND NOT ({named.Sql})
+                AND since < {_journal.Store.Sql.NowMs} - {MarkAfterMs}
             """,
             [("start", start), .. condition.Values, .. named.Values]
         );

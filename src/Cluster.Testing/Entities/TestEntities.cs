@@ -47,8 +47,6 @@ public sealed class TestEntities
         where TCommand : class
         where TEvent : class
     {
-        ArgumentNullException.ThrowIfNull(kind);
-        ArgumentNullException.ThrowIfNull(rules);
         var kinds = _simulation.Kinds;
         var created = EntityExtensions.CreateKind(kind, rules, options ?? new(), kinds.Values, kinds.GetValueOrDefault);
         if (created.IgnoredRule is { } mistake)

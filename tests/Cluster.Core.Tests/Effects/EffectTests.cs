@@ -159,6 +159,27 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
     }
 
     [Fact]
+    public async Task One_action_skips_the_effects_of_a_pair_or_those_with_the_same_cause()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        await SendAsync("a", new("", "agent b poison", "agent b two", "agent b three"));
+        await SendAsync("z", new("", "job whisper x", "job mumble w"));
+        await SendAsync("y", new("", "job whisper y"));
+        await TestCluster.UntilAsync("all are stuck", () => Count("ac_effect WHERE attempts >= 3") == 4);
+        var poisoned = $"effect={await StuckAsync("poisoned")}";
+
+        await Assert.ThrowsAsync<ArgumentException>(() => Node.TryAsync("effect-skip", poisoned, "scope=all"));
+        await Node.DoAsync("effect-skip", poisoned, "scope= Pair");
+        await Node.DoAsync("effect-skip", $"effect={await StuckAsync("whisper")}", "scope=cause");
+
+        await TestCluster.UntilAsync("one other cause is left", () => Count("ac_effect") == 1);
+        Assert.Equal(["poison:Skipped:", "two:Skipped:", "three:Skipped:"], await HeardAsync("a"));
+        Assert.Equal(["x:Skipped:", "y:Skipped:"], [.. await HeardAsync("z"), .. await HeardAsync("y")]);
+        Assert.Empty(await HeardAsync("b"));
+    }
+
+    [Fact]
     public async Task An_endless_exchange_is_held_up_and_the_sender_of_a_skipped_effect_is_told()
     {
         await StartAsync();

@@ -9,6 +9,7 @@ using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Effects;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.UserData;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
@@ -224,6 +225,38 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         Assert.StartsWith("An effect from agent/other to agent/diary", again.Remains, StringComparison.Ordinal);
         var body = (byte[])Store.Execute("SELECT body FROM ac_effect")!;
         Assert.Equal("command", EffectBody.Read(body).Command?.Name);
+    }
+
+    [Fact]
+    public async Task An_erasure_that_is_interrupted_after_a_deletion_still_empties_all_events_and_names_stuck_effects()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        for (var round = 0; round < 5; round++)
+            await Task.WhenAll(Enumerable.Range(0, 500).Select(_ => SendAsync("diary", new("") { Owner = "eve" })));
+        await SendAsync("other", new("", "agent diary poison"));
+        await StuckAsync("poisoned");
+        var kinds = Node.Get<EntityKindsFeature>();
+        using var crash = new CancellationTokenSource();
+        kinds.Rows.EffectCommitted += _ => crash.Cancel(); // The deletion commits a farewell.
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            new EntityEraser(kinds, "eve").EraseAsync(crash.Token)
+        );
+        const string Events = "persistence_id = 'entity/agent/diary'";
+        await TestCluster.UntilAsync("the deletion has ended", () =>
+            Count($"ac_journal WHERE {Events} AND NOT deleted") == 1
+        );
+        Store.Execute($"UPDATE ac_journal SET deleted = FALSE WHERE {Events} AND sequence_number < 500");
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve");
+
+        Assert.Equal(
+            (1, true),
+            (
+                Count($"ac_journal WHERE {Events} AND NOT deleted"),
+                erasure.Remains.Contains("to agent/diary", StringComparison.Ordinal)
+            )
+        );
     }
 
     private sealed class ReadModel : IEntityFeedHandler<Say>

@@ -73,12 +73,20 @@ public sealed class TimerTests(ITestOutputHelper output)
     public async Task A_timer_that_stays_due_is_reported_and_lets_commands_in(int intervalMs)
     {
         var rules = Ticks(round => s_past.AddMilliseconds(round * intervalMs));
-        await using var net = new TestNet(output) { With = akka => akka.WithEntities("clock", rules) };
-        var clocks = (await net.StartInOrderAsync("ann"))[0].Get<IEntities<int, Tick, Tick>>();
+        EntityKindFeature? feature = null;
+        await using var net = new TestNet(output)
+        {
+            With = akka => feature = CoreFeatures.Of(akka.WithEntities("clock", rules)).Get<EntityKindFeature>(),
+        };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        var clocks = node.Get<IEntities<int, Tick, Tick>>();
         await clocks.SendAsync("c", new Tick(1));
 
         await net.NotedAsync("stays due");
 
+        Assert.Contains(feature!.Warnings, text =>
+            $"{text}".StartsWith("A timer of the kind clock", StringComparison.Ordinal)
+        );
         Assert.InRange((await clocks.SendAsync("c", new Tick(0))).Seq, 1_000, 6_000);
         Assert.Equal(0, (await clocks.GetAsync("c")).State);
     }

@@ -117,6 +117,15 @@ public sealed class TypeShapeTests
             (s, _) => (s_words, s.Words == s_words),
             s => $"{s.Was}"
         ),
+        ["deferred query"] = () =>
+            Check(
+                () => (Words: Enumerable.Empty<string>(), Padding: new string('x', 3_000)),
+                (s, w) => (s.Words.Where(word => word != w).Append(w), s.Padding),
+                s => s.Words is ICollection<string> ? InOrder(s.Words) : "a chain as deep as the journal is long",
+                lost: null,
+                mustFail: false,
+                isCopied: true
+            ),
         ["keys of a JSON node"] = Converted(
             () => (Node: (JsonNode?)null, Padding: new string('x', 3_000)),
             (s, w) => (Mutate<JsonNode>((node, key) => node[key] = 1)(s.Node ?? new JsonObject(), w), s.Padding),

@@ -104,7 +104,8 @@ internal sealed record NemesisOptions
                         Scenario = name,
                     },
                     var name => throw new FormatException(
-                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}, {Shop.Scenario}, {MirrorRun.Scenario}."
+                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, "
+                            + $"{AuctionHouse.Scenario}, {Shop.Scenario}, {MirrorRun.Scenario}."
                     ),
                 },
                 "--existing-cluster" => options with

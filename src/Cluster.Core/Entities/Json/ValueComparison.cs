@@ -96,6 +96,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         }
 
         IsExact &= !facts.HasHiddenState && (depth == 0 || !facts.HasIdentity);
+        IsExact &= isSameType || value is ICollection; // In a replay, deferred queries would nest without a limit.
         if (facts is { IsOpaque: true, Internals: null })
             return AreEqual(value, copy) ? null : NotStored;
         if (depth >= CycleDepth && !(_visited ??= new(ReferenceEqualityComparer.Instance)).Add(copy))

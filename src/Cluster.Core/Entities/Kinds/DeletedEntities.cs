@@ -37,6 +37,24 @@ internal sealed class DeletedEntities(JournalStore journal, TimeProvider clock)
         await WriteAsync([DeleteSnapshots(id)], 1).ConfigureAwait(false);
     }
 
+    /// <summary>Empties the events of deletions that were interrupted after their tombstone's commit.</summary>
+    public async Task FinishInterruptedAsync()
+    {
+        var query = new StoreStatement(
+            $"""
+            SELECT t.persistence_id, t.seq FROM {journal.Address.Table(TimerTable.Name)} t
+            WHERE t.kind = '' AND t.seq > {RowsPerCommit} AND EXISTS (
+                SELECT 1 FROM {_journal}
+                WHERE persistence_id = t.persistence_id AND sequence_number = 1 AND NOT deleted)
+            """
+        );
+        var interrupted = await _reader
+            .ReadAsync(query, row => (row.GetString(0), row.GetInt64(1)))
+            .ConfigureAwait(false);
+        foreach (var (id, tombstone) in interrupted)
+            await EmptyTheRestAsync(id, tombstone).ConfigureAwait(false);
+    }
+
     public async Task<NextStep> PurgeAsync()
     {
         var due = await _timers.DueAsync(_reader, NoKind, NowUnixMs, EntitiesPerStep).ConfigureAwait(false);

@@ -27,6 +27,7 @@ internal sealed class EntityKindFeature : RegionFeature
     private readonly EntityRegion _region;
     private readonly TurnRows _rows;
     private volatile KeyRebuild? _rebuild;
+    private volatile TimerPoller? _poller;
 
     /// <param name="node">The node's state.</param>
     /// <param name="host">The node's services for entities.</param>
@@ -74,6 +75,7 @@ internal sealed class EntityKindFeature : RegionFeature
             .. Kind.Changes.Warnings,
             Kind.IgnoredRule,
             _rebuild?.Warning,
+            _poller?.Warning,
             Kind.InitialLoss is { } loss ? $"The kind {Kind.Name} can store no command. {loss}" : null,
         ];
 
@@ -92,7 +94,7 @@ internal sealed class EntityKindFeature : RegionFeature
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         var cluster = Cluster.Get(context.System);
-        var poller = new TimerPoller(Kind.Name, _host, _rows.Timers, JournalStore.Of(context.System), context.Log);
+        var poller = _poller = new(Kind.Name, _host, _rows.Timers, JournalStore.Of(context.System), context.Log);
         context.Run(
             new($"timers-{Kind.Name}", "The timers of entities do not fire", TimerPoller.PollEvery, _ =>
                 poller.StepAsync()

@@ -38,14 +38,15 @@ internal sealed class EntityKindsFeature(
     private static readonly TimeSpan s_purgeEvery = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<string, EntityKindFeature> _kinds = new(StringComparer.Ordinal);
-    private readonly DeletedEntities _deleted = new(journal, node.Clock);
     private readonly Lazy<JsonFanouts> _fanouts = new(() => new JsonFanouts(host));
 
     public EntityHost Host => host;
 
     public JournalStore Journal => journal;
 
-    public TurnRows Rows => field ??= new(host.Setup.Journal, _deleted);
+    public DeletedEntities Deleted { get; } = new(journal, node.Clock);
+
+    public TurnRows Rows => field ??= new(host.Setup.Journal, Deleted);
 
     public JsonFanouts Fanouts => _fanouts.Value;
 
@@ -86,7 +87,7 @@ internal sealed class EntityKindsFeature(
             .OfStoreAsync(async () =>
             {
                 if (result.IsDeleted)
-                    await _deleted.EmptyTheRestAsync(EntityKind.PersistenceIdOf(key), result.Seq).ConfigureAwait(false);
+                    await Deleted.EmptyTheRestAsync(EntityKind.PersistenceIdOf(key), result.Seq).ConfigureAwait(false);
                 return result;
             })
             .ConfigureAwait(false);
@@ -115,7 +116,7 @@ internal sealed class EntityKindsFeature(
         if (_kinds.Count == 0)
             return;
         context.Run(
-            new("deleted-entities", "The rows of deleted entities stay", s_purgeEvery, _ => _deleted.PurgeAsync())
+            new("deleted-entities", "The rows of deleted entities stay", s_purgeEvery, _ => Deleted.PurgeAsync())
             {
                 ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, HasKindsCapability)),
                 Clock = node.Clock,

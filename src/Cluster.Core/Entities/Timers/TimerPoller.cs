@@ -36,6 +36,14 @@ internal sealed partial class TimerPoller(
     /// </summary>
     private volatile ExceptionDispatchInfo? _rescheduleFailure;
 
+    private long _warnsUntilMs;
+
+    /// <summary>The finding while a timer keeps failing. It is public, so it names no entity.</summary>
+    public string? Warning =>
+        NowUnixMs < Volatile.Read(ref _warnsUntilMs)
+            ? $"A timer of the kind {kind} has failed, and is retried each minute. The log has the cause (event 2370)."
+            : null;
+
     private long NowUnixMs => host.Setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     public async Task<NextStep> StepAsync()
@@ -107,6 +115,7 @@ internal sealed partial class TimerPoller(
             reason = failure.Message;
         }
 
+        Volatile.Write(ref _warnsUntilMs, NowUnixMs + (RetryFailedAfterMs * 3 / 2));
         TimerFailed(log, EntityKind.Describe(key), reason);
         return NowUnixMs + RetryFailedAfterMs;
     }
