@@ -119,9 +119,14 @@ public sealed class TypeShapeTests
         ),
         ["deferred query"] = () =>
             Check(
-                () => (Words: Enumerable.Empty<string>(), Padding: new string('x', 3_000)),
-                (s, w) => (s.Words.Where(word => word != w).Append(w), s.Padding),
-                s => s.Words is ICollection<string> ? InOrder(s.Words) : "a chain as deep as the journal is long",
+                () => (Words: Enumerable.Empty<string>(), Depth: 0, Padding: new string('x', 3_000)),
+                (s, w) =>
+                    (
+                        s.Words.Where(word => word != w).Append(w),
+                        s.Words is ICollection<string> ? 0 : s.Depth + 1,
+                        s.Padding
+                    ),
+                s => $"{s.Depth} {InOrder(s.Words)}",
                 lost: null,
                 mustFail: false,
                 isCopied: true
