@@ -73,7 +73,7 @@ internal sealed class AdminActions(
                 () => CancelAllAsync(kind.ToLowerInvariant())
             ),
             "cancel" => ChangeJob(action, arguments.Id("id"), jobs.CancelAsync),
-            "erase" => users.PrepareErasure(arguments.Required("user")),
+            "erase" => users.PrepareErasure(arguments.Exact("user")),
             "retry" => ChangeJob(action, arguments.Id("id"), jobs.RetryAsync),
             "feed-retry" => new FeedOperations(node).Prepare(StuckRequest.Retry, arguments),
             "feed-skip" => new FeedOperations(node).Prepare(StuckRequest.Skip, arguments),

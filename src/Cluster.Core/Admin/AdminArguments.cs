@@ -12,15 +12,17 @@ internal sealed record AdminArguments(IReadOnlyDictionary<string, string?> Value
     public static readonly AdminArguments Empty = new(new Dictionary<string, string?>());
 
     /// <summary>Returns an argument without surrounding white space; empty if it is absent.</summary>
-    public string this[string name]
+    public string this[string name] => Exact(name).Trim();
+
+    /// <summary>
+    /// Returns an argument as it was given, for a user's id: with other spaces, it is another user's.
+    /// </summary>
+    public string Exact(string name)
     {
-        get
-        {
-            var text = Values.GetValueOrDefault(name)?.Trim() ?? "";
-            if (text.Contains('\0', StringComparison.Ordinal))
-                throw new ArgumentException($"{name} contains a NUL character.");
-            return text;
-        }
+        var text = Values.GetValueOrDefault(name) ?? "";
+        if (text.Contains('\0', StringComparison.Ordinal))
+            throw new ArgumentException($"{name} contains a NUL character.");
+        return text;
     }
 
     public string Required(string name) =>

@@ -56,8 +56,8 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
         new()
         {
             ["erasures"] = ViewFormat.Table(
-                arguments["of"].Length == 0 ? await table.NewestAsync(db, _limit).ConfigureAwait(false)
-                    : await table.FindAsync(db, arguments["of"]).ConfigureAwait(false) is { } found ? [found]
+                arguments.Exact("of").Length == 0 ? await table.NewestAsync(db, _limit).ConfigureAwait(false)
+                    : await table.FindAsync(db, arguments.Exact("of")).ConfigureAwait(false) is { } found ? [found]
                     : [],
                 erasure =>
                     new()

@@ -127,7 +127,7 @@ internal sealed class FeedOperations(NodeState node)
         if (state != StuckRequest.Skipped)
             return new(false, $"{eventName} was no longer stuck, and is not skipped.");
         await connection.TransactAsync(db => _table.DeleteSkippedAsync(db, handler, id)).ConfigureAwait(false);
-        return new(true, $"{eventName} is skipped, and the later events of its room follow.");
+        return new(true, $"{eventName} is skipped, and the later events of its room or entity follow.");
 
         Task<bool> SetAsync(string from, string to) =>
             connection.WriteAsync(db => _table.TrySetAsync(db, handler, id, from, to));

@@ -27,10 +27,15 @@ internal sealed class UserDataClient(
 
     private readonly ErasureTable _table = new(node.Store);
 
+    /// <summary>Returns a valid id. That of an entity's owner may be longer than that of a room's member.</summary>
+    /// <exception cref="ArgumentException">No user can have the id.</exception>
+    public static string ValidateId(string user) =>
+        user is not null && EntityLimits.IsName(user) ? user : ChatNames.ValidateUser(user!);
+
     public Task ExportAsync(string user, Stream target, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(target);
-        return TranslateErrorsAsync(ExportAsync(Application, ChatNames.ValidateUser(user), target, cancel));
+        return TranslateErrorsAsync(ExportAsync(Application, ValidateId(user), target, cancel));
     }
 
     public async Task<UserErasure> EraseAsync(string user, CancellationToken cancel = default)
@@ -54,7 +59,7 @@ internal sealed class UserDataClient(
 
     public Task<UserErasure?> FindErasureAsync(string user, CancellationToken cancel = default)
     {
-        user = ChatNames.ValidateUser(user);
+        user = ValidateId(user);
         return TranslateErrorsAsync(node.AdminConnection.ReadAsync(db => _table.FindAsync(db, user))).WaitAsync(cancel);
     }
 
@@ -64,7 +69,7 @@ internal sealed class UserDataClient(
     public Task<Outcome> ExportAsync(string caller, string user, Stream target, CancellationToken cancel) =>
         audit.RunAsync(
             caller,
-            $"export user {ChatNames.ValidateUser(user)}",
+            $"export user {ValidateId(user)}",
             () => WriteAsync(user, target, cancel),
             outcome => outcome
         );
@@ -73,7 +78,7 @@ internal sealed class UserDataClient(
     /// Prepares an erasure. Returns its description for the audit log, and a function that stores the request.
     /// </summary>
     public (string Description, Func<Task<Outcome>> Run) PrepareErasure(string user) =>
-        ($"erase user {ChatNames.ValidateUser(user)}", async () =>
+        ($"erase user {ValidateId(user)}", async () =>
         {
             // An older node might carry out the erasure, and would leave the user's entities.
             if (

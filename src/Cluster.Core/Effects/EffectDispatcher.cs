@@ -83,7 +83,7 @@ internal sealed class EffectDispatcher
         await _rows.OldestStuckAsync().ConfigureAwait(false) is [var (id, sender, receiver)]
             ? $"Effect {id} ({EffectAddress.GroupOf(sender).TrimEnd(':')} to "
                 + $"{EffectAddress.GroupOf(receiver).TrimEnd(':')}) is stuck. "
-                + "Only the later effects from that one sender to that one receiver wait. "
+                + "Only the later effects and outcomes from that one sender to that one receiver wait. "
                 + "'actorcluster effects' shows all stuck effects with their causes, and can retry or skip them."
             : null;
 

@@ -125,6 +125,16 @@ internal sealed class EffectHandover(
     /// </summary>
     private async Task<StoredOutcome?> PostAsync(WaitingEffect effect)
     {
+        string room;
+        try
+        {
+            room = _rooms.KeyOf(EffectAddress.NameOf(effect.Receiver));
+        }
+        catch (ArgumentException)
+        {
+            return new(nameof(RoomRefusal.NotInRoom)); // No room can have that name.
+        }
+
         var body = effect.Body;
         var say = new SayCommand("", body.Text!)
         {
@@ -132,7 +142,7 @@ internal sealed class EffectHandover(
             Data = CustomData.TextOf(body.Data),
             Claim = effect.Claim,
         };
-        var request = new RoomRequest(_rooms.KeyOf(EffectAddress.NameOf(effect.Receiver)), say, effect.Place.CommandId);
+        var request = new RoomRequest(room, say, effect.Place.CommandId);
         var (reply, rejection) = await _messages.DispatchAsync(new Caller(""), request).ConfigureAwait(false);
         return rejection switch
         {

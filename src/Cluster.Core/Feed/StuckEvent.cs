@@ -52,7 +52,7 @@ internal sealed record StuckEvent(
     /// </summary>
     public string Warning(string handler) =>
         $"Feed handler {handler} has been failing with {Cause.Split(':')[0]} since {Since.UtcDateTime:u} "
-        + $"at event {Id} (seq {Seq}), and later events of its room are waiting. "
+        + $"at event {Id} (seq {Seq}), and later events of its room or entity are waiting. "
         + "'actorcluster feed' shows all stuck events with room, attempts and cause, and can retry or skip them.";
 
     /// <summary>

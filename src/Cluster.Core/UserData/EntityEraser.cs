@@ -75,21 +75,29 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
 
     private async Task<string?> EraseAsync(string kind, string id, CancellationToken stop)
     {
-        var entity = $"{kind}/{id}";
+        if (await TryDeleteAsync(kind, id, stop).ConfigureAwait(false) is not { } reason)
+            return null;
+        await kinds.Journal.WriteAsync(new StatementWork(_owned.MarkKept($"{kind}/{id}"), stop)).ConfigureAwait(false);
+        return $"Entity {kind}/{id} was kept: {reason}";
+    }
+
+    /// <summary>Returns why an entity is kept; null if it is deleted, or has another owner by now.</summary>
+    private async Task<string?> TryDeleteAsync(string kind, string id, CancellationToken stop)
+    {
         if (kinds.Find(kind) is not { } known)
-            return $"Entity {entity} was kept: the node that runs erasures lacks its kind. Delete it with DeleteAsync.";
+            return "the node that runs erasures lacks its kind. Delete it with DeleteAsync.";
         try
         {
             var result = await kinds.DeleteAsync(known.KeyOf(id), user).WaitAsync(stop).ConfigureAwait(false);
             if (!result.IsDeleted)
-                return (result.Error ?? result.Rejection) is { } reason ? $"Entity {entity} was kept: {reason}" : null;
+                return result.Error ?? result.Rejection;
         }
         catch (CallFailedException failure) when (!failure.IsRetryable)
         {
-            return $"Entity {entity} was kept: {failure.Message}";
+            return failure.Message;
         }
 
-        _deleted.Add(entity);
+        _deleted.Add($"{kind}/{id}");
         return null;
     }
 

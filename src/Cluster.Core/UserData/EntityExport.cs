@@ -21,6 +21,13 @@ internal static class EntityExport
             {
                 json.WriteStartObject();
                 json.WriteString("kind", kind);
+                if (await owned.WasKeptAsync($"{kind}/{id}").ConfigureAwait(false))
+                {
+                    json.WriteString("withheld", "It was kept when an earlier user of this id was erased.");
+                    json.WriteEndObject();
+                    continue;
+                }
+
                 json.WriteString("id", id);
                 if (kinds.Find(kind) is { } known)
                     await WriteStateAsync(json, stored.LoadAsync(known, known.KeyOf(id), cancel)).ConfigureAwait(false);

@@ -20,6 +20,11 @@ public sealed class UnknownUserException : ArgumentException
                 " ",
                 remains.Prepend(
                     $"No data is stored for the user '{user}'. Give the exact, case-sensitive id, not a display name."
+                        + (
+                            $"{user}" is [' ', ..] or [.., ' ']
+                                ? " The spaces around it count as a part of the id."
+                                : ""
+                        )
                 )
             )
         ) => User = user;

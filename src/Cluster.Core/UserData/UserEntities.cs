@@ -19,16 +19,18 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     private readonly string _key = KeyTable.OwnerKey(user);
 
     /// <summary>
-    /// The SQL condition that an effect has the user's id as a JSON string, in either usual spelling.
+    /// The SQL condition that an effect or its outcome has the user's id as a JSON string, in either usual spelling.
     /// </summary>
     public StoreStatement EffectNamesThem()
     {
         var sql = _journal.Store.Sql;
         return new(
-            $"{sql.HasBytes("body", "plain")} OR {sql.HasBytes("body", "escaped")}",
+            $"{In("body")} OR (outcome IS NOT NULL AND ({In("outcome")}))",
             ("plain", Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping)),
             ("escaped", Quoted(JavaScriptEncoder.Default))
         );
+
+        string In(string column) => $"{sql.HasBytes(column, "plain")} OR {sql.HasBytes(column, "escaped")}";
 
         byte[] Quoted(JavaScriptEncoder encoder) =>
             [(byte)'"', .. JsonEncodedText.Encode(user, encoder).EncodedUtf8Bytes, (byte)'"'];
@@ -52,6 +54,16 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
             [("start", start), .. condition.Values, .. named.Values]
         );
     }
+
+    /// <inheritdoc cref="KeyTable.MarkKept" />
+    public StoreStatement MarkKept(string entity) => new KeyTable(_journal.Store).MarkKept(entity, user);
+
+    /// <summary>Returns whether an entity belongs to an earlier user of this id, whose erasure has kept it.</summary>
+    public async Task<bool> WasKeptAsync(string entity) =>
+        await _journal
+            .Reader.ReadAsync(new KeyTable(_journal.Store).FindKept(entity, user), _ => true)
+            .ConfigureAwait(false)
+            is not [];
 
     public async Task<bool> MayHaveAnyAsync(CancellationToken cancel) =>
         await PagesAsync(cancel).AnyAsync(cancel).ConfigureAwait(false)

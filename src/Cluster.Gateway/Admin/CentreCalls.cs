@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using ActorCluster.Admin;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Users;
 using Microsoft.AspNetCore.Http;
@@ -78,7 +77,7 @@ internal static class CentreCalls
     public static Task ExportAsync(HttpContext context, string caller) => HandleErrorsAsync(context, async _ =>
         {
             var arguments = new AdminArguments(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
-            var user = ChatNames.ValidateUser(arguments.Required("of"));
+            var user = UserDataClient.ValidateId(arguments.Exact("of"));
             var users = context.RequestServices.GetRequiredService<UserDataClient>();
             if (arguments["check"] == "true")
             {

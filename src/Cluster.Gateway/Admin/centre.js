@@ -145,7 +145,7 @@ $('filter').oninput = () => turnTo(['']);
 $('filter').onsubmit = event => event.preventDefault();
 $('user-data').onsubmit = event => {
   event.preventDefault();
-  const user = $('user-data').user.value.trim();
+  const user = $('user-data').user.value;
   if (event.submitter === $('erase')) ask(erasureOf(user));
   else download(user);
 };

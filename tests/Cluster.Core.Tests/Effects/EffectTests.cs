@@ -8,6 +8,7 @@ using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
+using ActorCluster.Users;
 using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 
@@ -177,6 +178,41 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         Assert.Equal(["poison:Skipped:", "two:Skipped:", "three:Skipped:"], await HeardAsync("a"));
         Assert.Equal(["x:Skipped:", "y:Skipped:"], [.. await HeardAsync("z"), .. await HeardAsync("y")]);
         Assert.Empty(await HeardAsync("b"));
+    }
+
+    [Fact]
+    public async Task A_message_for_a_name_that_no_room_can_have_is_rejected()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+
+        await SendAsync("a", new("", $"room {new string('a', 73)} long", "room a\tb tab", "room \u200b blank"));
+
+        await DeliveredAsync();
+        Assert.Equal(["blank:NotInRoom:", "long:NotInRoom:", "tab:NotInRoom:"], (await HeardAsync("a")).Order());
+    }
+
+    [Fact]
+    public async Task A_waiting_outcome_is_not_misread_and_is_found_by_the_erasure_of_a_user_whom_it_names()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        await SendAsync("a", new("", "agent b riddle"));
+        await StuckAsync("OnOutcome threw");
+
+        var former = new StoredOutcome(Events: [new("event", """{"text":"","then":[],"patient":"eve"}"""u8.ToArray())]);
+        await using (var db = await Store.Address.OpenAsync(SessionKind.ShortStatements))
+            await db.RunAsync(
+                $"UPDATE {Store.Address.Table("ac_effect")} SET outcome = @former, due = 0",
+                ("former", former.ToBytes())
+            );
+
+        Assert.Contains(
+            "to agent/a waits",
+            (await Node.Get<IUserData>().EraseAsync("eve")).Remains,
+            StringComparison.Ordinal
+        );
+        await StuckAsync("patient");
     }
 
     [Fact]

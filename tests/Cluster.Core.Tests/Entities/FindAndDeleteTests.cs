@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.IO.Compression;
-using System.Text.Json.Nodes;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
@@ -9,7 +8,6 @@ using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Effects;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
-using ActorCluster.UserData;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
@@ -147,116 +145,6 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
 
         await TestCluster.UntilAsync("the deletion is handled", () => handler.Seen.Count == 3);
         Assert.Equal(["b 1 one", "b 2 two", "a deleted"], handler.Seen);
-    }
-
-    [Fact]
-    public async Task A_users_entities_are_exported_and_erased_unless_their_rules_keep_them()
-    {
-        await StartAsync();
-        await SendAsync("cart", new("tea") { Owner = "eve" });
-        await SendAsync("bill", new("invoice") { Owner = "eve" });
-        await SendAsync("gift", new("cup") { Owner = "eve" });
-        await SendAsync("gift", new("") { Owner = "joe" });
-        var users = Node.Get<IUserData>();
-        using var file = new MemoryStream();
-
-        await users.ExportAsync("eve", file);
-        var erasure = await users.EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
-
-        using var zip = new ZipArchive(file);
-        Assert.Equal(
-            ["bill invoice invoice", "cart tea tea"],
-            JsonNode
-                .Parse(zip.GetEntry("entities.json")!.Open())!
-                .AsArray()
-                .Select(entity =>
-                    $"{entity!["id"]} {entity["state"]!["heard"]![0]} {entity["events"]![0]!["data"]!["text"]}"
-                )
-        );
-        Assert.Equal("Entity agent/bill was kept: No", erasure.Remains);
-        Assert.True((await Entities.GetAsync("cart")).IsDeleted);
-        Assert.Equal(
-            ["invoice", "cup", "farewell"],
-            [.. await HeardAsync("bill"), .. await HeardAsync("gift"), .. await HeardAsync("heir")]
-        );
-    }
-
-    [Fact]
-    public async Task An_erasure_includes_the_entities_that_effects_under_way_give_the_user_and_names_stuck_effects()
-    {
-        await StartAsync();
-        await SendAsync("other", new("", "agent stuck poison eve"));
-        await SendAsync("z", new("", [.. Enumerable.Repeat("agent a x", 99), "agent a mine eve"]) { Owner = "eve" });
-
-        var erasure = await Node.Get<IUserData>().EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
-
-        Assert.True((await Entities.GetAsync("a")).IsDeleted);
-        Assert.Contains("An effect from agent/other to agent/stuck waits", erasure.Remains, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_effect_between_two_erased_entities_is_dropped_and_one_of_a_deleted_entity_is_named()
-    {
-        await StartAsync();
-        await SendAsync("heir", new("") { Owner = "eve" });
-        await SendAsync("diary", new("", "agent stuck poison") { Owner = "kim" });
-        await Entities.DeleteAsync("diary");
-        var users = Node.Get<IUserData>();
-
-        Assert.Equal("", (await users.EraseAsync("eve")).Remains);
-        Assert.StartsWith(
-            "An effect from agent/diary",
-            (await users.EraseAsync("kim")).Remains,
-            StringComparison.Ordinal
-        );
-        Assert.Equal(1, Count("ac_effect"));
-    }
-
-    [Fact]
-    public async Task A_repeated_erasure_still_names_a_stuck_effect_for_an_entity_that_the_first_has_deleted()
-    {
-        await StartAsync();
-        await SendAsync("diary", new("") { Owner = "zoë" });
-        await SendAsync("other", new("", "agent diary poison"));
-        await Node.Get<IUserData>().EraseAsync("zoë");
-
-        var again = await Node.Get<IUserData>().EraseAsync("zoë");
-
-        Assert.StartsWith("An effect from agent/other to agent/diary", again.Remains, StringComparison.Ordinal);
-        var body = (byte[])Store.Execute("SELECT body FROM ac_effect")!;
-        Assert.Equal("command", EffectBody.Read(body).Command?.Name);
-    }
-
-    [Fact]
-    public async Task An_erasure_that_is_interrupted_after_a_deletion_still_empties_all_events_and_names_stuck_effects()
-    {
-        await StartAsync();
-        await Node.Rooms.JoinAsync("lobby", "eve");
-        for (var round = 0; round < 5; round++)
-            await Task.WhenAll(Enumerable.Range(0, 500).Select(_ => SendAsync("diary", new("") { Owner = "eve" })));
-        await SendAsync("other", new("", "agent diary poison"));
-        await StuckAsync("poisoned");
-        var kinds = Node.Get<EntityKindsFeature>();
-        using var crash = new CancellationTokenSource();
-        kinds.Rows.EffectCommitted += _ => crash.Cancel(); // The deletion commits a farewell.
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            new EntityEraser(kinds, "eve").EraseAsync(crash.Token)
-        );
-        const string Events = "persistence_id = 'entity/agent/diary'";
-        await TestCluster.UntilAsync("the deletion has ended", () =>
-            Count($"ac_journal WHERE {Events} AND NOT deleted") == 1
-        );
-        Store.Execute($"UPDATE ac_journal SET deleted = FALSE WHERE {Events} AND sequence_number < 500");
-
-        var erasure = await Node.Get<IUserData>().EraseAsync("eve");
-
-        Assert.Equal(
-            (1, true),
-            (
-                Count($"ac_journal WHERE {Events} AND NOT deleted"),
-                erasure.Remains.Contains("to agent/diary", StringComparison.Ordinal)
-            )
-        );
     }
 
     private sealed class ReadModel : IEntityFeedHandler<Say>

@@ -41,6 +41,23 @@ internal sealed class KeyTable(StoreAddress store)
     public static string OwnerKey(string user) => $"\u0001{user}";
 
     /// <summary>
+    /// Returns the statement that records that a user's erasure has kept an entity. The row has no kind, and the
+    /// entity's <see cref="EffectAddress"/> as its id, so that it outlasts the entity's own keys.
+    /// </summary>
+    public StoreStatement MarkKept(string entity, string user) =>
+        new(
+            $"INSERT INTO {_keys}(name, kind, id) VALUES(@user, '', @id) ON CONFLICT DO NOTHING",
+            ("user", user),
+            ("id", entity)
+        );
+
+    public StoreStatement FindKept(string entity, string user) =>
+        new($"SELECT 1 FROM {_keys} WHERE name = @user AND kind = '' AND id = @id", ("user", user), ("id", entity));
+
+    public StoreStatement ForgetKept(string entity) =>
+        new($"DELETE FROM {_keys} WHERE id = @id AND kind = ''", ("id", entity));
+
+    /// <summary>
     /// Returns the statements that replace an entity's keys, unless those of a later event are stored. The first one
     /// locks the entity's row, so that a rebuild and the entity's own commit take turns.
     /// </summary>

@@ -100,6 +100,13 @@ internal abstract class EntityKind(string name)
     /// <exception cref="InvalidDataException">The event is unknown, or does not fit its type.</exception>
     public abstract object ReadEvent(NamedJson stored, (string Id, long Seq)? place = null);
 
+    /// <summary>
+    /// Reads a stored event, but never one that would be misread. What is decided on such an event stays wrong after
+    /// its type is repaired.
+    /// </summary>
+    /// <exception cref="InvalidDataException">The event is unknown, or its type has changed.</exception>
+    public abstract object ReadEventStrictly(NamedJson stored);
+
     /// <summary>Returns the command for the outcome of an effect that this kind has sent; null for none.</summary>
     /// <exception cref="InvalidDataException">The outcome cannot be read, or the rules have failed.</exception>
     public abstract NamedJson? CommandFor(string receiver, EffectBody effect, StoredOutcome outcome);
@@ -201,21 +208,17 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public override TEvent ReadEvent(NamedJson stored, (string Id, long Seq)? place = null)
     {
-        if (Events.FindChange(stored) is { } change)
-        {
-            if (RejectsChangedEvents)
-                return Upgrade(stored) ?? throw Events.ChangedError(stored, change);
-            if (place is var (id, seq))
-                Changes.Report(stored.Name, change, id, seq);
-        }
-
-        return Events.Read(stored)
-            ?? Upgrade(stored)
-            ?? throw new InvalidDataException(
-                $"No event is named '{stored.Name}'. Update this node, "
-                    + "or handle that name in the rules' Upgrade method."
-            );
+        if (RejectsChangedEvents)
+            return ReadEventStrictly(stored);
+        if (place is var (id, seq) && Events.FindChange(stored) is { } change)
+            Changes.Report(stored.Name, change, id, seq);
+        return ReadOrUpgrade(stored);
     }
+
+    public override TEvent ReadEventStrictly(NamedJson stored) =>
+        Events.FindChange(stored) is { } change
+            ? Upgrade(stored) ?? throw Events.ChangedError(stored, change)
+            : ReadOrUpgrade(stored);
 
     public override NamedJson? CommandFor(string receiver, EffectBody effect, StoredOutcome outcome)
     {
@@ -259,6 +262,13 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
             throw new InvalidDataException($"{rule} threw {cause.GetType().Name}: {cause.Message}", cause);
         }
     }
+
+    private TEvent ReadOrUpgrade(NamedJson stored) =>
+        Events.Read(stored)
+        ?? Upgrade(stored)
+        ?? throw new InvalidDataException(
+            $"No event is named '{stored.Name}'. Update this node, or handle that name in the rules' Upgrade method."
+        );
 
     private TEvent? Upgrade(NamedJson stored)
     {

@@ -41,7 +41,7 @@ internal sealed class TurnRows(EntityJournal journal, DeletedEntities deleted)
         if (turn.Keys is { } keys)
             statements.AddRange(_keys.Replace(kind.Name, kind.IdOf(key), seq, keys));
         if (last.Content.IsDeletion)
-            statements.AddRange(deleted.WithTombstone(id, seq));
+            statements.AddRange([_keys.ForgetKept(sender), .. deleted.WithTombstone(id, seq)]);
         else if (timerDue is { } due)
             statements.Add(Timers.Set(id, kind.Name, seq, due));
         return last with { ExtraStatements = statements, Lanes = lanes };

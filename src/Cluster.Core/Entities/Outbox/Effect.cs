@@ -79,7 +79,9 @@ public sealed record Effect
     /// <param name="text">The text. A room rejects more than 8,000 UTF-16 code units.</param>
     /// <param name="type">The application's name for the meaning of the data; empty for none.</param>
     /// <param name="data">A JSON value; null for none. A room rejects more than 8 KB.</param>
-    /// <exception cref="ArgumentException">No room can have the name, or the text is not valid text.</exception>
+    /// <exception cref="ArgumentException">
+    /// The name is not one line of 1 to 256 UTF-16 code units, or the text is not valid text.
+    /// </exception>
     public static Effect Post(string room, string text, string type = "", JsonElement? data = null)
     {
         ValidateText(room, nameof(room));

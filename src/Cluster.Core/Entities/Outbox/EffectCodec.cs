@@ -58,7 +58,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
             outcome.Rejection
         )
         {
-            Events = [.. outcome.Events?.Select(stored => Require(kind).ReadEvent(stored)) ?? []],
+            Events = [.. outcome.Events?.Select(stored => Require(kind).ReadEventStrictly(stored)) ?? []],
             Result = outcome.Result ?? "",
         };
     }

@@ -1,0 +1,175 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using ActorCluster.Entities;
+using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Effects;
+using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Shared;
+using ActorCluster.UserData;
+using ActorCluster.Users;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Entities;
+
+public sealed class SqliteOwnedEntityTests(ITestOutputHelper output) : OwnedEntityTests(output, null);
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class PostgresOwnedEntityTests(ITestOutputHelper output, PostgresWriterTests.Server server)
+    : OwnedEntityTests(output, server.Postgres),
+        IClassFixture<PostgresWriterTests.Server>;
+
+public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer? server) : AgentNodes(output, server)
+{
+    [Fact]
+    public async Task A_users_entities_are_exported_and_erased_unless_their_rules_keep_them()
+    {
+        await StartAsync();
+        await SendAsync("cart", new("tea") { Owner = "eve" });
+        await SendAsync("bill", new("invoice") { Owner = "eve" });
+        await SendAsync("gift", new("cup") { Owner = "eve" });
+        await SendAsync("gift", new("") { Owner = "joe" });
+        var users = Node.Get<IUserData>();
+
+        var export = await ExportAsync("eve");
+        var erasure = await users.EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
+
+        Assert.Equal(
+            ["bill invoice invoice", "cart tea tea"],
+            export.Select(entity =>
+                $"{entity!["id"]} {entity["state"]!["heard"]![0]} {entity["events"]![0]!["data"]!["text"]}"
+            )
+        );
+        Assert.Equal("Entity agent/bill was kept: No", erasure.Remains);
+        Assert.True((await Entities.GetAsync("cart")).IsDeleted);
+        Assert.Equal(
+            ["invoice", "cup", "farewell"],
+            [.. await HeardAsync("bill"), .. await HeardAsync("gift"), .. await HeardAsync("heir")]
+        );
+    }
+
+    [Fact]
+    public async Task An_erasure_includes_the_entities_that_effects_under_way_give_the_user_and_names_stuck_effects()
+    {
+        await StartAsync();
+        await SendAsync("other", new("", "agent stuck poison eve"));
+        await SendAsync("z", new("", [.. Enumerable.Repeat("agent a x", 99), "agent a mine eve"]) { Owner = "eve" });
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve").WaitAsync(TestCluster.DefaultTimeout);
+
+        Assert.True((await Entities.GetAsync("a")).IsDeleted);
+        Assert.Contains("An effect from agent/other to agent/stuck waits", erasure.Remains, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_effect_between_two_erased_entities_is_dropped_and_one_of_a_deleted_entity_is_named()
+    {
+        await StartAsync();
+        await SendAsync("heir", new("") { Owner = "eve" });
+        await SendAsync("diary", new("", "agent stuck poison") { Owner = "kim" });
+        await Entities.DeleteAsync("diary");
+        var users = Node.Get<IUserData>();
+
+        Assert.Equal("", (await users.EraseAsync("eve")).Remains);
+        Assert.StartsWith(
+            "An effect from agent/diary",
+            (await users.EraseAsync("kim")).Remains,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(1, Count("ac_effect"));
+    }
+
+    [Fact]
+    public async Task A_repeated_erasure_still_names_a_stuck_effect_for_an_entity_that_the_first_has_deleted()
+    {
+        await StartAsync();
+        await SendAsync("diary", new("") { Owner = "zoë" });
+        await SendAsync("other", new("", "agent diary poison"));
+        await Node.Get<IUserData>().EraseAsync("zoë");
+
+        var again = await Node.Get<IUserData>().EraseAsync("zoë");
+
+        Assert.StartsWith("An effect from agent/other to agent/diary", again.Remains, StringComparison.Ordinal);
+        var body = (byte[])Store.Execute("SELECT body FROM ac_effect")!;
+        Assert.Equal("command", EffectBody.Read(body).Command?.Name);
+    }
+
+    [Fact]
+    public async Task An_erasure_that_is_interrupted_after_a_deletion_still_empties_all_events_and_names_stuck_effects()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        for (var round = 0; round < 5; round++)
+            await Task.WhenAll(Enumerable.Range(0, 500).Select(_ => SendAsync("diary", new("") { Owner = "eve" })));
+        await SendAsync("other", new("", "agent diary poison"));
+        await StuckAsync("poisoned");
+        var kinds = Node.Get<EntityKindsFeature>();
+        using var crash = new CancellationTokenSource();
+        kinds.Rows.EffectCommitted += _ => crash.Cancel(); // The deletion commits a farewell.
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            new EntityEraser(kinds, "eve").EraseAsync(crash.Token)
+        );
+        const string Events = "persistence_id = 'entity/agent/diary'";
+        await TestCluster.UntilAsync("the deletion has ended", () =>
+            Count($"ac_journal WHERE {Events} AND NOT deleted") == 1
+        );
+        Store.Execute($"UPDATE ac_journal SET deleted = FALSE WHERE {Events} AND sequence_number < 500");
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve");
+
+        Assert.Equal(
+            (1, true),
+            (
+                Count($"ac_journal WHERE {Events} AND NOT deleted"),
+                erasure.Remains.Contains("to agent/diary", StringComparison.Ordinal)
+            )
+        );
+    }
+
+    [Theory]
+    [InlineData("eve ", 1)]
+    [InlineData("évé.", 32)]
+    public async Task Any_id_that_can_own_an_entity_is_exported_and_erased_exactly(string part, int times)
+    {
+        var owner = string.Concat(Enumerable.Repeat(part, times));
+        await StartAsync();
+        await SendAsync("own", new("tea") { Owner = owner });
+        await SendAsync("other", new("cup") { Owner = "eve" });
+
+        Assert.Equal("own", (string?)Assert.Single(await ExportAsync(owner))!["id"]);
+        await Node.DoAsync("erase", $"user={owner}");
+
+        await TestCluster.UntilAsync<UserErasure?>(
+            "it is erased",
+            () => Node.Get<IUserData>().FindErasureAsync(owner),
+            erasure => erasure?.IsDone != false
+        );
+        Assert.True((await Entities.GetAsync("own")).IsDeleted);
+        Assert.Equal(["cup"], await HeardAsync("other"));
+    }
+
+    [Fact]
+    public async Task The_next_user_of_an_id_does_not_get_the_entities_that_its_erasure_has_kept()
+    {
+        await StartAsync();
+        await SendAsync("bill", new("invoice") { Owner = "eve" });
+        await SendAsync("gift", new("cup"));
+        await Node.Get<IUserData>().EraseAsync("eve");
+        await SendAsync("bill", new("paid") { Keys = ["paid"] });
+        await SendAsync("gift", new("") { Owner = "eve" });
+
+        var export = await ExportAsync("eve");
+
+        Assert.Equal(["kind", "withheld"], export[0]!.AsObject().Select(member => member.Key));
+        Assert.Equal("gift", (string?)export[1]!["id"]);
+        await Entities.DeleteAsync("bill");
+        Assert.Equal(1, Count("ac_entity_key"));
+    }
+
+    private async Task<JsonArray> ExportAsync(string user)
+    {
+        using var file = new MemoryStream();
+        await Node.Get<IUserData>().ExportAsync(user, file);
+        using var zip = new ZipArchive(file);
+        return JsonNode.Parse(zip.GetEntry("entities.json")!.Open())!.AsArray();
+    }
+}
