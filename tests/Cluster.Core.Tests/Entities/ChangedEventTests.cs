@@ -31,6 +31,7 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
         AssertChange<Deposit, Renamed>(new(100), "no member reads the stored property 'amount'");
         AssertChange<Deposit, Guarded>(new(100), "'amount' has no setter");
         AssertChange<Deposit, Extended>(new(100), "the property 'fee' was not stored");
+        AssertChange<Deposit, WithUnsetText>(new(100), "the property 'note' was not stored");
         AssertChange<Box<Deposit[]>, Box<Renamed[]>>(new([new(1)]), "'value.amount'");
         AssertChange<Box<Colour?>, Box<Shifted?>>(new(Colour.Red), "'value' was stored as Red, but now reads as Blue");
         AssertChange<Box<Dictionary<int, Colour>>, Box<Dictionary<int, Shifted>>>(
@@ -42,6 +43,7 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     [Fact]
     public void An_optional_property_and_an_appended_member_are_no_change()
     {
+        AssertChange<Deposit, WithOptionalTexts>(new(100), null);
         AssertChange<Deposit, Optional>(new(100), null);
         AssertChange<Box<Colour>, Box<Appended>>(new(Colour.Red), null);
         AssertChange<Box<Rights>, Box<Combined>>(new(Rights.Read | Rights.Write), null);
@@ -106,6 +108,18 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     private sealed record Guarded
     {
         public int Amount { get; private set; }
+    }
+
+    private sealed record WithUnsetText(int Amount)
+    {
+        public string Note { get; init; } = null!;
+    }
+
+    private sealed record WithOptionalTexts(int Amount)
+    {
+        public string Note { get; init; } = "";
+
+        public string? Remark { get; init; }
     }
 
     private sealed record Extended(int Amount, int Fee);

@@ -54,13 +54,16 @@ internal sealed class StoredShape
     private static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
     private static bool NeedsAValue(JsonPropertyInfo property) =>
-        property
-            is {
-                Get: not null,
-                ShouldSerialize: null,
-                AssociatedParameter: { HasDefaultValue: false, IsNullable: false, IsMemberInitializer: false }
-            }
+        property is { Get: not null, ShouldSerialize: null }
+        && (
+            IsRequiredParameter(property)
+            || property
+                is { Set: not null, IsGetNullable: false, PropertyType.IsValueType: false, IsExtensionData: false }
+        )
         && property.Options.DefaultIgnoreCondition == JsonIgnoreCondition.Never;
+
+    private static bool IsRequiredParameter(JsonPropertyInfo property) =>
+        property.AssociatedParameter is { HasDefaultValue: false, IsNullable: false, IsMemberInitializer: false };
 
     /// <summary>A property without a field is computed, and may give something else than it did.</summary>
     private static bool IsNoLongerSet(
@@ -125,7 +128,13 @@ internal sealed class StoredShape
             }
         }
 
-        if (missing is [var first, ..])
-            _change ??= $"the property '{Below(path, first.Name)}' was not stored, and has no default";
+        if (
+            _change is null
+            && missing.Find(unset =>
+                IsRequiredParameter(unset) || unset.IsRequired || unset.Get!(value.Deserialize(type!)!) is null
+            )
+                is { } first
+        )
+            _change = $"the property '{Below(path, first.Name)}' was not stored, and has no default";
     }
 }

@@ -16,7 +16,7 @@ internal sealed partial class ChangedEvents(string kind)
     public IEnumerable<string> Warnings =>
         _changes.Select(change =>
             $"Stored events '{change.Key}' of the kind {kind} no longer fit their type, and may give wrong states: "
-            + $"{change.Value}. Restore the stored names and numbers."
+            + $"{change.Value}. Restore the stored names and numbers, and raise StateVersion."
         );
 
     /// <param name="name">The event's name.</param>
