@@ -64,7 +64,7 @@ internal sealed class EntitySimulation(long nowUnixMs)
         // A timer begins a new chain, so entities whose timers and effects call each other need a limit of their own.
         for (var timersNow = 0; ; timersNow++)
         {
-            while (!HoldsEffects && _waiting.TryDequeue(out var effect))
+            for (; !HoldsEffects && _waiting.TryPeek(out var effect); _waiting.Dequeue())
                 Deliver(effect);
             var next = _entities
                 .Values.Where(entity => entity.Memory.TimerDue > 0)

@@ -50,6 +50,29 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void An_older_build_reads_a_new_property_until_it_is_used()
+    {
+        AssertChange<WithOptionalTexts, Deposit>(new(100), null);
+        AssertChange<WithOptionalTexts, Deposit>(new(100) { Remark = "x" }, "'remark'");
+        AssertChange<Deposit, RenamedWithDefault>(new(0), "'amount'");
+    }
+
+    [Fact]
+    public void A_derived_set_may_have_another_order_in_another_process() =>
+        AssertChange<Listed, Derived>(new("a b", ["b", "a"]), null);
+
+    [Fact]
+    public void A_command_of_another_build_is_not_decided_if_it_would_be_misread()
+    {
+        var host = new MemoryRun<int, Renamed>(Counting<Renamed>());
+
+        var result = host.Send(new MemoryRun<int, Deposit>(Counting<Deposit>()).Call(new(100)));
+
+        Assert.Contains("'amount'", result.Error, StringComparison.Ordinal);
+        Assert.Empty(host.Journal);
+    }
+
+    [Fact]
     public void A_snapshot_that_grew_from_another_initial_state_is_ignored()
     {
         var before = From(12);
@@ -120,6 +143,15 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
         public string Note { get; init; } = "";
 
         public string? Remark { get; init; }
+    }
+
+    private sealed record RenamedWithDefault(int Cents = 5);
+
+    private sealed record Listed(string Text, string[] Words);
+
+    private sealed record Derived(string Text)
+    {
+        public HashSet<string> Words { get; } = [.. Text.Split(' ')];
     }
 
     private sealed record Extended(int Amount, int Fee);

@@ -164,6 +164,15 @@ public sealed class TypeShapeTests
             s => InOrder(s.Keys)
         ),
         ["private setter"] = Shape(() => new Hidden(), (s, w) => s.With(w), s => s.Guarded, "Guarded"),
+        ["clamping getter"] = Shape(() => new Veiled(), (s, _) => s with { Credit = -5 }, s => $"{s}", "Credit"),
+        ["getter with a fallback"] = Shape<Veiled?>(() => null, (_, _) => new() { Nick = null }, s => $"{s}", "Nick"),
+        ["half a character"] = Converted(() => "", (_, w) => $"{w}\ud83d", s => s),
+        ["derived in an object"] = Shape<object?>(
+            () => null,
+            (_, w) => new Box<Method>(new Card(1, w)),
+            s => $"{s}",
+            "Card"
+        ),
         ["cached property"] = Shape(() => new Cached(""), (_, w) => new Cached(w), s => s.Upper),
         ["derived"] = Shape(() => new Method(0), (s, w) => new Card(s.Amount + 1, w), s => $"{s}", "Card"),
         ["declared derived"] = Shape<Door>(() => new Door(), (_, w) => new OpenDoor(w), s => $"{s}"),
@@ -209,6 +218,15 @@ public sealed class TypeShapeTests
     {
         Assert.Null(FailureOf(new Hidden { Ignored = "s" }));
         Assert.Null(FailureOf(new Dictionary<string, object>(s_anyCase) { ["a"] = 1 }));
+        Assert.Null(
+            FailureOf<object[]>([
+                new { A = 1 },
+                s_words.Select(word => word.Length),
+                new Card(1, "2"),
+                0.5m,
+                new object(),
+            ])
+        );
     }
 
     [Fact]
@@ -400,6 +418,21 @@ public sealed class TypeShapeTests
         public string Text => text;
 
         public string Upper => field ??= text.ToUpperInvariant();
+    }
+
+    private sealed record Veiled
+    {
+        public int Credit
+        {
+            get => Math.Max(0, field);
+            init;
+        }
+
+        public string? Nick
+        {
+            get => field ?? "none";
+            init;
+        } = "";
     }
 
     private sealed record Hidden

@@ -74,6 +74,21 @@ public sealed class TestEntitiesTests
         Assert.Contains(cause, failure.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_stuck_effect_stays_ahead_of_the_later_ones()
+    {
+        var rules = new Agents();
+        var agents = _kit.Add("agent", rules);
+        await Assert.ThrowsAsync<EntityException>(() =>
+            agents.SendAsync("a", new("", "agent b poison", "agent b next"))
+        );
+
+        rules.Poison = "fixed";
+        _kit.Advance(TimeSpan.Zero);
+
+        Assert.Equal(["poison", "next"], (await agents.GetAsync("b")).State.Heard);
+    }
+
     [Theory]
     [InlineData(101, "agent b x", 1, "", "more than 100 effects")]
     [InlineData(1, "agent b x", 33, "", "more than 32 keys")]

@@ -112,8 +112,17 @@ internal class JsonCodec
             throw ChangedError(stored, change);
     }
 
+    /// <summary>
+    /// Like <see cref="RequireUnchanged(NamedJson)"/>, but quick for a value that the same build has written.
+    /// </summary>
+    public void RequireUnchanged(NamedJson sent, object read)
+    {
+        if (!JsonRoundTrip.Write(read, read.GetType(), _options, _noun).SequenceEqual(sent.Json))
+            RequireUnchanged(sent);
+    }
+
     public InvalidDataException ChangedError(NamedJson stored, string change) =>
-        new($"The stored {_noun} '{stored.Name}' no longer fits its type: {change}.");
+        new($"The {_noun} '{stored.Name}' is from another build, and does not fit its type: {change}.");
 
     /// <summary>Returns the hash of <see cref="CommandMeaning"/>; 0 if no type has the command's name.</summary>
     public uint MeaningOf(NamedJson command, string? user) =>

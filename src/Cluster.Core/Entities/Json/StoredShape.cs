@@ -13,6 +13,11 @@ internal sealed class StoredShape
 {
     private const int EnumValuesMax = 64;
 
+    private static readonly JsonElement[] s_emptyValues =
+    [
+        .. JsonElement.Parse("""[null, false, 0, "", [], {}]""").EnumerateArray(),
+    ];
+
     /// <summary>The member that each number of an enum stands for, under <c>path:number</c>.</summary>
     private Dictionary<string, object>? _enums;
     private string? _change;
@@ -54,13 +59,12 @@ internal sealed class StoredShape
     private static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
     private static bool NeedsAValue(JsonPropertyInfo property) =>
-        property is { Get: not null, ShouldSerialize: null }
+        IsAlwaysWritten(property)
         && (
             IsRequiredParameter(property)
             || property
                 is { Set: not null, IsGetNullable: false, PropertyType.IsValueType: false, IsExtensionData: false }
-        )
-        && property.Options.DefaultIgnoreCondition == JsonIgnoreCondition.Never;
+        );
 
     private static bool IsRequiredParameter(JsonPropertyInfo property) =>
         property.AssociatedParameter is { HasDefaultValue: false, IsNullable: false, IsMemberInitializer: false };
@@ -81,11 +85,34 @@ internal sealed class StoredShape
         return TypeFacts
                 .Of(type.Type)
                 .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase))
-            && !JsonElement.DeepEquals(
-                stored,
-                JsonSerializer.SerializeToElement(property.Get!(owner.Deserialize(type)!), valueType)
-            );
+            && WithoutOrder(stored)
+                != WithoutOrder(JsonSerializer.SerializeToElement(property.Get!(owner.Deserialize(type)!), valueType));
     }
+
+    /// <summary>
+    /// The order within a hash set, and within whatever is derived from one, differs in each process.
+    /// </summary>
+    private static string WithoutOrder(JsonElement value)
+    {
+        var parts = value.ValueKind switch
+        {
+            JsonValueKind.Array => value.EnumerateArray().Select(WithoutOrder),
+            JsonValueKind.Object => value.EnumerateObject().Select(member => member.Name + WithoutOrder(member.Value)),
+            _ => [value.ToString()],
+        };
+        return $"({string.Concat(parts.Order(StringComparer.Ordinal))})";
+    }
+
+    /// <summary>
+    /// Returns whether an unknown member is one that another build has and does not use. If the object also lacks a
+    /// property, the member may be that one under its former name.
+    /// </summary>
+    private static bool IsUnused(JsonElement member, JsonElement owner, JsonTypeInfo type) =>
+        s_emptyValues.Any(empty => JsonElement.DeepEquals(empty, member))
+        && type.Properties.All(property => !IsAlwaysWritten(property) || owner.TryGetProperty(property.Name, out _));
+
+    private static bool IsAlwaysWritten(JsonPropertyInfo property) =>
+        property is { Get: not null, ShouldSerialize: null, Options.DefaultIgnoreCondition: JsonIgnoreCondition.Never };
 
     private void Visit(JsonElement value, JsonTypeInfo? type, string path)
     {
@@ -122,7 +149,7 @@ internal sealed class StoredShape
             {
                 Visit(member.Value, JsonShape.ItemOf(type), path);
             }
-            else if (!JsonShape.IsMetadata(declared, name))
+            else if (!JsonShape.IsMetadata(declared, name) && !IsUnused(member.Value, value, type!))
             {
                 _change ??= $"no member reads the stored property '{Below(path, name)}'";
             }

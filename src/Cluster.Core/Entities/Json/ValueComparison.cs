@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
@@ -25,7 +26,8 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
 
     private const string NotStored =
         " is not stored, or not read. Make it a public property with a setter or a constructor parameter, "
-        + "or mark a cache with [JsonIgnore]. If it is such a property, use another type or a JsonConverter.";
+        + "or mark a cache with [JsonIgnore]. If it is such a property, let its getter return the value unchanged, "
+        + "or use another type or a JsonConverter.";
 
     private const string Shared =
         " is also referred to by another member, but reads back as an object of its own. "
@@ -74,7 +76,9 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     {
         if (ReferenceEquals(value, copy))
             return null;
-        if (allowsConversions && isWritten && IsConverted(copy ?? value!))
+        if (allowsConversions && isWritten && copy is JsonElement untyped && value is not (null or JsonElement))
+            return CompareUntyped(value, untyped, depth);
+        if (allowsConversions && isWritten && IsConverted(value, copy))
             return null;
         if (value is null || copy is null)
             return NotStored;
@@ -213,9 +217,47 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         return options.TryGetTypeInfo(type, out var info) ? JsonSerializer.Serialize(item, info) : item.ToString();
     }
 
-    private bool IsConverted(object value) =>
-        value is JsonElement or JsonNode
-        || (options.TryGetTypeInfo(value.GetType(), out var info) && info.Kind == JsonTypeInfoKind.None);
+    /// <summary>Checks the value of an <c>object</c> as if it were declared with its own type.</summary>
+    private string? CompareUntyped(object value, JsonElement json, int depth)
+    {
+        object? copy;
+        try
+        {
+            copy = json.Deserialize(value.GetType(), options);
+        }
+        catch (Exception cause) when (cause is NotSupportedException or InvalidOperationException or JsonException)
+        {
+            return null; // Such a type can only be written, and nobody needs to read it.
+        }
+
+        return copy is JsonElement
+            ? null
+            : new ValueComparison(options, isState: false, allowsConversions).Compare(
+                value,
+                copy,
+                isWritten: true,
+                depth
+            );
+    }
+
+    /// <summary>
+    /// The serializer's own converters change no number, time or valid text. If such a field differs although the JSON
+    /// is the same, a getter has hidden its value.
+    /// </summary>
+    private bool IsConverted(object? value, object? copy)
+    {
+        var either = copy ?? value!;
+        if (either is JsonElement or JsonNode)
+            return true;
+        if (!options.TryGetTypeInfo(either.GetType(), out var info) || info.Kind != JsonTypeInfoKind.None)
+            return false;
+        return either is not IComparable
+            || info.Converter.GetType().Assembly != typeof(JsonConverter).Assembly
+            || (
+                value is string or char
+                && Encoding.UTF8.GetString(Encoding.UTF8.GetBytes($"{value}")) == copy?.ToString()
+            );
+    }
 
     private JsonPropertyInfo? PropertyOf(Type type, string member) =>
         options.TryGetTypeInfo(type, out var info)

@@ -204,13 +204,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                 return Decide(_timer!.Command, call, nowUnixMs);
             if (call.Command.IsDeletion)
                 return Delete(call, nowUnixMs);
-            if (call.Claim is not null)
-                kind.Commands.RequireUnchanged(call.Command);
             var command = kind.Commands.Read(call.Command)
                 ?? throw new InvalidDataException(
                     $"The node that hosts the entity does not know the command '{call.Command.Name}'. "
                         + "Retry once all nodes are updated."
                 );
+            kind.Commands.RequireUnchanged(call.Command, command);
             return Decide(command, call, nowUnixMs);
         }
         catch (Exception cause)
