@@ -93,8 +93,6 @@ internal sealed class EffectHandover(
     private async Task<StoredOutcome?> SendAsync(WaitingEffect effect, NamedJson command, string? user)
     {
         var kind = KindOf(effect.Receiver);
-        if (command.Enums is not null)
-            kind.Commands.RequireUnchanged(command); // The receiver checks the rest, but does not get the enums' names.
         var calls = kinds.Host.Calls;
         var key = kind.KeyOf(EffectAddress.NameOf(effect.Receiver));
         var call = new JsonCall(key, calls.NextNumber(), effect.Place.CommandId, command, user)

@@ -54,6 +54,9 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     {
         AssertChange<WithOptionalTexts, Deposit>(new(100), null);
         AssertChange<WithOptionalTexts, Deposit>(new(100) { Remark = "x" }, "'remark'");
+        AssertChange<Priced, Deposit>(new(100), null);
+        AssertChange<Priced, Deposit>(new(100) { IsFinal = false }, "'isFinal'");
+        AssertChange<Box<Priced[]>, Box<Deposit[]>>(new([new(1), new(2, "USD")]), "'value.currency'");
         AssertChange<Deposit, RenamedWithDefault>(new(0), "'amount'");
     }
 
@@ -64,12 +67,18 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     [Fact]
     public void A_command_of_another_build_is_not_decided_if_it_would_be_misread()
     {
-        var host = new MemoryRun<int, Renamed>(Counting<Renamed>());
+        Assert.Contains("'amount'", ErrorOf<Deposit, Renamed>(new(100)), StringComparison.Ordinal);
+        Assert.Contains("as Blue", ErrorOf<Box<Colour>, Box<Shifted>>(new(Colour.Red)), StringComparison.Ordinal);
+        Assert.Null(ErrorOf<Priced, Deposit>(new(100)));
+        Assert.Null(ErrorOf<Deposit, Priced>(new(100)));
 
-        var result = host.Send(new MemoryRun<int, Deposit>(Counting<Deposit>()).Call(new(100)));
-
-        Assert.Contains("'amount'", result.Error, StringComparison.Ordinal);
-        Assert.Empty(host.Journal);
+        static string? ErrorOf<TSent, THosted>(TSent command)
+            where TSent : class
+            where THosted : class
+        {
+            var sent = JsonWire.ToWire(new MemoryRun<int, TSent>(Counting<TSent>()).Call(command));
+            return new MemoryRun<int, THosted>(Counting<THosted>()).Send(JsonWire.From(sent)).Error;
+        }
     }
 
     [Fact]
@@ -109,6 +118,7 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
             Journal = before.Journal,
             Kind = new("thing", Counting<TAfter>(), new EntityOptions().Json) { RejectsChangedEvents = true },
         };
+        var streamed = JsonWire.From(JsonWire.ToWire(before.Journal[0].ToItem(1)), 1);
 
         Assert.Equal(1, lenient.Replayed().Head);
         foreach (
@@ -116,6 +126,7 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
             {
                 lenient.Kind.Changes.Warnings.SingleOrDefault(),
                 Record.Exception(strict.Replayed)?.Message,
+                Record.Exception(() => strict.Kind.ReadEvent(streamed.Content))?.Message,
             }
         )
             Assert.True(change is null ? text is null : text?.Contains(change, StringComparison.Ordinal), text);
@@ -152,6 +163,13 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     private sealed record Derived(string Text)
     {
         public HashSet<string> Words { get; } = [.. Text.Split(' ')];
+    }
+
+    private sealed record Priced(int Amount, string Currency = "EUR", Guid Order = default)
+    {
+        public bool IsFinal { get; init; } = true;
+
+        public string[] Labels => [$"{Amount} {Currency}"];
     }
 
     private sealed record Extended(int Amount, int Fee);

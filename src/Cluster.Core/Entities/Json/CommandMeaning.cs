@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -13,8 +11,6 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class CommandMeaning
 {
-    private readonly ConcurrentDictionary<JsonPropertyInfo, JsonElement?> _defaults = new();
-
     /// <summary>Whether properties count although they have their default value.</summary>
     public bool CountsDefaults { get; init; }
 
@@ -66,54 +62,13 @@ internal sealed class CommandMeaning
             var hash = Hash(member.Value, property is null ? JsonShape.ItemOf(type) : JsonShape.TypeOf(property));
             var counts = property is null
                 ? !JsonShape.HasFixedMembers(type) || JsonShape.IsMetadata(declared, name)
-                : !IsComputed(property, member.Value) && (CountsDefaults || !IsDefault(type!, property, member.Value));
+                : !PropertyDefaults.IsComputed(property, member.Value)
+                    && (CountsDefaults || !PropertyDefaults.IsDefault(type!, property, member.Value));
             if (counts)
                 sum += Mix(Fnv.Of(name), hash);
         }
 
         return sum;
-    }
-
-    /// <summary>
-    /// An object or a list without a setter does not count as computed, as it may be filled in place.
-    /// </summary>
-    private static bool IsComputed(JsonPropertyInfo property, JsonElement value) =>
-        property is { Set: null, AssociatedParameter: null }
-        && value.ValueKind is not (JsonValueKind.Object or JsonValueKind.Array);
-
-    /// <summary>Returns whether a property would have this value too if the JSON lacked it.</summary>
-    private bool IsDefault(JsonTypeInfo owner, JsonPropertyInfo property, JsonElement value) =>
-        _defaults.GetOrAdd(property, static (property, owner) => DefaultJson(owner, property), owner) is { } byDefault
-        && JsonElement.DeepEquals(byDefault, value);
-
-    private static JsonElement? DefaultJson(JsonTypeInfo owner, JsonPropertyInfo property)
-    {
-        try
-        {
-            var type = property.PropertyType;
-            var value = property.AssociatedParameter is { IsMemberInitializer: false } parameter
-                ? parameter.DefaultValue
-                : InitialValue(owner, property);
-            if (type.IsValueType && Nullable.GetUnderlyingType(type) is null)
-                value ??= RuntimeHelpers.GetUninitializedObject(type);
-            return JsonSerializer.SerializeToElement(value, type, owner.Options);
-        }
-        catch (Exception)
-        {
-            return null; // The default is not a valid value, so no command has it.
-        }
-    }
-
-    private static object? InitialValue(JsonTypeInfo owner, JsonPropertyInfo property)
-    {
-        try
-        {
-            return property.Get!(owner.CreateObject?.Invoke() ?? JsonSerializer.Deserialize("{}"u8, owner)!);
-        }
-        catch (Exception)
-        {
-            return null; // The type cannot be created without values, so its initializers cannot be seen.
-        }
     }
 }
 

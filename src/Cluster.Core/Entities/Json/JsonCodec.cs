@@ -13,10 +13,16 @@ internal readonly record struct NamedJson(string Name, byte[] Json)
     public bool IsDeletion => Name == Deletion.Name;
 
     /// <summary>
-    /// The members that the numbers of enums stood for when the value was stored, under <c>path:number</c>; null for
-    /// none.
+    /// What another build must know about the type that wrote the value; null for nothing. <c>path:number</c> names the
+    /// member of an enum, <c>path:default</c> has a default that is not empty, and <c>path:computed</c> marks a
+    /// property that is never read.
     /// </summary>
-    public IReadOnlyDictionary<string, string>? Enums { get; init; }
+    public IReadOnlyDictionary<string, string>? Notes { get; init; }
+
+    /// <summary>The most bytes that the JSON and the notes take in a message between nodes.</summary>
+    public int Size =>
+        Json.Length
+        + (Notes is null ? 0 : FrameBudget.OfText(Notes.Sum(note => note.Key.Length + note.Value.Length + 3)));
 }
 
 /// <summary>
@@ -28,7 +34,7 @@ internal class JsonCodec
     private readonly Type _baseType;
     private readonly string _noun;
     private readonly CommandMeaning _meaning = new();
-    private readonly FrozenSet<Type> _withEnums;
+    private readonly FrozenSet<Type> _withNotes;
     private readonly FrozenDictionary<string, Type> _types;
     private readonly FrozenDictionary<Type, string> _names;
 
@@ -65,7 +71,7 @@ internal class JsonCodec
                     StringComparer.Ordinal
                 );
         _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
-        _withEnums = _names.Keys.Where(type => StoredShape.HasEnums(options.GetTypeInfo(type))).ToFrozenSet();
+        _withNotes = _names.Keys.Where(type => StoredShape.MayHaveNotes(options.GetTypeInfo(type))).ToFrozenSet();
     }
 
     /// <summary>Serializes a value, and also returns the copy that deserializing it gives.</summary>
@@ -77,8 +83,8 @@ internal class JsonCodec
         var name = NameOf(value);
         var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun);
         var type = value.GetType();
-        var enums = _withEnums.Contains(type) ? StoredShape.EnumsIn(json, _options.GetTypeInfo(type)) : null;
-        return (new NamedJson(name, json) { Enums = enums }, readBack);
+        var notes = _withNotes.Contains(type) ? StoredShape.NotesIn(json, _options.GetTypeInfo(type)) : null;
+        return (new NamedJson(name, json) { Notes = notes }, readBack);
     }
 
     /// <summary>Serializes a value that is only shown, and never read back.</summary>
@@ -117,7 +123,10 @@ internal class JsonCodec
     /// </summary>
     public void RequireUnchanged(NamedJson sent, object read)
     {
-        if (!JsonRoundTrip.Write(read, read.GetType(), _options, _noun).SequenceEqual(sent.Json))
+        if (
+            sent.Notes is not null
+            || !JsonRoundTrip.Write(read, read.GetType(), _options, _noun).SequenceEqual(sent.Json)
+        )
             RequireUnchanged(sent);
     }
 

@@ -21,7 +21,7 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
     public override string Method => $"{Key.AsSpan(1, Key.IndexOf('/', StringComparison.Ordinal))}{Command.Name}";
 
     public override int Size =>
-        Command.Json.Length
+        Command.Size
         + FrameBudget.OfText(Key.Length + Command.Name.Length + (User?.Length ?? 0) + Trace.Length)
         + (Claim?.Size ?? 0);
 
@@ -126,7 +126,7 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
 /// <summary>A <see cref="JsonEvent"/> as subscribers receive it.</summary>
 internal sealed record JsonItem(long Seq, long AtUnixMs, NamedJson Content, string? User) : EntityItem(Seq, AtUnixMs)
 {
-    public override int Size => Content.Json.Length + FrameBudget.OfText(Content.Name.Length + (User?.Length ?? 0));
+    public override int Size => Content.Size + FrameBudget.OfText(Content.Name.Length + (User?.Length ?? 0));
 }
 
 /// <summary>

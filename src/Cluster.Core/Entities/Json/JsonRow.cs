@@ -80,11 +80,11 @@ internal static class JsonRow
     /// <summary>Writes the members of a command or an event, except for its name.</summary>
     public static void WriteData(Utf8JsonWriter json, NamedJson content)
     {
-        if (content.Enums is { } enums)
+        if (content.Notes is { } notes)
         {
-            json.WriteStartObject("enums");
-            foreach (var (place, member) in enums)
-                json.WriteString(place, member);
+            json.WriteStartObject("notes");
+            foreach (var (place, note) in notes)
+                json.WriteString(place, note);
             json.WriteEndObject();
         }
 
@@ -97,8 +97,8 @@ internal static class JsonRow
         var name = row.GetProperty("name").GetString() ?? throw new FormatException("Its name is null.");
         return new NamedJson(name, JsonMarshal.GetRawUtf8Value(row.GetProperty("data")).ToArray())
         {
-            Enums = row.TryGetProperty("enums", out var enums)
-                ? enums
+            Notes = row.TryGetProperty("notes", out var notes)
+                ? notes
                     .EnumerateObject()
                     .DistinctBy(place => place.Name)
                     .ToDictionary(place => place.Name, place => $"{place.Value}")

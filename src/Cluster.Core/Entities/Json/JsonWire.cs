@@ -1,5 +1,6 @@
 using ActorCluster.Persistence;
 using Google.Protobuf;
+using Google.Protobuf.Collections;
 
 namespace ActorCluster.Entities;
 
@@ -38,6 +39,7 @@ internal static class JsonWire
             Claim = ToWire(call.Claim),
             Command = Wrap(call.Command.Json),
             Trace = call.Trace,
+            Notes = { NotesOf(call.Command) },
             PrivateId = call.HasPrivateId,
         };
         if (call.User is not null)
@@ -48,7 +50,7 @@ internal static class JsonWire
     public static JsonCall From(Proto.Call wire)
     {
         var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
-        var command = new NamedJson(wire.Claim is null ? wire.Name : wire.ClaimedName, wire.Command.ToByteArray());
+        var command = From(wire.Claim is null ? wire.Name : wire.ClaimedName, wire.Command, wire.Notes);
         return new JsonCall(wire.Key, wire.Number, id, command, wire.HasUser ? wire.User : null)
         {
             Trace = wire.Trace,
@@ -135,6 +137,7 @@ internal static class JsonWire
         {
             Name = item.Content.Name,
             Event = Wrap(item.Content.Json),
+            Notes = { NotesOf(item.Content) },
             AtUnixMs = item.AtUnixMs,
         };
         if (item.User is not null)
@@ -143,7 +146,19 @@ internal static class JsonWire
     }
 
     public static JsonItem From(Proto.Item wire, long seq) =>
-        new(seq, wire.AtUnixMs, new NamedJson(wire.Name, wire.Event.ToByteArray()), wire.HasUser ? wire.User : null);
+        new(seq, wire.AtUnixMs, From(wire.Name, wire.Event, wire.Notes), wire.HasUser ? wire.User : null);
+
+    private static IEnumerable<string> NotesOf(NamedJson content) =>
+        content.Notes?.SelectMany(note => new[] { note.Key, note.Value }) ?? [];
+
+    private static NamedJson From(string name, ByteString json, RepeatedField<string> notes) =>
+        new(name, json.ToByteArray())
+        {
+            Notes =
+                notes.Count == 0
+                    ? null
+                    : notes.Chunk(2).DistinctBy(note => note[0]).ToDictionary(note => note[0], note => note[^1]),
+        };
 
     private static Proto.Snapshot ToWire(JsonSnapshot snapshot) =>
         new()

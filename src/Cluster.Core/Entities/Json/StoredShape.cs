@@ -12,6 +12,8 @@ namespace ActorCluster.Entities;
 internal sealed class StoredShape
 {
     private const int EnumValuesMax = 64;
+    private const int OptionalMax = 32;
+    private const int DefaultCharactersMax = 100;
 
     private static readonly JsonElement[] s_emptyValues =
     [
@@ -22,20 +24,44 @@ internal sealed class StoredShape
     private Dictionary<string, object>? _enums;
     private string? _change;
 
-    /// <summary>Returns whether a value of the type may contain an enum.</summary>
-    public static bool HasEnums(JsonTypeInfo type) => JsonShape.TypesIn(type).Exists(part => part.Type.IsEnum);
+    /// <summary>While a value is written: the notes on the properties that another build need not know.</summary>
+    private Dictionary<string, string>? Optional { get; init; }
 
-    /// <summary>Returns the value for <see cref="NamedJson.Enums"/>.</summary>
-    public static IReadOnlyDictionary<string, string>? EnumsIn(byte[] json, JsonTypeInfo type) =>
-        Of(json, type)._enums?.ToDictionary(place => place.Key, place => $"{place.Value}");
+    /// <summary>While a value is read: its notes.</summary>
+    private IReadOnlyDictionary<string, string>? Stored { get; init; }
+
+    public static bool MayHaveNotes(JsonTypeInfo type) =>
+        JsonShape
+            .TypesIn(type)
+            .Exists(part =>
+                part.Type.IsEnum
+                || part.Properties.Any(property =>
+                    property is { Get: not null, Set: null, AssociatedParameter: null }
+                    || HasNotableDefault(part, property)
+                )
+            );
+
+    /// <summary>Returns the value for <see cref="NamedJson.Notes"/>.</summary>
+    public static IReadOnlyDictionary<string, string>? NotesIn(byte[] json, JsonTypeInfo type)
+    {
+        Dictionary<string, string> notes = [];
+        foreach (
+            var (place, member) in new StoredShape { Optional = notes }
+                .Visit(json, type)
+                ._enums
+                ?? []
+        )
+            notes[place] = $"{member}";
+        return notes.Count == 0 ? null : notes;
+    }
 
     /// <summary>Describes how the type differs from the one that wrote the value; null if it still fits.</summary>
     public static string? FindChange(NamedJson stored, JsonTypeInfo type)
     {
-        var shape = Of(stored.Json, type);
-        if (shape._change is not null || stored.Enums is null)
+        var shape = new StoredShape { Stored = stored.Notes }.Visit(stored.Json, type);
+        if (shape._change is not null || stored.Notes is null)
             return shape._change;
-        foreach (var (place, member) in stored.Enums)
+        foreach (var (place, member) in stored.Notes)
         {
             if (shape._enums?.GetValueOrDefault(place) is { } now && !IsNameOf(now, member))
                 return $"'{place.Split(':')[0]}' was stored as {member}, but now reads as {now}";
@@ -44,13 +70,19 @@ internal sealed class StoredShape
         return null;
     }
 
-    private static StoredShape Of(byte[] json, JsonTypeInfo type)
-    {
-        using var document = JsonDocument.Parse(json, JsonRow.ReadOptions);
-        var shape = new StoredShape();
-        shape.Visit(document.RootElement, type, "");
-        return shape;
-    }
+    private static bool IsEmpty(JsonElement value) => s_emptyValues.Any(empty => JsonElement.DeepEquals(empty, value));
+
+    private static bool HasNotableDefault(JsonTypeInfo owner, JsonPropertyInfo property) =>
+        property.Get is not null
+        && !IsRequiredParameter(property)
+        && PropertyDefaults.Of(owner, property) is { } value
+        && !IsEmpty(value);
+
+    private static bool HasField(JsonTypeInfo owner, JsonPropertyInfo property) =>
+        property.AttributeProvider is MemberInfo member
+        && TypeFacts
+            .Of(owner.Type)
+            .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>A value can have several names, by an alias or as a combination of flags.</summary>
     private static bool IsNameOf(object value, string name) =>
@@ -77,14 +109,9 @@ internal sealed class StoredShape
         JsonElement stored
     )
     {
-        if (
-            property is not { Set: null, AssociatedParameter: null, AttributeProvider: MemberInfo member }
-            || JsonShape.TypeOf(property) is not { } valueType
-        )
+        if (property is not { Set: null, AssociatedParameter: null } || JsonShape.TypeOf(property) is not { } valueType)
             return false;
-        return TypeFacts
-                .Of(type.Type)
-                .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase))
+        return HasField(type, property)
             && WithoutOrder(stored)
                 != WithoutOrder(JsonSerializer.SerializeToElement(property.Get!(owner.Deserialize(type)!), valueType));
     }
@@ -107,12 +134,46 @@ internal sealed class StoredShape
     /// Returns whether an unknown member is one that another build has and does not use. If the object also lacks a
     /// property, the member may be that one under its former name.
     /// </summary>
-    private static bool IsUnused(JsonElement member, JsonElement owner, JsonTypeInfo type) =>
-        s_emptyValues.Any(empty => JsonElement.DeepEquals(empty, member))
-        && type.Properties.All(property => !IsAlwaysWritten(property) || owner.TryGetProperty(property.Name, out _));
+    private bool IsUnused(JsonElement member, string path, JsonElement owner, JsonTypeInfo type)
+    {
+        if (Stored?.ContainsKey($"{path}:computed") == true)
+            return true;
+        return (
+                Stored?.GetValueOrDefault($"{path}:default") is { } noted
+                    ? noted == member.GetRawText()
+                    : IsEmpty(member)
+            )
+            && type.Properties.All(property =>
+                !IsAlwaysWritten(property) || owner.TryGetProperty(property.Name, out _)
+            );
+    }
 
     private static bool IsAlwaysWritten(JsonPropertyInfo property) =>
         property is { Get: not null, ShouldSerialize: null, Options.DefaultIgnoreCondition: JsonIgnoreCondition.Never };
+
+    private void NoteIfOptional(JsonTypeInfo owner, JsonPropertyInfo property, JsonElement value, string path)
+    {
+        if (Optional is not { Count: < OptionalMax })
+            return;
+        if (
+            PropertyDefaults.IsComputed(property, value)
+            || (property is { Set: null, AssociatedParameter: null } && !HasField(owner, property))
+        )
+            Optional[$"{path}:computed"] = "";
+        else if (
+            HasNotableDefault(owner, property)
+            && PropertyDefaults.Of(owner, property)?.GetRawText() is { Length: <= DefaultCharactersMax } text
+            && (IsEmpty(value) || text == value.GetRawText())
+        )
+            Optional[$"{path}:default"] = text;
+    }
+
+    private StoredShape Visit(byte[] json, JsonTypeInfo type)
+    {
+        using var document = JsonDocument.Parse(json, JsonRow.ReadOptions);
+        Visit(document.RootElement, type, "");
+        return this;
+    }
 
     private void Visit(JsonElement value, JsonTypeInfo? type, string path)
     {
@@ -141,7 +202,8 @@ internal sealed class StoredShape
             if (JsonShape.PropertyOf(type, name) is { } property)
             {
                 missing.Remove(property);
-                if (IsNoLongerSet(property, type!, value, member.Value))
+                NoteIfOptional(type!, property, member.Value, Below(path, name));
+                if (Optional is null && IsNoLongerSet(property, type!, value, member.Value))
                     _change ??= $"the stored property '{Below(path, name)}' has no setter or constructor parameter";
                 Visit(member.Value, JsonShape.TypeOf(property), Below(path, name));
             }
@@ -149,7 +211,7 @@ internal sealed class StoredShape
             {
                 Visit(member.Value, JsonShape.ItemOf(type), path);
             }
-            else if (!JsonShape.IsMetadata(declared, name) && !IsUnused(member.Value, value, type!))
+            else if (!JsonShape.IsMetadata(declared, name) && !IsUnused(member.Value, Below(path, name), value, type!))
             {
                 _change ??= $"no member reads the stored property '{Below(path, name)}'";
             }
