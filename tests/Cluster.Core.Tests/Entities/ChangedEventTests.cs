@@ -30,6 +30,8 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     {
         AssertChange<Deposit, Renamed>(new(100), "no member reads the stored property 'amount'");
         AssertChange<Deposit, Guarded>(new(100), "'amount' has no setter");
+        AssertChange<Deposit, Aliased>(new(100), "'amount' has no setter");
+        AssertChange<Deposit, Dividing>(new(100), "DivideByZeroException");
         AssertChange<Deposit, Extended>(new(100), "the property 'fee' was not stored");
         AssertChange<Deposit, WithUnsetText>(new(100), "the property 'note' was not stored");
         AssertChange<Box<Deposit[]>, Box<Renamed[]>>(new([new(1)]), "'value.amount'");
@@ -59,6 +61,9 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
         AssertChange<Box<Priced[]>, Box<Deposit[]>>(new([new(1), new(2, "USD")]), "'value.currency'");
         AssertChange<Deposit, RenamedWithDefault>(new(0), "'amount'");
     }
+
+    [Fact]
+    public void A_computed_property_may_have_a_type_that_cannot_be_read() => AssertChange<Billed, Billed>(new(7), null);
 
     [Fact]
     public void A_derived_set_may_have_another_order_in_another_process() =>
@@ -170,6 +175,28 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
         public bool IsFinal { get; init; } = true;
 
         public string[] Labels => [$"{Amount} {Currency}"];
+    }
+
+    private sealed record Billed(int Cents)
+    {
+        public Money Net => new(Cents);
+
+        public Money[] Parts { get; } = [new(Cents)];
+    }
+
+    private readonly struct Money(int cents)
+    {
+        public int Cents { get; } = cents;
+    }
+
+    private sealed record Aliased(int Cents = 0)
+    {
+        public int Amount => Cents;
+    }
+
+    private sealed record Dividing(int Parts = 0)
+    {
+        public int Amount => 100 / Parts;
     }
 
     private sealed record Extended(int Amount, int Fee);

@@ -21,6 +21,24 @@ public sealed class TimerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void The_same_command_fires_again_for_a_later_time_in_the_same_millisecond()
+    {
+        var run = new MemoryRun<int, Tick>(
+            new(0, (round, _) => round + 1)
+            {
+                Timer = round => round > 0 ? new(s_past.AddTicks(round), new Tick(0)) : null,
+            }
+        );
+        run.Send(new Tick(0));
+
+        run.Journal.AddRange(run.Running.Fire(1_700_000_000_001).Events);
+
+        Assert.All([run.Running, run.Replayed(), run.Restored()], memory =>
+            Assert.Equal(1_700_000_000_001, memory.TimerDue)
+        );
+    }
+
+    [Fact]
     public async Task A_rejected_timer_is_not_decided_again_after_a_restart()
     {
         var decisions = 0;

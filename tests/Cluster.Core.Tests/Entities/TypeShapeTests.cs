@@ -173,6 +173,18 @@ public sealed class TypeShapeTests
             s => $"{s}",
             "Card"
         ),
+        ["derived in a memory"] = Shape(
+            () => Memory<Method>.Empty,
+            (_, w) => new Method[] { new Card(1, w) },
+            s => $"{s.Length}",
+            "Memory"
+        ),
+        ["JSON keys that differ in case"] = Shape<JsonNode?>(
+            () => null,
+            (_, _) => JsonNode.Parse("""[{"id":1,"ID":2}]"""),
+            s => $"{s}",
+            "differ only in case"
+        ),
         ["cached property"] = Shape(() => new Cached(""), (_, w) => new Cached(w), s => s.Upper),
         ["derived"] = Shape(() => new Method(0), (s, w) => new Card(s.Amount + 1, w), s => $"{s}", "Card"),
         ["declared derived"] = Shape<Door>(() => new Door(), (_, w) => new OpenDoor(w), s => $"{s}"),

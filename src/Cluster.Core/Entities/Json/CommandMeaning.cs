@@ -62,8 +62,8 @@ internal sealed class CommandMeaning
             var hash = Hash(member.Value, property is null ? JsonShape.ItemOf(type) : JsonShape.TypeOf(property));
             var counts = property is null
                 ? !JsonShape.HasFixedMembers(type) || JsonShape.IsMetadata(declared, name)
-                : !PropertyDefaults.IsComputed(property, member.Value)
-                    && (CountsDefaults || !PropertyDefaults.IsDefault(type!, property, member.Value));
+                : !PropertyFacts.IsComputed(property, member.Value)
+                    && (CountsDefaults || !PropertyFacts.IsDefault(type!, property, member.Value));
             if (counts)
                 sum += Mix(Fnv.Of(name), hash);
         }

@@ -96,7 +96,6 @@ internal class JsonCodec
         );
 
     /// <inheritdoc cref="StoredShape.FindChange" />
-    /// <exception cref="InvalidDataException">The JSON is damaged.</exception>
     public string? FindChange(NamedJson stored)
     {
         try
@@ -107,7 +106,8 @@ internal class JsonCodec
         }
         catch (Exception cause) // Constructors and converters are the application's code.
         {
-            throw new InvalidDataException($"The {_noun} '{stored.Name}' cannot be read: {cause.Message}", cause);
+            // The value may still be readable as a whole. The result is public, so it must not quote the value.
+            return $"reading a part of it throws {cause.GetType().Name}";
         }
     }
 

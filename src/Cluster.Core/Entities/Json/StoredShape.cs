@@ -1,7 +1,6 @@
-using System.Reflection;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using static ActorCluster.Entities.PropertyFacts;
 
 namespace ActorCluster.Entities;
 
@@ -14,11 +13,6 @@ internal sealed class StoredShape
     private const int EnumValuesMax = 64;
     private const int OptionalMax = 32;
     private const int DefaultCharactersMax = 100;
-
-    private static readonly JsonElement[] s_emptyValues =
-    [
-        .. JsonElement.Parse("""[null, false, 0, "", [], {}]""").EnumerateArray(),
-    ];
 
     /// <summary>The member that each number of an enum stands for, under <c>path:number</c>.</summary>
     private Dictionary<string, object>? _enums;
@@ -45,12 +39,8 @@ internal sealed class StoredShape
     public static IReadOnlyDictionary<string, string>? NotesIn(byte[] json, JsonTypeInfo type)
     {
         Dictionary<string, string> notes = [];
-        foreach (
-            var (place, member) in new StoredShape { Optional = notes }
-                .Visit(json, type)
-                ._enums
-                ?? []
-        )
+        var shape = new StoredShape { Optional = notes }.Visit(json, type);
+        foreach (var (place, member) in shape._enums ?? [])
             notes[place] = $"{member}";
         return notes.Count == 0 ? null : notes;
     }
@@ -70,38 +60,16 @@ internal sealed class StoredShape
         return null;
     }
 
-    private static bool IsEmpty(JsonElement value) => s_emptyValues.Any(empty => JsonElement.DeepEquals(empty, value));
-
-    private static bool HasNotableDefault(JsonTypeInfo owner, JsonPropertyInfo property) =>
-        property.Get is not null
-        && !IsRequiredParameter(property)
-        && PropertyDefaults.Of(owner, property) is { } value
-        && !IsEmpty(value);
-
-    private static bool HasField(JsonTypeInfo owner, JsonPropertyInfo property) =>
-        property.AttributeProvider is MemberInfo member
-        && TypeFacts
-            .Of(owner.Type)
-            .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase));
-
     /// <summary>A value can have several names, by an alias or as a combination of flags.</summary>
     private static bool IsNameOf(object value, string name) =>
         Enum.TryParse(value.GetType(), name, out var named) && named.Equals(value);
 
     private static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
-    private static bool NeedsAValue(JsonPropertyInfo property) =>
-        IsAlwaysWritten(property)
-        && (
-            IsRequiredParameter(property)
-            || property
-                is { Set: not null, IsGetNullable: false, PropertyType.IsValueType: false, IsExtensionData: false }
-        );
-
-    private static bool IsRequiredParameter(JsonPropertyInfo property) =>
-        property.AssociatedParameter is { HasDefaultValue: false, IsNullable: false, IsMemberInitializer: false };
-
-    /// <summary>A property without a field is computed, and may give something else than it did.</summary>
+    /// <summary>
+    /// A property without a field is computed, and may give something else than it did. But if the object lacks another
+    /// property, it may be an alias that was left after a rename.
+    /// </summary>
     private static bool IsNoLongerSet(
         JsonPropertyInfo property,
         JsonTypeInfo type,
@@ -111,7 +79,7 @@ internal sealed class StoredShape
     {
         if (property is not { Set: null, AssociatedParameter: null } || JsonShape.TypeOf(property) is not { } valueType)
             return false;
-        return HasField(type, property)
+        return (HasField(type, property) || LacksAProperty(owner, type))
             && WithoutOrder(stored)
                 != WithoutOrder(JsonSerializer.SerializeToElement(property.Get!(owner.Deserialize(type)!), valueType));
     }
@@ -136,33 +104,26 @@ internal sealed class StoredShape
     /// </summary>
     private bool IsUnused(JsonElement member, string path, JsonElement owner, JsonTypeInfo type)
     {
-        if (Stored?.ContainsKey($"{path}:computed") == true)
+        if (WasComputed(path))
             return true;
         return (
                 Stored?.GetValueOrDefault($"{path}:default") is { } noted
                     ? noted == member.GetRawText()
                     : IsEmpty(member)
-            )
-            && type.Properties.All(property =>
-                !IsAlwaysWritten(property) || owner.TryGetProperty(property.Name, out _)
-            );
+            ) && !LacksAProperty(owner, type);
     }
 
-    private static bool IsAlwaysWritten(JsonPropertyInfo property) =>
-        property is { Get: not null, ShouldSerialize: null, Options.DefaultIgnoreCondition: JsonIgnoreCondition.Never };
+    private bool WasComputed(string path) => Stored?.ContainsKey($"{path}:computed") == true;
 
     private void NoteIfOptional(JsonTypeInfo owner, JsonPropertyInfo property, JsonElement value, string path)
     {
         if (Optional is not { Count: < OptionalMax })
             return;
-        if (
-            PropertyDefaults.IsComputed(property, value)
-            || (property is { Set: null, AssociatedParameter: null } && !HasField(owner, property))
-        )
+        if (!IsRead(owner, property))
             Optional[$"{path}:computed"] = "";
         else if (
             HasNotableDefault(owner, property)
-            && PropertyDefaults.Of(owner, property)?.GetRawText() is { Length: <= DefaultCharactersMax } text
+            && DefaultOf(owner, property)?.GetRawText() is { Length: <= DefaultCharactersMax } text
             && (IsEmpty(value) || text == value.GetRawText())
         )
             Optional[$"{path}:default"] = text;
@@ -203,9 +164,14 @@ internal sealed class StoredShape
             {
                 missing.Remove(property);
                 NoteIfOptional(type!, property, member.Value, Below(path, name));
-                if (Optional is null && IsNoLongerSet(property, type!, value, member.Value))
+                if (
+                    Optional is null
+                    && !WasComputed(Below(path, name))
+                    && IsNoLongerSet(property, type!, value, member.Value)
+                )
                     _change ??= $"the stored property '{Below(path, name)}' has no setter or constructor parameter";
-                Visit(member.Value, JsonShape.TypeOf(property), Below(path, name));
+                if (IsRead(type!, property))
+                    Visit(member.Value, JsonShape.TypeOf(property), Below(path, name));
             }
             else if (!JsonShape.HasFixedMembers(type))
             {

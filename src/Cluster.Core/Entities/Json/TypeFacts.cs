@@ -121,6 +121,8 @@ internal sealed class TypeFacts
     {
         if (type.Name == typeof(Lazy<>).Name)
             return [type.GetProperty("Value")!.GetValue];
+        if (type.Name is "Memory`1" or "ReadOnlyMemory`1")
+            return [memory => type.GetMethod("ToArray")!.Invoke(memory, null)];
         return !HasValueEquality(type)
             ?
             [

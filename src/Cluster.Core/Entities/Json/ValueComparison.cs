@@ -54,8 +54,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
             JsonElement json => json.ValueKind == ((JsonElement)copy).ValueKind
                 && (json.ValueKind == JsonValueKind.Undefined || JsonElement.DeepEquals(json, (JsonElement)copy)),
             DateTimeOffset time => time.EqualsExact((DateTimeOffset)copy),
-            IComparable => value.Equals(copy),
-            _ => value.Equals(copy) || value.ToString() == copy.ToString(),
+            _ => value.Equals(copy),
         };
 
     private static string TypeDifference(object value, object copy) =>
@@ -70,12 +69,29 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
                 member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always }
             );
 
+    /// <summary>A node is parsed only when it is first used, which would be too late for an error.</summary>
+    private static bool IsReadable(JsonNode? node)
+    {
+        try
+        {
+            return node is JsonObject members
+                ? members.All(member => IsReadable(member.Value))
+                : node is not JsonArray items || items.All(IsReadable);
+        }
+        catch (ArgumentException)
+        {
+            return false;
+        }
+    }
+
     private static List<object?> ItemsOf(object collection) => [.. ((IEnumerable)collection).Cast<object?>()];
 
     private string? Compare(object? value, object? copy, bool isWritten, int depth)
     {
         if (ReferenceEquals(value, copy))
             return null;
+        if (copy is JsonNode parsed && !IsReadable(parsed))
+            return " has keys that are equal or differ only in case. Use a JsonElement for such JSON.";
         if (allowsConversions && isWritten && copy is JsonElement untyped && value is not (null or JsonElement))
             return CompareUntyped(value, untyped, depth);
         if (allowsConversions && isWritten && IsConverted(value, copy))

@@ -115,7 +115,7 @@ internal sealed class JsonEntityActor(string key, EntityKind kind, EntitySetup s
                 turn.Cause,
                 "{0} failed to execute a command, and stored none of its events: {1}",
                 Description,
-                turn.Result.Error
+                OneLine.Sanitize(turn.Result.Error!)
             );
         }
 

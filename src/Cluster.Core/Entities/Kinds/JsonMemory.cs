@@ -290,7 +290,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// are compared too.
     /// </summary>
     private bool IsCurrent(EntityTimer<TCommand>? timer) =>
-        timer is not null && TimeOf(timer) == TimeOf(_timer) && kind.Commands.AreSame(timer.Command, _timer!.Command);
+        timer is not null && timer.At == _timer?.At && kind.Commands.AreSame(timer.Command, _timer.Command);
 
     private void RecordEvent(JsonEvent row)
     {
