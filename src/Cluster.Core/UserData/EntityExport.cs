@@ -31,6 +31,11 @@ internal static class EntityExport
                 json.WriteString("id", id);
                 if (kinds.Find(kind) is { } known)
                     await WriteStateAsync(json, stored.LoadAsync(known, known.KeyOf(id), cancel)).ConfigureAwait(false);
+                else
+                    json.WriteString(
+                        "error",
+                        "The node that made this export lacks the kind, and cannot compute the state."
+                    );
                 await WriteEventsAsync(
                         json,
                         stored.EventsAsync(EntityKind.PersistenceIdAt($"{kind}/{id}"), 0, cancel),

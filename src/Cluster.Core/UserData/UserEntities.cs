@@ -83,25 +83,29 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     /// <summary>
     /// Returns the kinds that have entities whose owner is unknown, because a rebuild could not read them.
     /// </summary>
-    public Task<List<string>> IncompleteKindsAsync() =>
+    public Task<List<string>> IncompleteKindsAsync() => KindsWithOwnersAsync("unreadable > 0");
+
+    private Task<List<string>> KindsWithOwnersAsync(string condition) =>
         _journal.Reader.ReadAsync(
             new(
                 $"""
                 SELECT kind FROM {_journal.Store.Table(KeyTable.Indexes)}
-                WHERE unreadable > 0 AND version LIKE '%{EntityKind.WithOwners}'
+                WHERE {condition} AND version LIKE '%{EntityKind.WithOwners}'
                 """
             ),
             row => row.GetString(0)
         );
 
     /// <summary>
-    /// Includes the kinds that only other nodes have, but not those whose rules no longer name owners.
+    /// Includes the kinds that only other nodes have, or that only their hosts' build gives owners. Leaves out those
+    /// whose rules have stopped naming owners.
     /// </summary>
     public async IAsyncEnumerable<List<(string Kind, string Id)>> PagesAsync(
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
         await kinds.RequireOwnerKeysAsync(_key, cancel).ConfigureAwait(false);
+        var withOwners = await KindsWithOwnersAsync("TRUE").ConfigureAwait(false);
         var sql = $"""
             SELECT kind, id FROM {_journal.Store.Table(KeyTable.Keys)}
             WHERE name = @key AND (kind, id) > (@kind, @id)
@@ -116,7 +120,12 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
             if (page.Count == 0)
                 yield break;
             after = page[^1];
-            if (page.FindAll(entity => kinds.Find(entity.Kind)?.HasOwners != false) is { Count: > 0 } owned)
+            if (
+                page.FindAll(entity =>
+                    withOwners.Contains(entity.Kind) || kinds.Find(entity.Kind)?.HasOwners != false
+                ) is
+                { Count: > 0 } owned
+            )
                 yield return owned;
         }
     }

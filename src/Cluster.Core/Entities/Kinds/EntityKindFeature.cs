@@ -26,6 +26,7 @@ internal sealed class EntityKindFeature : RegionFeature
     private readonly EntityHost _host;
     private readonly EntityRegion _region;
     private readonly TurnRows _rows;
+    private readonly KindHosts _hosts;
     private volatile KeyRebuild? _rebuild;
     private volatile TimerPoller? _poller;
 
@@ -38,7 +39,7 @@ internal sealed class EntityKindFeature : RegionFeature
         : base(node, $"entity-{kind.Name}")
     {
         Kind = kind;
-        OwnRole = role is null ? $"{RegionPlan.Prefix}entity-{kind.Name}" : null;
+        OwnRole = role is null ? KindHosts.OwnRoleOf(kind.Name) : null;
         _host = host;
         _rows = rows;
         _region = host.Regions.Add(
@@ -52,6 +53,7 @@ internal sealed class EntityKindFeature : RegionFeature
         );
         Enable(role ?? OwnRole);
         Index = new KeyIndex(node, host, kind, Plan!.Role!);
+        _hosts = new KindHosts(kind.Name, Plan.Role!);
         if (kind.HasKeys)
             node.Capabilities.Add(Index.Capability);
     }
@@ -74,6 +76,7 @@ internal sealed class EntityKindFeature : RegionFeature
             .. base.Warnings,
             .. Kind.Changes.Warnings,
             Kind.IgnoredRule,
+            _hosts.FindMissing(Node.Snapshot.Members),
             _rebuild?.Warning,
             _poller?.Warning,
             Kind.InitialLoss is { } loss ? $"The kind {Kind.Name} can store no command. {loss}" : null,
@@ -83,6 +86,8 @@ internal sealed class EntityKindFeature : RegionFeature
     {
         base.Configure(context);
         Kind.Changes.Log = context.Log;
+        if (IsHost(context))
+            Node.Capabilities.Add(_hosts.Capability);
         if (OwnRole is not null && !Cluster.Get(context.System).SelfRoles.Contains(OwnRole))
             throw new ClusterStartException(
                 $"WithEntities: a later call has replaced akka.cluster.roles. Add '{Kind.Name}' after that call."
@@ -90,6 +95,15 @@ internal sealed class EntityKindFeature : RegionFeature
     }
 
     public override IPreparationStep? SchemaStep(NodeContext context) => IsHost(context) ? Index : null;
+
+    public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
+    {
+        var running = Cluster.Get(context.System).State.Members;
+        var members = Node.Snapshot.Members.Where(row => running.Any(member => row.Is(member.UniqueAddress)));
+        return IsHost(context) && _hosts.FindConflict(members) is { } conflict
+            ? throw new ClusterStartException(conflict)
+            : Task.CompletedTask;
+    }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
