@@ -66,6 +66,20 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     public void A_computed_property_may_have_a_type_that_cannot_be_read() => AssertChange<Billed, Billed>(new(7), null);
 
     [Fact]
+    public void A_missing_number_is_a_change_although_nulls_are_left_out()
+    {
+        var json = new EntityOptions().Json;
+        json.DefaultIgnoreCondition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull;
+        var events = new JsonCodec<Extended>(EntityKind.Complete(json), "event");
+
+        Assert.Contains(
+            "'fee'",
+            events.FindChange(new("event", """{"amount":1}"""u8.ToArray())),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public void A_derived_set_may_have_another_order_in_another_process() =>
         AssertChange<Listed, Derived>(new("a b", ["b", "a"]), null);
 

@@ -89,6 +89,17 @@ public sealed class TestEntitiesTests
         Assert.Equal(["poison", "next"], (await agents.GetAsync("b")).State.Heard);
     }
 
+    [Fact]
+    public async Task A_stored_effect_keeps_the_spelling_of_its_kind()
+    {
+        var agents = _kit.Add("agent", new AskingAgents());
+
+        await agents.SendAsync("a", new("", "job chargeCard x", "Agent b hi"));
+
+        Assert.Equal("chargeCard", Assert.Single(_kit.Jobs).Kind);
+        Assert.Equal(["hi::hi"], (await agents.GetAsync("a")).State.Heard);
+    }
+
     [Theory]
     [InlineData(101, "agent b x", 1, "", "more than 100 effects")]
     [InlineData(1, "agent b x", 33, "", "more than 32 keys")]

@@ -75,7 +75,13 @@ internal static class PropertyFacts
         );
 
     private static bool IsAlwaysWritten(JsonPropertyInfo property) =>
-        property is { Get: not null, ShouldSerialize: null, Options.DefaultIgnoreCondition: JsonIgnoreCondition.Never };
+        property is { Get: not null, ShouldSerialize: null }
+        && property.Options.DefaultIgnoreCondition switch
+        {
+            JsonIgnoreCondition.Never => true,
+            JsonIgnoreCondition.WhenWritingNull => property is { PropertyType.IsValueType: true, IsGetNullable: false },
+            _ => false,
+        };
 
     private static JsonElement? DefaultJson(JsonTypeInfo owner, JsonPropertyInfo property)
     {

@@ -14,7 +14,9 @@ public sealed record Effect
 
     private Effect() { }
 
-    /// <summary>The kind of the receiving entity, or of the job, in lower case; null for a message.</summary>
+    /// <summary>
+    /// The kind of the receiving entity, or of the job, in the case that you gave; null for a message.
+    /// </summary>
     public string? Kind { get; private init; }
 
     /// <summary>The id of the receiving entity; null for other effects.</summary>
@@ -41,6 +43,9 @@ public sealed record Effect
     /// <summary>The message's custom data; null for none.</summary>
     public JsonElement? Data { get; private init; }
 
+    /// <summary>The name under which <see cref="Kind"/> is registered.</summary>
+    internal string? NormalKind => Kind?.ToLowerInvariant();
+
     /// <summary>Sends a command to an entity.</summary>
     /// <param name="kind">The name under which <c>WithEntities</c> registered the receiver's kind.</param>
     /// <param name="id">The receiver's id.</param>
@@ -55,7 +60,7 @@ public sealed record Effect
             EntityLimits.ValidateName(user, nameof(user));
         return new()
         {
-            Kind = NormalKind(kind),
+            Kind = ValidKind(kind),
             Id = id,
             Command = command,
             User = user,
@@ -71,7 +76,7 @@ public sealed record Effect
     public static Effect Job(string kind, string input = "")
     {
         ValidateText(input, nameof(input));
-        return new() { Kind = NormalKind(kind), Input = input };
+        return new() { Kind = ValidKind(kind), Input = input };
     }
 
     /// <summary>Posts a system message. The room rejects it if it is closed or does not exist.</summary>
@@ -106,11 +111,11 @@ public sealed record Effect
         };
     }
 
-    private static string NormalKind(string kind)
+    private static string ValidKind(string kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
-        var name = kind.Trim().ToLowerInvariant();
-        return PlainName.IsValid(name)
+        var name = kind.Trim();
+        return PlainName.IsValid(name.ToLowerInvariant())
             ? name
             : throw new ArgumentException($"The kind is not a valid name; {PlainName.FixHint}.", nameof(kind));
     }

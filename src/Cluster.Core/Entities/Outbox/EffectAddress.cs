@@ -19,8 +19,8 @@ internal static class EffectAddress
         effect switch
         {
             { Room: { } room } => Rooms + room,
-            { Id: { } id } => $"{effect.Kind}/{id}",
-            _ => Jobs + effect.Kind,
+            { Id: { } id } => $"{effect.NormalKind}/{id}",
+            _ => Jobs + effect.NormalKind,
         };
 
     /// <summary>Returns an entity's kind, <see cref="Jobs"/>, <see cref="Rooms"/> or the application.</summary>

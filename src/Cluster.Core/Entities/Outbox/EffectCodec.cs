@@ -25,8 +25,9 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
             var body = new EffectBody
             {
                 Command = effect.Command is { } command
-                    ? CommandsOf(effect.Kind!, command).Write(command).Written
+                    ? CommandsOf(effect.NormalKind!, command).Write(command).Written
                     : null,
+                Kind = effect.Kind == effect.NormalKind ? null : effect.Kind,
                 User = effect.User,
                 Text = effect.Input ?? effect.Text,
                 Type = effect.Type.Length > 0 ? effect.Type : null,
@@ -43,9 +44,9 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
         var name = EffectAddress.NameOf(receiver);
         return EffectAddress.GroupOf(receiver) switch
         {
-            EffectAddress.Jobs => Effect.Job(name, body.Text!),
+            EffectAddress.Jobs => Effect.Job(body.Kind ?? name, body.Text!),
             EffectAddress.Rooms => Effect.Post(name, body.Text!, body.Type ?? "", body.Data),
-            var kind => Effect.Send(kind, name, ReadCommand(kind, body.Command!.Value), body.User),
+            var kind => Effect.Send(body.Kind ?? kind, name, ReadCommand(kind, body.Command!.Value), body.User),
         };
     }
 
@@ -77,7 +78,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
         catch (InvalidDataException)
         {
             return Effect.Send(
-                kind,
+                body.Kind ?? kind,
                 EffectAddress.NameOf(receiver),
                 JsonElement.Parse(body.Command!.Value.Json),
                 body.User

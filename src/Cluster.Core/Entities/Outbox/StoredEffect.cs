@@ -16,6 +16,9 @@ internal sealed record EffectBody
 {
     public NamedJson? Command { get; init; }
 
+    /// <summary>The receiver's kind as the sender spelled it, which its rules may match; null for lower case.</summary>
+    public string? Kind { get; init; }
+
     public string? User { get; init; }
 
     /// <summary>The owner of the sending entity, whose erasure looks for this effect; null for none.</summary>
