@@ -222,6 +222,24 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     }
 
     [Fact]
+    public async Task A_recheck_that_is_repeated_for_a_slow_policy_counts_the_stream_that_the_repeat_ends()
+    {
+        await using var client = await FollowingAsync();
+        var first = new TaskCompletionSource<bool>();
+        var calls = 0;
+        server.Policy.Rules[_user] = async _ =>
+        {
+            if (Interlocked.Increment(ref calls) == 1)
+                return await first.Task;
+            first.TrySetResult(true);
+            await server.Tallies.SendAsync(_id, new TallyCommand.Add(1));
+            return false;
+        };
+
+        Assert.Equal(1, (await server.Node.Get<IClientSessions>().RecheckUserAsync(_user)).Connections);
+    }
+
+    [Fact]
     public async Task A_stream_goes_on_after_a_recheck_that_allows_it()
     {
         await using var client = await FollowingAsync();

@@ -111,13 +111,22 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
                 ConfigureAwaitOptions.SuppressThrowing
             );
             cancel.ThrowIfCancellationRequested();
-            if (asks.Find(ask => ask.IsCompletedSuccessfully) is { } succeeded)
-                return await succeeded.ConfigureAwait(false);
+            if (asks.Exists(ask => ask.IsCompletedSuccessfully))
+                return await HighestCountAsync(asks, cancel).ConfigureAwait(false);
             if (asks.Exists(ask => ask.IsCompleted))
                 break;
         }
 
         return null;
+    }
+
+    /// <summary>Any of the overlapping attempts may be the one that has ended the subscriptions.</summary>
+    private static async Task<int> HighestCountAsync(List<Task<int>> asks, CancellationToken cancel)
+    {
+        await ((Task)Task.WhenAll(asks))
+            .WaitAsync(2 * RetryInterval, cancel)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return (await Task.WhenAll(asks.Where(ask => ask.IsCompletedSuccessfully)).ConfigureAwait(false)).Max();
     }
 
     private sealed class RecheckActor(ImmutableArray<IClientTransport> transports) : UntypedActor
