@@ -361,6 +361,21 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     }
 
     [Fact]
+    public async Task A_backup_takes_no_folder_of_another_that_began_in_the_same_millisecond()
+    {
+        var site = await NewSite().StartAsync();
+        var directory = new BackupDirectory(site.Backups);
+        var now = DateTimeOffset.UtcNow;
+        var foreign = directory.PathOf(now) + UnfinishedBackup.Suffix;
+        Directory.CreateDirectory(Path.Combine(foreign, Manifest.Name));
+
+        using var first = directory.Begin(now);
+        using var second = directory.Begin(now);
+
+        Assert.Distinct([foreign, first.Folder, second.Folder]);
+    }
+
+    [Fact]
     public async Task A_backup_that_has_run_for_days_is_no_remnant()
     {
         var site = await NewSite().StartAsync();

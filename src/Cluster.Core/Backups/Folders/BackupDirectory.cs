@@ -101,6 +101,8 @@ internal sealed class BackupDirectory(string folder)
             ),
             .. abandoned.Concat(Folders(PrunedSuffix)).Select(found => TryDelete(found.Path)).OfType<string>(),
         ];
+        while (Path.Exists(PathOf(now) + UnfinishedBackup.Suffix))
+            now = now.AddMilliseconds(1); // Another backup began in the same millisecond.
         return new UnfinishedBackup(PathOf(now));
     }
 
