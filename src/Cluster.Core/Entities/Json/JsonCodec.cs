@@ -71,7 +71,7 @@ internal class JsonCodec
                     StringComparer.Ordinal
                 );
         _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
-        _withNotes = _names.Keys.Where(type => StoredShape.MayHaveNotes(options.GetTypeInfo(type))).ToFrozenSet();
+        _withNotes = _names.Keys.Where(type => ShapeNotes.MayExistFor(options.GetTypeInfo(type))).ToFrozenSet();
     }
 
     /// <summary>Serializes a value, and also returns the copy that deserializing it gives.</summary>
@@ -83,7 +83,7 @@ internal class JsonCodec
         var name = NameOf(value);
         var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun);
         var type = value.GetType();
-        var notes = _withNotes.Contains(type) ? StoredShape.NotesIn(json, _options.GetTypeInfo(type)) : null;
+        var notes = _withNotes.Contains(type) ? ShapeNotes.Of(json, _options.GetTypeInfo(type)) : null;
         return (new NamedJson(name, json) { Notes = notes }, readBack);
     }
 
@@ -95,13 +95,13 @@ internal class JsonCodec
             JsonRoundTrip.Write(value, value.GetType(), _options, _noun, EntityLimits.CommandOrEventBytesMax)
         );
 
-    /// <inheritdoc cref="StoredShape.FindChange" />
+    /// <inheritdoc cref="ShapeCheck.FindChange" />
     public string? FindChange(NamedJson stored)
     {
         try
         {
             return _types.TryGetValue(stored.Name, out var type)
-                ? StoredShape.FindChange(stored, _options.GetTypeInfo(type))
+                ? ShapeCheck.FindChange(stored, _options.GetTypeInfo(type))
                 : null;
         }
         catch (Exception cause) // Constructors and converters are the application's code.

@@ -1,0 +1,98 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using static ActorCluster.Entities.PropertyFacts;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Finds the changes of a type that the serializer would silently misread in stored JSON: renamed properties and
+/// renumbered enum members.
+/// </summary>
+internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : ShapeVisitor
+{
+    private HashSet<string>? _checkedEnums;
+    private string? _change;
+
+    /// <summary>Describes how the type differs from the one that wrote the value; null if it still fits.</summary>
+    public static string? FindChange(NamedJson stored, JsonTypeInfo type)
+    {
+        var check = new ShapeCheck(stored.Notes);
+        check.Visit(stored.Json, type);
+        return check._change;
+    }
+
+    /// <remarks>Derived types may have different enums at one path. The note is about the first of them.</remarks>
+    protected override void OnEnum(JsonElement number, JsonTypeInfo type, string path)
+    {
+        var key = ShapeNotes.EnumKey(path, number);
+        if (notes?.GetValueOrDefault(key) is not { } name || !(_checkedEnums ??= []).Add(key))
+            return;
+        var member = number.Deserialize(type)!;
+        if (!IsNameOf(member, name))
+            _change ??= $"'{path}' was stored as {name}, but now reads as {member}";
+    }
+
+    protected override void OnProperty(TypedObject owner, JsonPropertyInfo property, JsonElement value, string path)
+    {
+        if (
+            property is { Set: null, AssociatedParameter: null }
+            && !WasComputed(path)
+            && IsLost(owner, property, value)
+        )
+            _change ??= $"the stored property '{path}' has no setter or constructor parameter";
+    }
+
+    /// <remarks>
+    /// Another build may have the member, and not use it. But if the object also lacks a property, the member may be
+    /// that one under its former name.
+    /// </remarks>
+    protected override void OnUnknown(TypedObject owner, JsonElement value, string path)
+    {
+        if (!WasComputed(path) && (!WasDefault(value, path) || owner.LacksAProperty))
+            _change ??= $"no member reads the stored property '{path}'";
+    }
+
+    protected override void OnMissing(TypedObject owner, JsonPropertyInfo property, string path)
+    {
+        if (
+            _change is null
+            && NeedsAValue(property)
+            && (IsRequiredParameter(property) || property.IsRequired || owner.Read(property) is null)
+        )
+            _change = $"the property '{path}' was not stored, and has no default";
+    }
+
+    /// <summary>A value can have several names, by an alias or as a combination of flags.</summary>
+    private static bool IsNameOf(object value, string name) =>
+        Enum.TryParse(value.GetType(), name, out var named) && named.Equals(value);
+
+    /// <summary>
+    /// A property without a field is computed, and may give something else than it did. But if the object lacks another
+    /// property, it may be an alias that was left after a rename.
+    /// </summary>
+    private static bool IsLost(TypedObject owner, JsonPropertyInfo property, JsonElement stored) =>
+        JsonShape.TypeOf(property) is { } valueType
+        && (HasField(owner.Type, property) || owner.LacksAProperty)
+        && WithoutOrder(stored) != WithoutOrder(JsonSerializer.SerializeToElement(owner.Read(property), valueType));
+
+    /// <summary>
+    /// The order within a hash set, and within whatever is derived from one, differs in each process.
+    /// </summary>
+    private static string WithoutOrder(JsonElement value)
+    {
+        var parts = value.ValueKind switch
+        {
+            JsonValueKind.Array => value.EnumerateArray().Select(WithoutOrder),
+            JsonValueKind.Object => value.EnumerateObject().Select(member => member.Name + WithoutOrder(member.Value)),
+            _ => [value.ToString()],
+        };
+        return $"({string.Concat(parts.Order(StringComparer.Ordinal))})";
+    }
+
+    private bool WasComputed(string path) => notes?.ContainsKey(ShapeNotes.ComputedKey(path)) == true;
+
+    private bool WasDefault(JsonElement value, string path) =>
+        notes?.GetValueOrDefault(ShapeNotes.DefaultKey(path)) is { } noted
+            ? noted == value.GetRawText()
+            : IsEmpty(value);
+}

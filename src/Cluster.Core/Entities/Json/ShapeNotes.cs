@@ -1,0 +1,62 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using static ActorCluster.Entities.PropertyFacts;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Writes the <see cref="NamedJson.Notes"/> by which another build's <see cref="ShapeCheck"/> judges a value.
+/// </summary>
+internal sealed class ShapeNotes : ShapeVisitor
+{
+    private const int EnumValuesMax = 64;
+    private const int OptionalMax = 32;
+    private const int DefaultCharactersMax = 100;
+
+    private readonly Dictionary<string, string> _notes = [];
+    private int _enumValues;
+
+    public static string EnumKey(string path, JsonElement number) => $"{path}:{number}";
+
+    public static string ComputedKey(string path) => $"{path}:computed";
+
+    public static string DefaultKey(string path) => $"{path}:default";
+
+    public static bool MayExistFor(JsonTypeInfo type) =>
+        JsonShape
+            .TypesIn(type)
+            .Exists(part =>
+                part.Type.IsEnum
+                || part.Properties.Any(property =>
+                    property is { Get: not null, Set: null, AssociatedParameter: null }
+                    || HasNotableDefault(part, property)
+                )
+            );
+
+    public static IReadOnlyDictionary<string, string>? Of(byte[] json, JsonTypeInfo type)
+    {
+        var writer = new ShapeNotes();
+        writer.Visit(json, type);
+        return writer._notes.Count == 0 ? null : writer._notes;
+    }
+
+    protected override void OnEnum(JsonElement number, JsonTypeInfo type, string path)
+    {
+        if (_enumValues < EnumValuesMax && _notes.TryAdd(EnumKey(path, number), $"{number.Deserialize(type)}"))
+            _enumValues++;
+    }
+
+    protected override void OnProperty(TypedObject owner, JsonPropertyInfo property, JsonElement value, string path)
+    {
+        if (_notes.Count - _enumValues >= OptionalMax)
+            return;
+        if (!IsRead(owner.Type, property))
+            _notes[ComputedKey(path)] = "";
+        else if (
+            HasNotableDefault(owner.Type, property)
+            && DefaultOf(owner.Type, property)?.GetRawText() is { Length: <= DefaultCharactersMax } text
+            && (IsEmpty(value) || text == value.GetRawText())
+        )
+            _notes[DefaultKey(path)] = text;
+    }
+}
