@@ -1,6 +1,7 @@
 using ActorCluster.Cli;
 using ActorCluster.Client;
 using ActorCluster.MultiNode.Tests.Nodes;
+using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.MultiNode.Tests;
 
@@ -83,6 +84,27 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
             lock (writer)
                 return said.ToString();
         }
+    }
+
+    [Fact]
+    public async Task An_export_and_an_erasure_that_may_have_missed_entities_exit_with_1()
+    {
+        await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
+        _cluster.Nodes.Add(_cluster.Add("node1"));
+        await _cluster.StartAsync();
+        await using var db = new SqliteConnection($"Data Source={_cluster.Store};Pooling=False");
+        await db.OpenAsync();
+        await using var unreadable = new SqliteCommand(
+            "INSERT INTO ac_entity_index VALUES('cart', '1.1o', 9, 9, 2)",
+            db
+        );
+        await unreadable.ExecuteNonQueryAsync();
+
+        var export = await RunAsync("user", "export", "ann", _cluster.Folder.At("part.zip"));
+        var erasure = await RunAsync("user", "erase", "ann", "--yes");
+
+        Assert.Equal((1, 1), (export.Code, erasure.Code));
+        Assert.Contains("User ann is erased only in part", erasure.Said, StringComparison.Ordinal);
     }
 
     private async Task<(int Code, string Said)> RunAsync(params string[] words)

@@ -46,7 +46,10 @@ internal static class UserVerb
                     {
                         printer.Line(path);
                         if (incomplete > 0)
-                            printer.Line("The export may lack entities. To see why, run: actorcluster check");
+                            printer.Line(
+                                "The export may lack entities or their states. See the errors in its entities.json, "
+                                    + "and run: actorcluster check"
+                            );
                         if (missing == 0)
                             return;
                         printer.Line(
@@ -114,10 +117,12 @@ internal static class UserVerb
             var deleted = $"{erasure["messages"]}" is var count and not "0"
                 ? $"{count} messages were deleted."
                 : "The user had no messages.";
+            var isComplete = !$"{erasure["remains"]}".Contains(EntityEraser.Incomplete, StringComparison.Ordinal);
+            var verdict = isComplete ? "is erased" : "is erased only in part";
             return new JsonObject
             {
-                ["done"] = true,
-                ["reason"] = $"User {erasure["user"]} is erased. {deleted} {erasure["remains"]}".TrimEnd(),
+                ["done"] = isComplete,
+                ["reason"] = $"User {erasure["user"]} {verdict}. {deleted} {erasure["remains"]}".TrimEnd(),
             };
         }
     }

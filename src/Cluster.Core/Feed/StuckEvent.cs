@@ -38,7 +38,7 @@ internal sealed record StuckEvent(
         new(
             row.Position,
             FeedEvent.IdOf(row.Room!, row.Seq, row.AtUnixMs, user: ""),
-            ShownRoom(row.Room!),
+            ShownRoom(row.Room!) + (row.EntityItem is { Content.IsDeletion: true } ? " (deletion)" : ""),
             row.Seq,
             before?.Since ?? now,
             (before?.Attempts ?? 0) + 1,

@@ -14,6 +14,13 @@ namespace ActorCluster.UserData;
 internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
 {
     public const int SearchesMax = 10;
+    public const string Endless = "The user keeps getting new entities. Erase again.";
+
+    /// <summary>
+    /// The last of the remains if any of them is not by the rules' choice. The tool looks for this text.
+    /// </summary>
+    public const string Incomplete = "The erasure is incomplete.";
+
     private const int RemainsNamedMax = 20;
     private const int EntitiesPerQuery = 10_000;
     private const int EffectChecksMax = 20;
@@ -24,6 +31,9 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
     private readonly ConcurrentBag<string> _deleted = [];
     private readonly UserEntities _owned = new(kinds, user);
 
+    /// <summary>Whether the last search has left anything but entities that their rules keep.</summary>
+    private volatile bool _hasFailed;
+
     /// <summary>Returns a description of what is left; empty for nothing.</summary>
     public async Task<string> EraseAsync(CancellationToken stop)
     {
@@ -32,15 +42,19 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         {
             if (search < SearchesMax)
                 continue;
-            remains.Insert(0, "The user keeps getting new entities. Erase again.");
+            remains.Insert(0, Endless);
+            _hasFailed = true;
             break;
         }
 
         await kinds.Deleted.FinishInterruptedAsync().WaitAsync(stop).ConfigureAwait(false);
         if (remains.Count > RemainsNamedMax)
             remains = [.. remains.Take(RemainsNamedMax), "Further entities or effects are left."];
-        foreach (var kind in await _owned.IncompleteKindsAsync().ConfigureAwait(false))
+        var unsearched = await _owned.IncompleteKindsAsync().ConfigureAwait(false);
+        foreach (var kind in unsearched)
             remains.Add($"Entities of the kind {kind} whose keys could not be rebuilt were not searched.");
+        if (_hasFailed || unsearched.Count > 0)
+            remains.Add(Incomplete);
         return string.Join(" | ", remains.Select(text => OneLine.Sanitize(text)));
     }
 
@@ -56,6 +70,7 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
             await MarkWaitingEffectsAsync(some, stop).ConfigureAwait(false);
         }
 
+        _hasFailed = remains.Count > 0;
         await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
         {
             // After a crash, nothing else would connect the user with the effects of entities that are deleted by then.
@@ -85,20 +100,26 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
     private async Task<string?> TryDeleteAsync(string kind, string id, CancellationToken stop)
     {
         if (kinds.Find(kind) is not { } known)
-            return "the node that runs erasures lacks its kind. Delete it with DeleteAsync.";
+            return Failed("the node that runs erasures lacks its kind. Delete it with DeleteAsync.");
         try
         {
             var result = await kinds.DeleteAsync(known.KeyOf(id), user).WaitAsync(stop).ConfigureAwait(false);
             if (!result.IsDeleted)
-                return result.Error ?? result.Rejection;
+                return result.Error is { } error ? Failed(error) : result.Rejection;
         }
         catch (CallFailedException failure) when (!failure.IsRetryable)
         {
-            return failure.Message;
+            return Failed(failure.Message);
         }
 
         _deleted.Add($"{kind}/{id}");
         return null;
+    }
+
+    private string Failed(string reason)
+    {
+        _hasFailed = true;
+        return reason;
     }
 
     private Task MarkWaitingEffectsAsync(IEnumerable<string> entities, CancellationToken stop) =>

@@ -4,16 +4,15 @@ using ActorCluster.Entities;
 namespace ActorCluster.UserData;
 
 /// <summary>Writes a user's entities for their export.</summary>
-internal static class EntityExport
+internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
 {
-    public static async Task WriteAsync(
-        Utf8JsonWriter json,
-        EntityKindsFeature kinds,
-        UserEntities owned,
-        CancellationToken cancel
-    )
+    private readonly StoredEntities _stored = new(kinds.Journal);
+
+    /// <summary>The kinds of the entities that were written with an error.</summary>
+    public HashSet<string> FailedKinds { get; } = [];
+
+    public async Task WriteAsync(Utf8JsonWriter json, CancellationToken cancel)
     {
-        var stored = new StoredEntities(kinds.Journal);
         json.WriteStartArray();
         await foreach (var page in owned.PagesAsync(cancel).ConfigureAwait(false))
         {
@@ -22,26 +21,9 @@ internal static class EntityExport
                 json.WriteStartObject();
                 json.WriteString("kind", kind);
                 if (await owned.WasKeptAsync($"{kind}/{id}").ConfigureAwait(false))
-                {
                     json.WriteString("withheld", "It was kept when an earlier user of this id was erased.");
-                    json.WriteEndObject();
-                    continue;
-                }
-
-                json.WriteString("id", id);
-                if (kinds.Find(kind) is { } known)
-                    await WriteStateAsync(json, stored.LoadAsync(known, known.KeyOf(id), cancel)).ConfigureAwait(false);
                 else
-                    json.WriteString(
-                        "error",
-                        "The node that made this export lacks the kind, and cannot compute the state."
-                    );
-                await WriteEventsAsync(
-                        json,
-                        stored.EventsAsync(EntityKind.PersistenceIdAt($"{kind}/{id}"), 0, cancel),
-                        cancel
-                    )
-                    .ConfigureAwait(false);
+                    await WriteEntityAsync(json, kind, id, cancel).ConfigureAwait(false);
                 json.WriteEndObject();
             }
         }
@@ -49,19 +31,44 @@ internal static class EntityExport
         json.WriteEndArray();
     }
 
-    private static async Task WriteStateAsync(Utf8JsonWriter json, Task<IJsonMemory> loading)
+    private static async Task<string?> ErrorOfAsync(Task writing)
     {
         try
         {
-            var result = (await loading.ConfigureAwait(false)).Query(withState: true);
-            var state = result.State ?? throw new InvalidDataException(result.Error);
-            json.WritePropertyName("state");
-            json.WriteRawValue(state, skipInputValidation: true);
+            await writing.ConfigureAwait(false);
+            return null;
         }
         catch (InvalidDataException cause)
         {
-            json.WriteString("error", cause.Message);
+            return cause.Message;
         }
+    }
+
+    private async Task WriteEntityAsync(Utf8JsonWriter json, string kind, string id, CancellationToken cancel)
+    {
+        json.WriteString("id", id);
+        var stateError = await ErrorOfAsync(WriteStateAsync(json, kind, id, cancel)).ConfigureAwait(false);
+        var events = _stored.EventsAsync(EntityKind.PersistenceIdAt($"{kind}/{id}"), 0, cancel);
+        json.WriteStartArray("events");
+        var eventError = await ErrorOfAsync(WriteEventsAsync(json, events, cancel)).ConfigureAwait(false);
+        json.WriteEndArray();
+        if ((eventError ?? stateError) is not { } error)
+            return;
+        json.WriteString("error", error);
+        FailedKinds.Add(kind);
+    }
+
+    private async Task WriteStateAsync(Utf8JsonWriter json, string kind, string id, CancellationToken cancel)
+    {
+        var known = kinds.Find(kind)
+            ?? throw new InvalidDataException(
+                "The node that made this export lacks the kind, and cannot compute the state."
+            );
+        var memory = await _stored.LoadAsync(known, known.KeyOf(id), cancel).ConfigureAwait(false);
+        var result = memory.Query(withState: true);
+        var state = result.State ?? throw new InvalidDataException(result.Error);
+        json.WritePropertyName("state");
+        json.WriteRawValue(state, skipInputValidation: true);
     }
 
     private static async Task WriteEventsAsync(
@@ -70,7 +77,6 @@ internal static class EntityExport
         CancellationToken cancel
     )
     {
-        json.WriteStartArray("events");
         await foreach (var (seq, stored) in events.ConfigureAwait(false))
         {
             json.WriteStartObject();
@@ -82,7 +88,5 @@ internal static class EntityExport
             if (json.BytesPending > EntityLimits.CommandOrEventBytesMax)
                 await json.FlushAsync(cancel).ConfigureAwait(false);
         }
-
-        json.WriteEndArray();
     }
 }

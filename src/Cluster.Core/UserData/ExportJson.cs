@@ -12,7 +12,7 @@ namespace ActorCluster.UserData;
 internal static class ExportJson
 {
     /// <summary>
-    /// Before and after its name, the marks of the empty entry for a kind that was not searched whole.
+    /// Before and after its name, the marks of the empty entry for a kind that was not exported whole.
     /// </summary>
     public const string Entities = "entities/";
 

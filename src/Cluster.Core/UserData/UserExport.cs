@@ -53,10 +53,10 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel))
             .ConfigureAwait(false);
+        var export = new EntityExport(kinds, entities);
         if (hasEntities)
-            await AddAsync(zip, "entities.json", (json, _) => EntityExport.WriteAsync(json, kinds, entities, cancel))
-                .ConfigureAwait(false);
-        foreach (var kind in await entities.IncompleteKindsAsync().ConfigureAwait(false))
+            await AddAsync(zip, "entities.json", (json, _) => export.WriteAsync(json, cancel)).ConfigureAwait(false);
+        foreach (var kind in export.FailedKinds.Union(await entities.IncompleteKindsAsync().ConfigureAwait(false)))
             await zip.CreateEntry($"{ExportJson.Entities}{kind}{ExportJson.Incomplete}")
                 .Open()
                 .DisposeAsync()

@@ -145,6 +145,8 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
 
         await TestCluster.UntilAsync("the deletion is handled", () => handler.Seen.Count == 3);
         Assert.Equal(["b 1 one", "b 2 two", "a deleted"], handler.Seen);
+        await Entities.DeleteAsync("b");
+        await Node.ShowsAsync("stuck", "room seq", "entity/agent/b (deletion) 3");
     }
 
     private sealed class ReadModel : IEntityFeedHandler<Say>
@@ -161,7 +163,7 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
 
         public Task HandleDeletionAsync(string id, CancellationToken cancel)
         {
-            Seen.Enqueue($"{id} deleted");
+            Seen.Enqueue(id == "b" ? throw new IOException("locked") : $"{id} deleted");
             return Task.CompletedTask;
         }
     }

@@ -165,6 +165,27 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
         Assert.Equal(1, Count("ac_entity_key"));
     }
 
+    [Theory]
+    [InlineData("sequence_number = 2")]
+    [InlineData("message = substr(message, 2)")]
+    public async Task An_entity_that_cannot_be_loaded_makes_the_export_and_the_erasure_incomplete(string damage)
+    {
+        await StartAsync();
+        await SendAsync("cart", new("tea") { Owner = "eve" });
+        await Node.StopAsync();
+        Store.Execute("DELETE FROM ac_snapshot");
+        Store.Execute($"UPDATE ac_journal SET {damage} WHERE persistence_id = 'entity/agent/cart'");
+        await StartAsync();
+        using var file = new MemoryStream();
+
+        await Node.Get<IUserData>().ExportAsync("eve", file);
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve");
+
+        using var zip = new ZipArchive(file);
+        Assert.NotNull(zip.GetEntry("entities/agent.incomplete"));
+        Assert.EndsWith("The erasure is incomplete.", erasure.Remains, StringComparison.Ordinal);
+    }
+
     private async Task<JsonArray> ExportAsync(string user)
     {
         using var file = new MemoryStream();
