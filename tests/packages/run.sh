@@ -214,6 +214,8 @@ orders() {
   said=$(timeout 90 dotnet test ../Orders.Tests/$out/Orders.Tests.dll 2>&1) && [[ $said =~ Passed:\ +5, ]] || { echo "$said"; return 1; }
   answers '"ready"' "$one/health/ready" && block sh ../README.md | sed "s/localhost:8080/${one#http://}/" | bash || return
   answers '"Paid"' "$one/orders/o1" && answers Declined "$one/orders/o2" && answers '"available":8' "$one/stock/tea" &&
+    answers 'No article' -X PUT "$one/orders/o9?customer=ann&article=&count=1" &&
+    answers 400 -w '%{http_code}' -X PUT "$one/orders/o9?customer=&article=tea&count=1" &&
     answers '[]' "$one/customers/ann/open" && answers 'o1 is paid' "$one/news" && stop $first
 }
 

@@ -11,6 +11,8 @@ public sealed class OrderRules : IEntityRules<Order, OrderCommand, OrderEvent>
         (order.Stage, command) switch
         {
             (_, Place { Count: < 1 or > 100 }) => Decision.Reject("Order 1 to 100 pieces."),
+            (_, Place place) when place.Article.Length is 0 or > 128 || place.Article.Any(char.IsControl) =>
+                Decision.Reject("No article has that name."),
             (Stage.None, Place place) => new Placed(
                 context.User,
                 place.Article,

@@ -1,7 +1,9 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using Akka.Hosting;
+using Microsoft.AspNetCore.Diagnostics;
 using Orders;
 using IOrders = ActorCluster.Entities.IEntities<Orders.Order, Orders.OrderCommand, Orders.OrderEvent>;
 using IStock = ActorCluster.Entities.IEntities<Orders.Stock, Orders.StockCommand, Orders.StockChanged>;
@@ -20,8 +22,22 @@ return await ClusterHost.RunAsync(args, args =>
             .WithJob<Refund>("refund")
     );
 
-    // For a trial only: these routes need no sign-in.
+    // For a trial only: these routes need no sign-in, and show their errors as plain text.
     var app = builder.Build();
+    app.UseExceptionHandler(
+        new ExceptionHandlerOptions
+        {
+            StatusCodeSelector = error =>
+                error switch
+                {
+                    ArgumentException => 400, // An invalid id.
+                    EntityException { IsTransient: true } => 503,
+                    _ => 500,
+                },
+            ExceptionHandler = http =>
+                Results.Text(http.Features.Get<IExceptionHandlerFeature>()!.Error.Message).ExecuteAsync(http),
+        }
+    );
     app.MapClusterHealth();
     app.MapPost("/stock/{id}", (IStock stock, string id, int count, int price) =>
         stock.SendAsync(id, new Supply(count, price))

@@ -1,4 +1,5 @@
 using ActorCluster.Entities;
+using ActorCluster.UserData;
 
 namespace ActorCluster.Testing;
 
@@ -36,10 +37,27 @@ internal sealed class EntitySimulation(long nowUnixMs)
     public JsonResult Send(SimulatedEntity entity, NamedJson command, string? user, Guid? once)
     {
         var id = once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next();
-        var turn = entity.Memory.Handle(new JsonCall(entity.Key, ++_calls, id, command, user), NowUnixMs);
-        Store(entity, turn);
+        var turn = Decide(entity, id, command, user);
         Run();
         return EntityApi.Checked(entity.Key, turn.Result, turn.Cause);
+    }
+
+    public void Erase(string user)
+    {
+        for (var search = 1; search <= EntityEraser.SearchesMax; search++)
+        {
+            // A node deletes the entities of one search at the same time, before their effects arrive.
+            var turns = WithKey(KeyTable.OwnerKey(user))
+                .ToDictionary(entity => entity.Key, entity => Decide(entity, _ids.Next(), NamedJson.Deletion, user));
+            Run();
+            if (turns.Values.Any(turn => turn.Result.IsDeleted))
+                continue;
+            foreach (var (key, turn) in turns)
+                EntityApi.Checked(key, turn.Result, turn.Cause);
+            return;
+        }
+
+        throw new EntityException(EntityEraser.Endless, true, false);
     }
 
     public void EndJob(Effect job, StoredOutcome outcome)
@@ -82,6 +100,13 @@ internal sealed class EntitySimulation(long nowUnixMs)
         NowUnixMs = endUnixMs;
         foreach (var entity in _changed.ToList().Where(_changed.Remove))
             entity.Reload(NowUnixMs);
+    }
+
+    private JsonTurn Decide(SimulatedEntity entity, CommandId id, NamedJson command, string? user)
+    {
+        var turn = entity.Memory.Handle(new JsonCall(entity.Key, ++_calls, id, command, user), NowUnixMs);
+        Store(entity, turn);
+        return turn;
     }
 
     private void FireTimers(SimulatedEntity entity)

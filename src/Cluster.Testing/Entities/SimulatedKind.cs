@@ -25,12 +25,14 @@ internal sealed class SimulatedKind<TState, TCommand, TEvent>(
         CancellationToken cancel = default
     )
     {
+        cancel.ThrowIfCancellationRequested();
         var result = simulation.Send(EntityOf(id), EntityApi.WriteCommand(kind, command, user, once), user, once);
         return Task.FromResult(new EntityReply(result.Seq, result.Rejection));
     }
 
     public Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default)
     {
+        cancel.ThrowIfCancellationRequested();
         var result = EntityOf(id).Memory.Query(withState: true);
         return Task.FromResult(
             new EntityView<TState>(kind.ReadState(result.State!), result.Seq) { IsDeleted = result.IsDeleted }
@@ -44,6 +46,7 @@ internal sealed class SimulatedKind<TState, TCommand, TEvent>(
     )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
+        cancel.ThrowIfCancellationRequested();
         var entity = EntityOf(id);
         var events = entity.Memory.Query(withState: false).IsDeleted ? [] : entity.Events.ToList();
         return events
@@ -63,6 +66,7 @@ internal sealed class SimulatedKind<TState, TCommand, TEvent>(
     )
     {
         EntityApi.ValidateLookUp(kind, key, after, limit);
+        cancel.ThrowIfCancellationRequested();
         var ids = simulation.WithKey(key).Where(entity => entity.Kind == kind).Select(entity => kind.IdOf(entity.Key));
         return Task.FromResult<IReadOnlyList<string>>([
             .. ids.Where(id => _asStored.Compare(id, after ?? "") > 0).Order(_asStored).Take(limit),
@@ -70,7 +74,9 @@ internal sealed class SimulatedKind<TState, TCommand, TEvent>(
     }
 
     public Task DeleteAsync(string id, CancellationToken cancel = default) =>
-        Task.FromResult(simulation.Send(EntityOf(id), NamedJson.Deletion, user: null, once: null));
+        cancel.IsCancellationRequested
+            ? Task.FromCanceled(cancel)
+            : Task.FromResult(simulation.Send(EntityOf(id), NamedJson.Deletion, user: null, once: null));
 
     private SimulatedEntity EntityOf(string id) => simulation.EntityOf(kind, id);
 }

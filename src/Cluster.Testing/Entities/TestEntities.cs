@@ -1,7 +1,6 @@
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
-using ActorCluster.UserData;
 
 namespace ActorCluster.Testing;
 
@@ -17,12 +16,18 @@ namespace ActorCluster.Testing;
 public sealed class TestEntities
 {
     private readonly EntitySimulation _simulation;
+    private DateTimeOffset _exactNow;
 
     /// <param name="now">The clock's first time; null for the current time.</param>
-    public TestEntities(DateTimeOffset? now = null) =>
-        _simulation = new((now ?? DateTimeOffset.UtcNow).ToUnixTimeMilliseconds());
+    public TestEntities(DateTimeOffset? now = null)
+    {
+        _exactNow = now ?? DateTimeOffset.UtcNow;
+        _simulation = new(RoundedUpMs(_exactNow));
+    }
 
-    /// <summary>The time that the rules see. Only <see cref="Advance"/> moves it.</summary>
+    /// <summary>
+    /// The time that the rules see, rounded up to a millisecond. Only <see cref="Advance"/> moves it.
+    /// </summary>
     public DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(_simulation.NowUnixMs);
 
     /// <summary>The jobs that effects have queued and the test has not ended, the oldest first.</summary>
@@ -59,7 +64,10 @@ public sealed class TestEntities
     public void Advance(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
-        _simulation.RunUntil((Now + time).ToUnixTimeMilliseconds());
+        if (RoundedUpMs(_exactNow) != _simulation.NowUnixMs)
+            _exactNow = Now; // A failure has stopped the last step on its way.
+        _exactNow += time;
+        _simulation.RunUntil(RoundedUpMs(_exactNow));
     }
 
     /// <summary>Lets effects and outcomes wait from now on, as during an outage. Timers still fire.</summary>
@@ -89,26 +97,10 @@ public sealed class TestEntities
     }
 
     /// <summary>Deletes a user's entities as an erasure does, unless their rules keep them.</summary>
-    public void Erase(string user)
-    {
-        var wasHeld = _simulation.HoldsEffects;
-        for (var (search, hasDeleted) = (1, true); hasDeleted && search <= EntityEraser.SearchesMax; search++)
-        {
-            // A node deletes the entities of one search at the same time, before their effects arrive.
-            _simulation.HoldsEffects = true;
-            try
-            {
-                var owned = _simulation.WithKey(KeyTable.OwnerKey(user));
-                hasDeleted = owned
-                    .ConvertAll(entity => _simulation.Send(entity, NamedJson.Deletion, user, once: null))
-                    .Exists(result => result.IsDeleted);
-            }
-            finally
-            {
-                _simulation.HoldsEffects = wasHeld;
-            }
+    /// <exception cref="EntityException">The rules of an entity have failed. The others are deleted.</exception>
+    public void Erase(string user) => _simulation.Erase(user);
 
-            _simulation.Run();
-        }
-    }
+    /// <summary>The due times of timers are rounded up too.</summary>
+    private static long RoundedUpMs(DateTimeOffset time) =>
+        time.AddTicks(TimeSpan.TicksPerMillisecond - 1).ToUnixTimeMilliseconds();
 }

@@ -61,6 +61,48 @@ public sealed class TestEntitiesTests
         Assert.Equal([new("w", 3, until, null, new Expired())], await wallets.ListenAsync("w", after: 2).ToListAsync());
     }
 
+    [Fact]
+    public async Task The_clock_loses_no_part_of_a_millisecond()
+    {
+        var start = DateTimeOffset.UnixEpoch.AddTicks(12_345);
+        var kit = new TestEntities(start);
+        var wallets = kit.Add("wallet", new Wallets());
+        await wallets.SendAsync("w", new Pay(5));
+        await wallets.SendAsync("w", new Limit(start.AddMilliseconds(3)));
+
+        for (var step = 0; step < 6; step++)
+            kit.Advance(TimeSpan.FromMicroseconds(500));
+
+        Assert.Equal((3, 5), ((await wallets.GetAsync("w")).Seq, kit.Now.ToUnixTimeMilliseconds()));
+    }
+
+    [Fact]
+    public async Task A_cancelled_call_changes_nothing()
+    {
+        var agents = _kit.Add("agent", new Agents());
+        var cancelled = new CancellationToken(canceled: true);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            agents.SendAsync("a", new("x"), cancel: cancelled)
+        );
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => agents.DeleteAsync("a", cancelled));
+
+        Assert.Equal(0, (await agents.GetAsync("a")).Seq);
+    }
+
+    [Fact]
+    public async Task An_erasure_that_fails_for_one_entity_deletes_the_others()
+    {
+        var agents = _kit.Add("agent", new Agents { Poison = "no" });
+        await agents.SendAsync("a", new("invoice") { Owner = "eve" });
+        await agents.SendAsync("b", new("tea") { Owner = "eve" });
+
+        var failure = Assert.Throws<EntityException>(() => _kit.Erase("eve"));
+
+        Assert.Contains("agent/a", failure.Message, StringComparison.Ordinal);
+        Assert.True((await agents.GetAsync("b")).IsDeleted);
+    }
+
     [Theory]
     [InlineData("agent b poison", "from agent/a to agent/b would be stuck: The rules threw")]
     [InlineData("agnet b x", "The kind 'agnet' was not added")]
