@@ -31,10 +31,13 @@ internal sealed class EntitySteps(Scene scene) : Steps(scene)
 
     private async Task GiveAsync(string id, string owner, bool exists)
     {
-        var reply = await Scene.Node.Notes.SendAsync(id, new(id, owner));
+        var outcome =
+            _written.Count % 2 == 0
+                ? await Notes.OutcomeOfAsync(Scene.Node, new() { Forward = new(id, owner) })
+                : (await Scene.Node.Notes.SendAsync(id, new(id, owner))).Rejection ?? Outcome.Accepted;
         if (exists)
             World.Profiles[owner].Notes.Add(id);
-        if (reply.Rejection != (exists ? null : "Deleted"))
-            Scene.Findings.Diverge(Violation.Differing, "note", reply.Rejection ?? "a deleted note was changed");
+        if (outcome != (exists ? Outcome.Accepted : "Deleted"))
+            Scene.Findings.Diverge(Violation.Differing, "note", $"the outcome is '{outcome}'");
     }
 }

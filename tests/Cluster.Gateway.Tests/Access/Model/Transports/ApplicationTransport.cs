@@ -73,7 +73,7 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             return new Answer(Outcome.Accepted, body);
         if (call.Flag("effect"))
             return new Answer(
-                await Notes.PostAsync(node, Addresses.KeyOf(call.Room!), call.Text("text")),
+                await Notes.OutcomeOfAsync(node, new(call.Text("text"), PostIn: Addresses.KeyOf(call.Room!))),
                 new JsonObject { ["seq"] = await HeadAsync(call.Room!) }
             );
         var reply = await (
