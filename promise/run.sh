@@ -29,7 +29,7 @@ run() {
 
 if [ "${1:-}" = --beside ]; then
   for release in releases/*; do
-    checkout=$(./build-release.sh "$(basename "$release")") &&
+    checkout=$(./build-release.sh "$(basename "$release")" Cluster.Cli) &&
       dotnet "Programs/$out/Promise.Programs.dll" beside "$here/.." "$checkout" "$release" || exit 1
   done
   exit 0
