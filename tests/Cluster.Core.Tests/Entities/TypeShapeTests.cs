@@ -189,6 +189,11 @@ public sealed class TypeShapeTests
         ["derived"] = Shape(() => new Method(0), (s, w) => new Card(s.Amount + 1, w), s => $"{s}", "Card"),
         ["declared derived"] = Shape<Door>(() => new Door(), (_, w) => new OpenDoor(w), s => $"{s}"),
         ["object"] = Converted<object?>(() => null, (s, w) => $"{s is string}{w}", s => $"{s is string}{s}"),
+        ["object beside a set of objects"] = Converted(
+            () => (Set: ImmutableHashSet<Plain>.Empty, Last: (object?)null),
+            (s, w) => (s.Set.Add(new() { Text = w }), w.Length),
+            s => $"{s.Last} {Sorted(s.Set.Select(p => p.Text))}"
+        ),
         ["ignored property"] = Converted(() => new Hidden(), (s, w) => s with { Ignored = w }, s => s.Ignored),
         ["shared reference"] = Converted(
             () => (One: new Plain(), Other: new Plain()),

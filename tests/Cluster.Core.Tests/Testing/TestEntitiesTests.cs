@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Effects;
@@ -194,6 +196,28 @@ public sealed class TestEntitiesTests
                 Assert.Throws<ClusterStartException>(() => _kit.Add("agent", rules)).Message,
                 StringComparison.Ordinal
             );
+    }
+
+    [Fact]
+    public async Task The_replay_may_differ_in_what_a_node_does_not_compare()
+    {
+        var traces = _kit.Add(
+            "trace",
+            new Rules<Traced, Say>(new(null), (_, say) => new(JsonDocument.Parse(say.Text)))
+        );
+
+        await traces.SendAsync("t", new("7"));
+
+        Assert.Equal(7, (await traces.GetAsync("t")).State.Document!.RootElement.GetInt32());
+    }
+
+    private sealed record Traced(JsonDocument? Document)
+    {
+        [JsonIgnore]
+        public Lazy<int> Highest { get; } = new(() => Array.Empty<int>().Max());
+
+        [JsonIgnore]
+        public Guid Trace { get; } = Guid.NewGuid();
     }
 
     private sealed class Unlisted : Agents

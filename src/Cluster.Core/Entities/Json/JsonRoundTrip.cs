@@ -41,29 +41,19 @@ internal static class JsonRoundTrip
         bool isChangedInPlace = false
     )
     {
-        var strict = new ValueComparison(options, noun == State, allowsConversions: false);
-        if (FindDifference(strict) is null)
+        var strict = Comparison(allowsConversions: false);
+        if (strict.FindDifference(value, copy) is null)
             return (null, strict.IsExact);
         // Writing the copy also fills the caches that writing the value has filled.
-        var hasSameJson = JsonElement.DeepEquals(JsonOf(value), JsonOf(copy));
-        return FindDifference(new(options, noun == State, allowsConversions: hasSameJson)) is { } difference
+        var hasSameJson = UnorderedJson.AreSame(JsonOf(value), JsonOf(copy));
+        return Comparison(allowsConversions: hasSameJson).FindDifference(value, copy) is { } difference
             ? ($"The {noun} {type.Name} does not read back as it was written: {type.Name}{difference}", false)
             : (null, false);
 
         JsonElement JsonOf(object one) => JsonElement.Parse(Write(one, type, options, noun), JsonRow.ReadOptions);
 
-        string? FindDifference(ValueComparison comparison)
-        {
-            try
-            {
-                comparison.IsChangedInPlace = isChangedInPlace;
-                return comparison.FindDifference(value, copy);
-            }
-            catch (Exception cause) // Enumerators and Equals are the application's code.
-            {
-                return $" cannot be compared with its copy: {cause.Message}";
-            }
-        }
+        ValueComparison Comparison(bool allowsConversions) =>
+            new(options, noun == State, allowsConversions) { IsChangedInPlace = isChangedInPlace };
     }
 
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>

@@ -73,21 +73,7 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
     private static bool IsLost(TypedObject owner, JsonPropertyInfo property, JsonElement stored) =>
         JsonShape.TypeOf(property) is { } valueType
         && (HasField(owner.Type, property) || owner.LacksAProperty)
-        && WithoutOrder(stored) != WithoutOrder(JsonSerializer.SerializeToElement(owner.Read(property), valueType));
-
-    /// <summary>
-    /// The order within a hash set, and within whatever is derived from one, differs in each process.
-    /// </summary>
-    private static string WithoutOrder(JsonElement value)
-    {
-        var parts = value.ValueKind switch
-        {
-            JsonValueKind.Array => value.EnumerateArray().Select(WithoutOrder),
-            JsonValueKind.Object => value.EnumerateObject().Select(member => member.Name + WithoutOrder(member.Value)),
-            _ => [value.ToString()],
-        };
-        return $"({string.Concat(parts.Order(StringComparer.Ordinal))})";
-    }
+        && !UnorderedJson.AreSame(stored, JsonSerializer.SerializeToElement(owner.Read(property), valueType));
 
     private bool WasComputed(string path) => notes?.ContainsKey(ShapeNotes.ComputedKey(path)) == true;
 

@@ -37,16 +37,6 @@ internal sealed class StateCodec<TState>
     /// <summary>What the initial state loses in JSON; null for nothing.</summary>
     public string? InitialLoss { get; }
 
-    /// <summary>Returns the initial state for one entity.</summary>
-    public TState NewInitial() => MayBeMutable ? Read(InitialJson) : _initial;
-
-    /// <summary>
-    /// Returns the rules' own initial state unless they have changed it. They may compare a state with it, which for
-    /// classes and arrays needs the same object.
-    /// </summary>
-    public TState InitialForDecide() =>
-        !MayBeMutable || Write(_initial).SequenceEqual(InitialJson) ? _initial : Read(InitialJson);
-
     public TState Copy(TState state) => Read(JsonRoundTrip.Write(state, typeof(TState), _options, Noun));
 
     /// <summary>Returns the state for a rule that must not change it: a copy, if the rule could.</summary>
@@ -78,6 +68,10 @@ internal sealed class StateCodec<TState>
 
     /// <summary>Returns the state without what JSON loses, as a running entity of release 0.3.0 had it.</summary>
     public TState AsPlainJson(TState state) => (TState)JsonRoundTrip.Read(Write(state), typeof(TState), _options, Noun);
+
+    /// <summary>Compares all fields, including those that JSON ignores. Returns null if they are equal.</summary>
+    public string? FindAnyDifference(TState state, TState other) =>
+        new ValueComparison(_options, isState: true, allowsConversions: false).FindDifference(state, other);
 
     private (string? Loss, bool IsExact) Compare(TState state, TState copy, bool isChangedInPlace = false) =>
         JsonRoundTrip.Compare(state, copy, typeof(TState), _options, Noun, isChangedInPlace);

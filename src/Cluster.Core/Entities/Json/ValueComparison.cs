@@ -37,7 +37,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     private Dictionary<object, object>? _copies;
 
     /// <summary>Whether the rules mutate the state, so that it matters which members share an object.</summary>
-    public bool IsChangedInPlace { get; set; }
+    public bool IsChangedInPlace { get; init; }
 
     /// <summary>
     /// Whether rules cannot tell a state from its copy. They can although no data is lost if, for example, two members
@@ -46,7 +46,17 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     public bool IsExact { get; private set; } = !allowsConversions;
 
     /// <summary>Returns the path of the first member that differs, followed by the reason; null if none does.</summary>
-    public string? FindDifference(object value, object copy) => Compare(value, copy, isWritten: true, depth: 0);
+    public string? FindDifference(object value, object copy)
+    {
+        try
+        {
+            return Compare(value, copy, isWritten: true, depth: 0);
+        }
+        catch (Exception cause) // Enumerators and Equals are the application's code.
+        {
+            return $" cannot be compared with its copy: {cause.GetBaseException().Message}";
+        }
+    }
 
     private static bool AreEqual(object value, object copy) =>
         value switch

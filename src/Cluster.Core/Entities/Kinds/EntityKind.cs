@@ -48,8 +48,8 @@ internal abstract class EntityKind(string name)
     /// <summary>A text that changes whenever the stored keys must be rebuilt.</summary>
     public string KeysVersion { get; protected init; } = "";
 
-    /// <summary>Why no command of this kind can be stored; null if they can.</summary>
-    public abstract string? InitialLoss { get; }
+    /// <summary>The finding about the rules' initial state; null for none.</summary>
+    public abstract string? InitialWarning { get; }
 
     public abstract JsonCodec Commands { get; }
 
@@ -128,6 +128,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 {
     private readonly JsonSerializerOptions _json;
     private readonly string _schemaVersion;
+    private readonly bool _hasTimers;
 
     /// <exception cref="InvalidOperationException">
     /// The commands or events have no stable names, or the initial state has a timer.
@@ -140,10 +141,13 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         Rules = rules;
         Commands = new JsonCodec<TCommand>(_json, "command");
         Events = new JsonCodec<TEvent>(_json, "event");
-        States = new StateCodec<TState>(_json, rules.Initial);
+        var first = rules.Initial;
+        States = new StateCodec<TState>(_json, first);
+        Initial = new InitialState<TState>(first, () => rules.Initial, States);
         Effects = new EffectCodec(kind => FindKind(kind), _json);
         var optional = new OptionalRules(rules.GetType(), typeof(IEntityRules<TState, TCommand, TEvent>));
         IgnoredRule = optional.FindIgnored();
+        _hasTimers = optional.Has(nameof(rules.TimerOf));
         HasEffects = optional.Has(nameof(rules.EffectsOf));
         if (optional.Has(nameof(rules.OnOutcome)))
             OutcomeBuild = rules.GetType().Module.ModuleVersionId.ToString("n")[..8];
@@ -171,7 +175,14 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public override EffectCodec Effects { get; }
 
-    public override string? InitialLoss => States.InitialLoss;
+    public InitialState<TState> Initial { get; }
+
+    public override string? InitialWarning =>
+        States.InitialLoss is { } loss ? $"The kind {Name} can store no command. {loss}"
+        : Initial.HasChanged
+            ? $"The Initial of the kind {Name} has changed since the node started, so rules that use it may be wrong. "
+                + "Let it return a new object with the same values each time."
+        : null;
 
     public override Type EventType => typeof(TEvent);
 
@@ -191,17 +202,21 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
     public TState ReadState(byte[] json) => States.Read(json);
 
-    public override string? FindDifferingMember(byte[] state, byte[] other) =>
-        new ValueComparison(_json, isState: true, allowsConversions: false).FindDifference(
-            ReadState(state),
-            ReadState(other)
-        )
-            is { } difference
+    public override string? FindDifferingMember(byte[] state, byte[] other)
+    {
+        var hasSameJson = UnorderedJson.AreSame(
+            JsonElement.Parse(state, JsonRow.ReadOptions),
+            JsonElement.Parse(other, JsonRow.ReadOptions)
+        );
+        var comparison = new ValueComparison(_json, isState: true, allowsConversions: hasSameJson);
+        return comparison.FindDifference(ReadState(state), ReadState(other)) is { } difference
             ? typeof(TState).Name + difference.Split(' ')[0]
             : null;
+    }
 
     /// <exception cref="InvalidDataException">The rules have failed.</exception>
-    public EntityTimer<TCommand>? TimerOf(TState state) => Guarded("TimerOf", () => Rules.TimerOf(state));
+    public EntityTimer<TCommand>? TimerOf(TState state) =>
+        _hasTimers ? Guarded("TimerOf", () => Rules.TimerOf(States.Lend(state))) : null;
 
     public TState Apply(TState state, TEvent happened) =>
         Rules.Apply(state, happened) ?? throw new InvalidDataException("Apply returned null.");

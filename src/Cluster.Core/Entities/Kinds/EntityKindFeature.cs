@@ -79,7 +79,7 @@ internal sealed class EntityKindFeature : RegionFeature
             _hosts.FindMissing(Node.Snapshot.Members),
             _rebuild?.Warning,
             _poller?.Warning,
-            Kind.InitialLoss is { } loss ? $"The kind {Kind.Name} can store no command. {loss}" : null,
+            Kind.InitialWarning,
         ];
 
     public override void Configure(NodeContext context)

@@ -9,7 +9,7 @@ namespace ActorCluster.Entities;
 /// All three types are stored or sent as JSON. Give each command and event a name that never changes, by
 /// <see cref="System.Text.Json.Serialization.JsonDerivedTypeAttribute"/> on its base type.
 /// </remarks>
-/// <typeparam name="TState">The entity's state. It must be immutable, and at most 100 KB of JSON.</typeparam>
+/// <typeparam name="TState">The entity's state. It should be immutable; at most 100 KB of JSON.</typeparam>
 /// <typeparam name="TCommand">The base type of the commands; at most 32 KB of JSON each.</typeparam>
 /// <typeparam name="TEvent">The base type of the events; at most 32 KB of JSON each.</typeparam>
 public interface IEntityRules<TState, TCommand, TEvent>

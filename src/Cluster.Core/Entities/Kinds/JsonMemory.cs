@@ -16,7 +16,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     private const int BytesPerEntry = 32;
 
     private readonly KnownCommands _known = new(kind.Commands);
-    private TState _state = kind.States.NewInitial();
+    private TState _state = kind.Initial.New();
     private ChainClock? _chains;
     private bool _isDeleted;
 
@@ -143,7 +143,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         try
         {
             var state = kind.ReadState(saved.State);
-            _timer = kind.Rules.TimerOf(state);
+            _timer = kind.TimerOf(state);
             _state = state;
         }
         catch (Exception)
@@ -178,7 +178,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     /// <summary>Returns the state, or a copy if a rule could change it in place and then store nothing.</summary>
     private TState StateForRules() =>
-        kind.States.MayBeMutable && _stateJson is { } json ? kind.ReadState(json) : kind.States.Lend(_state);
+        Head == 0 ? kind.Initial.New()
+        : kind.States.MayBeMutable && _stateJson is { } json ? kind.ReadState(json)
+        : kind.States.Lend(_state);
 
     private TState ApplyStored(TEvent domainEvent)
     {
@@ -225,21 +227,25 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     private JsonTurn Decide(TCommand command, JsonCall? call, long nowUnixMs)
     {
         var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
-        var decision = kind.Rules.Decide(Head == 0 ? kind.States.InitialForDecide() : StateForRules(), command, context)
-            ?? throw new InvalidDataException("Decide returned null.");
+        var decision = (
+            Head == 0 ? DecideFirst(command, context) : kind.Rules.Decide(StateForRules(), command, context)
+        ) ?? throw new InvalidDataException("Decide returned null.");
         return decision.Events.Count == 0
             ? new JsonTurn(new JsonResult(Head) { Rejection = decision.Rejection }, [])
             : Accept(Transition<TState>.Of(kind, StateForRules(), decision.Events, context), call, nowUnixMs);
     }
 
+    private Decision<TEvent> DecideFirst(TCommand command, CommandContext context) =>
+        kind.Initial.Lend(state => kind.Rules.Decide(state, command, context));
+
     private JsonTurn Accept(Transition<TState> next, JsonCall? call, long nowUnixMs)
     {
-        var timer = kind.Rules.TimerOf(next.State);
-        var keys = kind.HasKeys ? kind.KeysOf(next.State) : null;
-        var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
+        var timer = kind.TimerOf(next.State);
+        var keys = kind.HasKeys ? kind.KeysOf(kind.States.Lend(next.State)) : null;
+        var rows = new JsonEvent[next.Events.Length];
+        for (var i = 0; i < rows.Length; i++)
+            rows[i] = new JsonEvent(next.Events[i], nowUnixMs, call?.User) { CopiesState = next.CopiesState[i] };
         rows[^1] = _known.Mark(rows[^1], call);
-        if (!next.IsExact)
-            rows[^1] = rows[^1] with { CopiesState = true };
         if ((call is null || _timerFired != 0) && IsCurrent(timer))
             rows[^1] = rows[^1] with { TimerFired = TimeOf(timer), TimerRejected = call is null ? 0 : _timerRejected };
 
@@ -305,7 +311,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         Head = seq;
         _headAt = tombstone.AtUnixMs;
         _isDeleted = true;
-        _state = kind.States.NewInitial();
+        _state = kind.Initial.New();
         _stateJson = kind.States.InitialJson;
         _timer = null;
     }
