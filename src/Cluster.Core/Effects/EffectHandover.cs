@@ -137,7 +137,7 @@ internal sealed class EffectHandover(
         var say = new SayCommand("", body.Text!)
         {
             Type = body.Type ?? "",
-            Data = CustomData.TextOf(body.Data),
+            Data = body.Data is { } data ? Effect.ValidJson(data) : "",
             Claim = effect.Claim,
         };
         var request = new RoomRequest(room, say, effect.Place.CommandId);

@@ -65,6 +65,7 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
                 "The node that made this export lacks the kind, and cannot compute the state."
             );
         var memory = await _stored.LoadAsync(known, known.KeyOf(id), cancel).ConfigureAwait(false);
+        memory.EndReplay();
         var result = memory.Query(withState: true);
         var state = result.State ?? throw new InvalidDataException(result.Error);
         json.WritePropertyName("state");

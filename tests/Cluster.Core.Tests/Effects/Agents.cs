@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
 
@@ -52,6 +53,7 @@ public class Agents : IEntityRules<Agent, Say, Say>
                 words[0] switch
                 {
                     "job" => Effect.Job(words[1], words[2]),
+                    "data" => Effect.Post(words[1], "data", data: JsonElement.Parse(words[2])),
                     "room" => Effect.Post(words[1], words[2]),
                     var kind => Effect.Send(
                         kind,

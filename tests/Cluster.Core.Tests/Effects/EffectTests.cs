@@ -181,6 +181,19 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
     }
 
     [Fact]
+    public async Task A_messages_data_does_not_grow_on_its_way()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        var text = new string('語', 2_000);
+
+        await SendAsync("a", new("", $"data lobby \"{text}\""));
+
+        await DeliveredAsync();
+        Assert.Equal(text, Assert.Single(await Node.Rooms.HistoryAsync("lobby", after: 1)).Data?.GetString());
+    }
+
+    [Fact]
     public async Task A_message_for_a_name_that_no_room_can_have_is_rejected()
     {
         Rules = new AskingAgents();

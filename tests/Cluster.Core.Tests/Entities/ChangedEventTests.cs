@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
@@ -7,7 +8,7 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Entities;
 
 /// <summary>Stored events whose types have changed since.</summary>
-public sealed class ChangedEventTests(ITestOutputHelper output)
+public sealed partial class ChangedEventTests(ITestOutputHelper output)
 {
     [Fact]
     public async Task An_event_with_a_renamed_property_opens_and_is_reported()
@@ -63,13 +64,55 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_default_is_recognized_with_its_own_converter_and_in_a_type_that_checks_its_values()
+    {
+        AssertUnused(new Converted(5), new Converted(5, Shifted.Blue));
+        AssertUnused(new Checked(5), new Checked(5) { Currency = "USD" });
+
+        static void AssertUnused<T>(T unused, T used)
+            where T : class
+        {
+            AssertChange<T, Deposit>(unused, null);
+            AssertChange<T, Deposit>(used, "no member reads");
+            Assert.Equal(MeaningOf(new Deposit(5)), MeaningOf(unused));
+            Assert.NotEqual(MeaningOf(new Deposit(5)), MeaningOf(used));
+        }
+
+        static uint MeaningOf<T>(T command)
+            where T : class
+        {
+            var commands = new MemoryRun<int, T>(Counting<T>()).Kind.Commands;
+            return commands.MeaningOf(commands.Write(command).Written, user: null);
+        }
+    }
+
+    [Fact]
+    public void The_enums_of_derived_types_are_told_apart() =>
+        AssertChange<Box<IPart[]>, Box<IShiftedPart[]>>(
+            new([new Door(Colour.Red), new Roof<Colour>(Colour.Red)]),
+            "'value(roof).paint' was stored as Red"
+        );
+
+    [Theory]
+    [InlineData("""{"amount":1}""", true)]
+    [InlineData("""{"amount":1,"count":2}""", false)]
+    public void An_initializer_that_generated_code_skips_is_a_change(string stored, bool isChange)
+    {
+        var json = new EntityOptions().Json;
+        json.TypeInfoResolver = Generated.Default;
+        var events = new JsonCodec<Counted>(EntityKind.Complete(json), "event");
+
+        Assert.Equal(isChange, events.FindChange(new("event", System.Text.Encoding.UTF8.GetBytes(stored))) is not null);
+    }
+
+    [Fact]
     public void A_computed_property_may_have_a_type_that_cannot_be_read() => AssertChange<Billed, Billed>(new(7), null);
 
     [Fact]
     public void A_missing_number_is_a_change_although_nulls_are_left_out()
     {
         var json = new EntityOptions().Json;
-        json.DefaultIgnoreCondition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull;
+        json.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull;
         var events = new JsonCodec<Extended>(EntityKind.Complete(json), "event");
 
         Assert.Contains(
@@ -155,6 +198,38 @@ public sealed class ChangedEventTests(ITestOutputHelper output)
         where T : class => new(0, (count, _) => count + 1);
 
     private sealed record Deposit(int Amount);
+
+    private sealed record Converted(
+        int Amount,
+        [property: JsonConverter(typeof(JsonStringEnumConverter))] Shifted Paint = Shifted.Red
+    );
+
+    private sealed record Checked(int Amount)
+    {
+        public int Amount { get; } = Amount > 0 ? Amount : throw new ArgumentOutOfRangeException(nameof(Amount));
+
+        public string Currency { get; init; } = "EUR";
+    }
+
+    private sealed record Counted(int Amount)
+    {
+        public int Count { get; init; } = 1;
+
+        public int Fee { get; init; }
+    }
+
+    [JsonSerializable(typeof(Counted))]
+    private sealed partial class Generated : JsonSerializerContext;
+
+    [JsonDerivedType(typeof(Door), "door"), JsonDerivedType(typeof(Roof<Colour>), "roof")]
+    private interface IPart;
+
+    [JsonDerivedType(typeof(Door), "door"), JsonDerivedType(typeof(Roof<Shifted>), "roof")]
+    private interface IShiftedPart;
+
+    private sealed record Door(Colour Paint) : IPart, IShiftedPart;
+
+    private sealed record Roof<T>(T Paint) : IPart, IShiftedPart;
 
     private sealed record Renamed(int Cents);
 

@@ -211,6 +211,21 @@ public sealed class TestEntitiesTests
         Assert.Equal(7, (await traces.GetAsync("t")).State.Document!.RootElement.GetInt32());
     }
 
+    [Fact]
+    public void A_posts_data_is_compared_by_value_and_must_be_storable()
+    {
+        var deep = new string('[', 1_000) + new string(']', 1_000);
+
+        Assert.Equal(PostOf("""{"a":"é"}"""), PostOf("""{ "a": "\u00e9" }"""));
+        Assert.NotEqual(PostOf("1"), PostOf("2"));
+        Assert.All(["\"\\ud83d\"", """{"\ud83d":1}""", deep], json =>
+            Assert.Throws<ArgumentException>(() => PostOf(json))
+        );
+
+        static Effect PostOf(string json) =>
+            Effect.Post("lobby", "hi", data: JsonElement.Parse(json, JsonRow.ReadOptions));
+    }
+
     private sealed record Traced(JsonDocument? Document)
     {
         [JsonIgnore]

@@ -25,17 +25,25 @@ internal sealed class CollectionComparers
         Equals(one, other)
         || (one is not (null or StringComparer) && one.GetType() == other?.GetType() && HaveSameFields(one, other));
 
+    /// <summary>Returns whether a value has a set or a dictionary without its comparer.</summary>
+    public bool AreMissingIn(object value) =>
+        (_comparer is not null && !AreSame(_comparer, TypeFacts.Of(value.GetType()).ComparerOf(value)))
+        || _members.Exists(member => ValueOf(member.Field, value) is { } part && member.Below.AreMissingIn(part));
+
     /// <summary>Restores the comparers in a value that nobody else has yet, and returns it.</summary>
     public object Restore(object value)
     {
         foreach (var (field, below) in _members)
         {
-            if (field.DeclaringType!.IsInstanceOfType(value) && field.GetValue(value) is { } member)
+            if (ValueOf(field, value) is { } member)
                 field.SetValue(value, below.Restore(member));
         }
 
         return _comparer is not null && TypeFacts.Of(value.GetType()).IsKeyed ? WithComparer(value, _comparer) : value;
     }
+
+    private static object? ValueOf(FieldInfo field, object owner) =>
+        field.DeclaringType!.IsInstanceOfType(owner) ? field.GetValue(owner) : null;
 
     private static bool HaveSameFields(object one, object other) =>
         one.GetType()

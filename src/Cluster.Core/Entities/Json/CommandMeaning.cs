@@ -63,7 +63,7 @@ internal sealed class CommandMeaning
             var counts = property is null
                 ? !JsonShape.HasFixedMembers(type) || JsonShape.IsMetadata(declared, name)
                 : !PropertyFacts.IsComputed(property, member.Value)
-                    && (CountsDefaults || !PropertyFacts.IsDefault(type!, property, member.Value));
+                    && (CountsDefaults || !PropertyDefaults.IsDefault(new(value, type!), property, member.Value));
             if (counts)
                 sum += Mix(Fnv.Of(name), hash);
         }

@@ -9,14 +9,19 @@ internal static class JsonShape
     /// <summary>Returns the derived type that an object's discriminator names, or else the declared type.</summary>
     public static JsonTypeInfo? Actual(JsonTypeInfo? declared, JsonElement value)
     {
-        if (
-            declared?.PolymorphismOptions is not { } derived
-            || !value.TryGetProperty(derived.TypeDiscriminatorPropertyName, out var name)
-        )
+        if (DiscriminatorOf(declared, value) is not { } name)
             return declared;
-        var named = derived.DerivedTypes.FirstOrDefault(type => $"{type.TypeDiscriminator}" == name.ToString());
+        var named = declared!.PolymorphismOptions!.DerivedTypes.FirstOrDefault(type =>
+            $"{type.TypeDiscriminator}" == name
+        );
         return InfoOf(named.DerivedType, declared.Options);
     }
+
+    public static string? DiscriminatorOf(JsonTypeInfo? declared, JsonElement value) =>
+        declared?.PolymorphismOptions is { } derived
+        && value.TryGetProperty(derived.TypeDiscriminatorPropertyName, out var name)
+            ? name.ToString()
+            : null;
 
     /// <summary>Returns whether a member of an object belongs to the serializer, as a discriminator does.</summary>
     public static bool IsMetadata(JsonTypeInfo? declared, string name) =>

@@ -10,7 +10,6 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : ShapeVisitor
 {
-    private HashSet<string>? _checkedEnums;
     private string? _change;
 
     /// <summary>Describes how the type differs from the one that wrote the value; null if it still fits.</summary>
@@ -21,11 +20,10 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
         return check._change;
     }
 
-    /// <remarks>Derived types may have different enums at one path. The note is about the first of them.</remarks>
     protected override void OnEnum(JsonElement number, JsonTypeInfo type, string path)
     {
         var key = ShapeNotes.EnumKey(path, number);
-        if (notes?.GetValueOrDefault(key) is not { } name || !(_checkedEnums ??= []).Add(key))
+        if (notes?.GetValueOrDefault(key) is not { } name)
             return;
         var member = number.Deserialize(type)!;
         if (!IsNameOf(member, name))
@@ -60,6 +58,8 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
             && (IsRequiredParameter(property) || property.IsRequired || owner.Read(property) is null)
         )
             _change = $"the property '{path}' was not stored, and has no default";
+        if (_change is null && PropertyDefaults.IsInitializerSkipped(owner, property))
+            _change = $"the property '{path}' was not stored, and generated code skips its initializer";
     }
 
     /// <summary>A value can have several names, by an alias or as a combination of flags.</summary>
@@ -80,5 +80,5 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
     private bool WasDefault(JsonElement value, string path) =>
         notes?.GetValueOrDefault(ShapeNotes.DefaultKey(path)) is { } noted
             ? noted == value.GetRawText()
-            : IsEmpty(value);
+            : PropertyDefaults.IsEmpty(value);
 }

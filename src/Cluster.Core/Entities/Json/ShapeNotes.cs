@@ -29,7 +29,7 @@ internal sealed class ShapeNotes : ShapeVisitor
                 part.Type.IsEnum
                 || part.Properties.Any(property =>
                     property is { Get: not null, Set: null, AssociatedParameter: null }
-                    || HasNotableDefault(part, property)
+                    || PropertyDefaults.MayBeNotable(part, property)
                 )
             );
 
@@ -53,9 +53,11 @@ internal sealed class ShapeNotes : ShapeVisitor
         if (!IsRead(owner.Type, property))
             _notes[ComputedKey(path)] = "";
         else if (
-            HasNotableDefault(owner.Type, property)
-            && DefaultOf(owner.Type, property)?.GetRawText() is { Length: <= DefaultCharactersMax } text
-            && (IsEmpty(value) || text == value.GetRawText())
+            PropertyDefaults.MayBeNotable(owner.Type, property)
+            && PropertyDefaults.Of(owner, property) is { } byDefault
+            && !PropertyDefaults.IsEmpty(byDefault)
+            && byDefault.GetRawText() is { Length: <= DefaultCharactersMax } text
+            && (PropertyDefaults.IsEmpty(value) || text == value.GetRawText())
         )
             _notes[DefaultKey(path)] = text;
     }

@@ -4,12 +4,12 @@ using System.Text.Json.Serialization.Metadata;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Walks through a JSON value together with the types that read it. A path names properties, and leaves out the indexes
-/// of lists and the keys of dictionaries. An instance serves one value.
+/// Walks through a JSON value together with the types that read it. A path names properties and derived types, and
+/// leaves out the indexes of lists and the keys of dictionaries. An instance serves one value.
 /// </summary>
 internal abstract class ShapeVisitor
 {
-    protected static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
+    private static string Below(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
     protected void Visit(byte[] json, JsonTypeInfo type)
     {
@@ -46,6 +46,8 @@ internal abstract class ShapeVisitor
 
     private void VisitObject(TypedObject owner, JsonTypeInfo declared, string path)
     {
+        if (path.Length > 0 && JsonShape.DiscriminatorOf(declared, owner.Json) is { } derived)
+            path = $"{path}({derived})";
         List<JsonPropertyInfo> missing = [.. owner.Type.Properties];
         foreach (var member in owner.Json.EnumerateObject())
         {
@@ -71,12 +73,12 @@ internal abstract class ShapeVisitor
         foreach (var property in missing)
             OnMissing(owner, property, Below(path, property.Name));
     }
+}
 
-    /// <summary>A JSON object, and the type that reads it.</summary>
-    protected readonly record struct TypedObject(JsonElement Json, JsonTypeInfo Type)
-    {
-        public bool LacksAProperty => PropertyFacts.LacksAProperty(Json, Type);
+/// <summary>A JSON object, and the type that reads it.</summary>
+internal readonly record struct TypedObject(JsonElement Json, JsonTypeInfo Type)
+{
+    public bool LacksAProperty => PropertyFacts.LacksAProperty(Json, Type);
 
-        public object? Read(JsonPropertyInfo property) => property.Get!(Json.Deserialize(Type)!);
-    }
+    public object? Read(JsonPropertyInfo property) => property.Get!(Json.Deserialize(Type)!);
 }

@@ -17,6 +17,7 @@ internal sealed class StateCodec<TState>
     private readonly JsonSerializerOptions _options;
     private readonly CollectionComparers? _comparers;
     private readonly TState _initial;
+    private readonly bool _mayBeConverted;
 
     /// <exception cref="InvalidDataException">The initial state cannot be serialized.</exception>
     public StateCodec(JsonSerializerOptions options, TState initial)
@@ -27,6 +28,7 @@ internal sealed class StateCodec<TState>
         _initial = initial;
         InitialLoss = Compare(initial, Read(InitialJson)).Loss;
         MayBeMutable = TypeFacts.MayBeMutable(typeof(TState), options);
+        _mayBeConverted = JsonShape.TypesIn(options.GetTypeInfo(typeof(TState))).Exists(ValueComparison.MayBeConverted);
     }
 
     /// <summary>Whether a rule could change a state in place, so that each rule needs a copy of its own.</summary>
@@ -38,6 +40,41 @@ internal sealed class StateCodec<TState>
     public string? InitialLoss { get; }
 
     public TState Copy(TState state) => Read(JsonRoundTrip.Write(state, typeof(TState), _options, Noun));
+
+    /// <summary>
+    /// Returns whether the next event needs a copy of a state, in a command and in a replay alike. JSON may change the
+    /// state by design, and a mutable one may hold a constant or a part of an event.
+    /// </summary>
+    public bool NeedsCopy(TState state) => MayBeMutable || _mayBeConverted || _comparers?.AreMissingIn(state) == true;
+
+    /// <summary>
+    /// Returns a state's copy and JSON, of any size. If JSON would lose data, returns the state itself and the reason.
+    /// </summary>
+    public (TState State, byte[]? Json, string? Loss) TryCopy(TState state, bool isChangedInPlace = false)
+    {
+        try
+        {
+            var json = JsonRoundTrip.Write(state, typeof(TState), _options, Noun);
+            var copy = Read(json);
+            return Compare(state, copy, isChangedInPlace).Loss is { } loss ? (state, null, loss) : (copy, json, null);
+        }
+        catch (InvalidDataException cause)
+        {
+            return (state, null, cause.Message);
+        }
+    }
+
+    /// <summary>Reads a snapshot's state. Its version does not tell whether each property can still be set.</summary>
+    /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
+    public TState ReadSaved(byte[] json)
+    {
+        var state = Read(json);
+        return
+            !Write(state).SequenceEqual(json)
+            && ShapeCheck.FindChange(new("", json), _options.GetTypeInfo(typeof(TState))) is { } change
+            ? throw new InvalidDataException(change)
+            : state;
+    }
 
     /// <summary>Returns the state for a rule that must not change it: a copy, if the rule could.</summary>
     public TState Lend(TState state) => MayBeMutable ? Copy(state) : state;
@@ -66,8 +103,8 @@ internal sealed class StateCodec<TState>
         return (TState)(_comparers?.Restore(state) ?? state);
     }
 
-    /// <summary>Returns the state without what JSON loses, as a running entity of release 0.3.0 had it.</summary>
-    public TState AsPlainJson(TState state) => (TState)JsonRoundTrip.Read(Write(state), typeof(TState), _options, Noun);
+    /// <summary>Reads a state without its comparers, as a running entity of release 0.3.0 had it.</summary>
+    public TState ReadPlain(byte[] json) => (TState)JsonRoundTrip.Read(json, typeof(TState), _options, Noun);
 
     /// <summary>Compares all fields, including those that JSON ignores. Returns null if they are equal.</summary>
     public string? FindAnyDifference(TState state, TState other) =>

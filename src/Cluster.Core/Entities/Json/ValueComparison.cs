@@ -45,6 +45,12 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     /// </summary>
     public bool IsExact { get; private set; } = !allowsConversions;
 
+    /// <summary>Returns whether a type has ignored members, or a converter of the application's.</summary>
+    public static bool MayBeConverted(JsonTypeInfo type) =>
+        IsOwn(type.Converter)
+        || type.Properties.Any(property => property.CustomConverter is { } converter && IsOwn(converter))
+        || TypeFacts.Of(type.Type).Fields.Any(member => IsIgnored(member.Field, member.Name));
+
     /// <summary>Returns the path of the first member that differs, followed by the reason; null if none does.</summary>
     public string? FindDifference(object value, object copy)
     {
@@ -57,6 +63,9 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
             return $" cannot be compared with its copy: {cause.GetBaseException().Message}";
         }
     }
+
+    private static bool IsOwn(JsonConverter converter) =>
+        converter.GetType().Assembly != typeof(JsonConverter).Assembly;
 
     private static bool AreEqual(object value, object copy) =>
         value switch
@@ -278,7 +287,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (!options.TryGetTypeInfo(either.GetType(), out var info) || info.Kind != JsonTypeInfoKind.None)
             return false;
         return either is not IComparable
-            || info.Converter.GetType().Assembly != typeof(JsonConverter).Assembly
+            || IsOwn(info.Converter)
             || (
                 value is string or char
                 && Encoding.UTF8.GetString(Encoding.UTF8.GetBytes($"{value}")) == copy?.ToString()

@@ -4,20 +4,25 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Reports the stored events of a kind that no longer fit their types, once for each name of an event. Thread-safe.
+/// Reports the stored events of a kind that no longer fit their types, once for each name of an event, and the first
+/// replay that gives a state which JSON cannot hold. Thread-safe.
 /// </summary>
 internal sealed partial class ChangedEvents(string kind)
 {
     private readonly ConcurrentDictionary<string, string> _changes = new(StringComparer.Ordinal);
+    private string? _lossWarning;
 
     public ILogger? Log { get; set; }
 
     /// <summary>The node's warnings. They are public, so only the log names an entity.</summary>
     public IEnumerable<string> Warnings =>
-        _changes.Select(change =>
-            $"Stored events '{change.Key}' of the kind {kind} no longer fit their type, and may give wrong states: "
-            + $"{change.Value}. Restore the stored names and numbers, and raise StateVersion."
-        );
+        _changes
+            .Select(change =>
+                $"Stored events '{change.Key}' of the kind {kind} no longer fit their type, and may give wrong states: "
+                + $"{change.Value}. Restore the stored names and numbers, and raise StateVersion."
+            )
+            .Append(_lossWarning)
+            .OfType<string>();
 
     /// <param name="name">The event's name.</param>
     /// <param name="change">What does not fit.</param>
@@ -28,6 +33,22 @@ internal sealed partial class ChangedEvents(string kind)
         if (_changes.TryAdd(name, change) && Log is { } log)
             EventChanged(log, seq, name, kind, id, change);
     }
+
+    public void ReportLoss(string id, string loss)
+    {
+        var warning =
+            $"Stored events of the kind {kind} give a state that would lose data in JSON, so reads may be "
+            + "wrong, and commands fail. The log names the member (event 2373).";
+        if (Interlocked.Exchange(ref _lossWarning, warning) is null && Log is { } log)
+            StateLoses(log, kind, id, loss);
+    }
+
+    [LoggerMessage(
+        2373,
+        LogLevel.Warning,
+        "The events of entity {Kind}/{Id} give a state that cannot be stored. {Loss}"
+    )]
+    private static partial void StateLoses(ILogger log, string kind, string id, string loss);
 
     [LoggerMessage(
         2371,

@@ -85,6 +85,15 @@ internal abstract class EntityKind(string name)
 
     public bool Has(string key) => key.StartsWith(_keyPrefix, StringComparison.Ordinal);
 
+    /// <summary>Reports a replayed state that JSON cannot hold.</summary>
+    /// <exception cref="InvalidDataException">The kind rejects changes.</exception>
+    public void ReportLoss(string id, string loss)
+    {
+        if (RejectsChangedEvents)
+            throw new InvalidDataException(loss);
+        Changes.ReportLoss(id, loss);
+    }
+
     public abstract IJsonMemory NewMemory(string key);
 
     public abstract IClientKind ForClients();

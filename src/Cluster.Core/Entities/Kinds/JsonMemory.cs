@@ -15,16 +15,16 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     /// <summary>This many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
     private const int BytesPerEntry = 32;
 
+    private const int CopiedBytesPerStep = 1_024;
+
     private readonly KnownCommands _known = new(kind.Commands);
-    private TState _state = kind.Initial.New();
+    private readonly HeldState<TState> _state = new(kind.States, kind.Initial.New());
     private ChainClock? _chains;
     private bool _isDeleted;
 
     /// <summary>The keys that were last written; null if none were since the entity was loaded.</summary>
     private IReadOnlyList<string>? _keys;
 
-    /// <summary>The serialized state. It is null after a replay, until it is needed.</summary>
-    private byte[]? _stateJson = kind.States.InitialJson;
     private EntityTimer<TCommand>? _timer;
 
     /// <summary>The <see cref="TimeOf"/> the current timer if it has fired; otherwise 0.</summary>
@@ -40,14 +40,18 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public long Head { get; private set; }
 
-    public int Size => _known.Window.Count + ((_stateJson?.Length ?? 0) / BytesPerEntry);
+    /// <remarks>
+    /// A replay that copies the state costs as much for each event as a snapshot does, so it is kept short.
+    /// </remarks>
+    public int Size =>
+        kind.States.NeedsCopy(_state.Value)
+            ? _known.Window.Count / (1 + (_state.Bytes / CopiedBytesPerStep))
+            : _known.Window.Count + (_state.Bytes / BytesPerEntry);
 
     public long TimerDue =>
         _timer is null || TimeOf(_timer) == _timerFired
             ? 0
             : TimeOf(_timer) + Math.Sign(_timer.At.UtcTicks % TimeSpan.TicksPerMillisecond);
-
-    private byte[] StateJson => _stateJson ??= kind.States.Write(_state);
 
     public bool IsEarly(CommandId id, long after) => false;
 
@@ -84,7 +88,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         };
         try
         {
-            return withState ? result with { State = StateJson } : result;
+            return withState ? result with { State = _state.ToJson() } : result;
         }
         catch (InvalidDataException cause)
         {
@@ -109,9 +113,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         var domainEvent = kind.ReadEvent(row.Content, (id, seq));
         try
         {
-            _state = ApplyStored(domainEvent);
-            if (row.CopiesState)
-                _state = kind.States.Copy(_state);
+            _state.Replay(state => kind.Apply(state, domainEvent), row.CopiesState);
         }
         catch (Exception cause)
         {
@@ -121,15 +123,16 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             );
         }
 
-        _stateJson = null;
         RecordEvent(row);
     }
 
     /// <remarks>Only the last state has a timer. The rules need not expect one from the middle of a command.</remarks>
     public void EndReplay()
     {
+        if (_state.FindLoss() is { } loss)
+            kind.ReportLoss(id, loss);
         if (Head > 0 && !_isDeleted)
-            _timer = kind.TimerOf(_state);
+            _timer = kind.TimerOf(_state.Value);
         if (_timerRejected != 0 && _timer is not null && _timerRejected != kind.Commands.MeaningOfTimer(_timer.Command))
             _timerFired = _timerRejected = 0;
     }
@@ -142,16 +145,15 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             return false;
         try
         {
-            var state = kind.ReadState(saved.State);
+            var state = kind.States.ReadSaved(saved.State);
             _timer = kind.TimerOf(state);
-            _state = state;
+            _state.Set(state, saved.State);
         }
         catch (Exception)
         {
             return false; // If the rules are the cause, the replay reports the error.
         }
 
-        _stateJson = saved.State;
         _timerFired = saved.TimerFired;
         _timerRejected = saved.TimerRejected;
         _known.Window.Restore(saved.Clients);
@@ -162,7 +164,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     public IReplacingSnapshot? Save(long nowUnixMs)
     {
         _known.Window.Expire(nowUnixMs);
-        return !_isDeleted && Query(withState: true).State is { } state
+        return !_isDeleted && _state.FindLoss() is null && Query(withState: true).State is { } state
             ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _known.Window.Save())
             {
                 TimerRejected = _timerRejected,
@@ -176,24 +178,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     private static long TimeOf(EntityTimer<TCommand>? timer) =>
         timer is null ? 0 : Math.Max(1, timer.At.ToUnixTimeMilliseconds());
 
-    /// <summary>Returns the state, or a copy if a rule could change it in place and then store nothing.</summary>
-    private TState StateForRules() =>
-        Head == 0 ? kind.Initial.New()
-        : kind.States.MayBeMutable && _stateJson is { } json ? kind.ReadState(json)
-        : kind.States.Lend(_state);
-
-    private TState ApplyStored(TEvent domainEvent)
-    {
-        try
-        {
-            return kind.Apply(_state, domainEvent);
-        }
-        catch (ArgumentException) when (!kind.States.MayBeMutable)
-        {
-            // Release 0.3.0 dropped comparers, and so may have accepted keys that the comparer takes for duplicates.
-            return kind.Apply(kind.States.AsPlainJson(_state), domainEvent);
-        }
-    }
+    private TState StateForRules() => Head == 0 ? kind.Initial.New() : _state.ForRules();
 
     /// <summary>Decides on a command and applies its events. An exception becomes an error in the result.</summary>
     /// <param name="call">The call; null for the timer's command.</param>
@@ -242,17 +227,16 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         var timer = kind.TimerOf(next.State);
         var keys = kind.HasKeys ? kind.KeysOf(kind.States.Lend(next.State)) : null;
-        var rows = new JsonEvent[next.Events.Length];
-        for (var i = 0; i < rows.Length; i++)
-            rows[i] = new JsonEvent(next.Events[i], nowUnixMs, call?.User) { CopiesState = next.CopiesState[i] };
+        var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
         rows[^1] = _known.Mark(rows[^1], call);
+        if (!next.IsExact)
+            rows[^1] = rows[^1] with { CopiesState = true };
         if ((call is null || _timerFired != 0) && IsCurrent(timer))
             rows[^1] = rows[^1] with { TimerFired = TimeOf(timer), TimerRejected = call is null ? 0 : _timerRejected };
 
         // Nothing fails from here on, so a command changes all of the memory or none of it.
         var changedKeys = _keys?.SequenceEqual(keys!) == true ? null : keys;
-        _state = next.State;
-        _stateJson = next.StateJson;
+        _state.Set(next.State, next.StateJson);
         _timer = timer;
         _keys = keys;
         foreach (var row in rows)
@@ -311,8 +295,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         Head = seq;
         _headAt = tombstone.AtUnixMs;
         _isDeleted = true;
-        _state = kind.Initial.New();
-        _stateJson = kind.States.InitialJson;
+        _state.Set(kind.Initial.New(), kind.States.InitialJson);
         _timer = null;
     }
 }

@@ -13,8 +13,8 @@ internal readonly record struct Transition<TState>(
 )
     where TState : notnull
 {
-    /// <summary>For each event, whether a replay must pass the state through JSON after it.</summary>
-    public required bool[] CopiesState { get; init; }
+    /// <inheritdoc cref="ValueComparison.IsExact" />
+    public bool IsExact { get; private init; }
 
     /// <summary>
     /// Applies deserialized copies of the events, as a replay will. The rules' exceptions are passed on.
@@ -35,42 +35,32 @@ internal readonly record struct Transition<TState>(
             );
         var written = new NamedJson[events.Count];
         List<NewEffect>? effects = null;
-        byte[] json = [];
-        var copiesState = new bool[events.Count];
         var isChangedInPlace = false;
         for (var i = 0; i < written.Length; i++)
         {
             (written[i], var readBack) = kind.Events.Write(
                 events[i] ?? throw new InvalidDataException("Decide returned a null event.")
             );
-            var applied = kind.Apply(state, readBack);
-            var isLast = i == written.Length - 1;
-            isChangedInPlace |= kind.States.MayBeMutable && ReferenceEquals(applied, state);
-            state = applied;
-            try
-            {
-                // A mutable state may hold a constant or a part of the event, which no later rule must change.
-                if (kind.States.MayBeMutable || isLast)
-                {
-                    (json, state, var isExact) = kind.States.WriteAndVerify(applied, isChangedInPlace);
-                    copiesState[i] = kind.States.MayBeMutable || !isExact;
-                }
-            }
-            catch (InvalidDataException) when (!isLast)
-            {
-                // Only a command's last state must be valid. If the cause remains, that state's check reports it.
-            }
-
+            if (i > 0 && kind.States.NeedsCopy(state))
+                state = kind.States.TryCopy(state, isChangedInPlace).State; // Only the last state must be valid.
+            var before = state;
+            state = kind.Apply(state, readBack);
+            isChangedInPlace |= kind.States.MayBeMutable && ReferenceEquals(before, state);
             if (kind.HasEffects)
                 kind.Effects.Write(
-                    kind.Rules.EffectsOf(kind.States.Lend(applied), readBack, context) ?? [],
+                    kind.Rules.EffectsOf(
+                        kind.States.Lend(state),
+                        kind.States.MayBeMutable ? kind.Events.Read(written[i])! : readBack,
+                        context
+                    ) ?? [],
                     kind.OutcomeBuild,
                     effects ??= []
                 );
         }
 
-        if (effects is { Count: > 0 } && kind.HasOwners && kind.Rules.OwnerOf(kind.States.Lend(state)) is { } owner)
+        var (json, copy, isExact) = kind.States.WriteAndVerify(state, isChangedInPlace);
+        if (effects is { Count: > 0 } && kind.HasOwners && kind.Rules.OwnerOf(kind.States.Lend(copy)) is { } owner)
             effects = effects.ConvertAll(effect => effect with { Body = effect.Body with { Owner = owner } });
-        return new(written, state, json, (IReadOnlyList<NewEffect>?)effects ?? []) { CopiesState = copiesState };
+        return new(written, copy, json, (IReadOnlyList<NewEffect>?)effects ?? []) { IsExact = isExact };
     }
 }

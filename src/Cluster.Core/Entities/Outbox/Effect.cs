@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Common;
 using ActorCluster.Persistence;
@@ -11,6 +12,12 @@ namespace ActorCluster.Entities;
 public sealed record Effect
 {
     private const int RoomCharactersMax = 256;
+
+    private static readonly JsonSerializerOptions s_dataOptions = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // Escapes would count against the room's limit.
+        TypeInfoResolver = EffectJson.Default,
+    };
 
     private Effect() { }
 
@@ -41,7 +48,10 @@ public sealed record Effect
     public string Type { get; private init; } = "";
 
     /// <summary>The message's custom data; null for none.</summary>
-    public JsonElement? Data { get; private init; }
+    public JsonElement? Data => DataJson is null ? null : JsonElement.Parse(DataJson);
+
+    /// <summary>The data in one spelling, so that effects with equal data are equal.</summary>
+    private string? DataJson { get; init; }
 
     /// <summary>The name under which <see cref="Kind"/> is registered.</summary>
     internal string? NormalKind => Kind?.ToLowerInvariant();
@@ -83,9 +93,9 @@ public sealed record Effect
     /// <param name="room">The room's name, as <c>IChatRooms</c> takes it.</param>
     /// <param name="text">The text. A room rejects more than 8,000 UTF-16 code units.</param>
     /// <param name="type">The application's name for the meaning of the data; empty for none.</param>
-    /// <param name="data">A JSON value; null for none. A room rejects more than 8 KB.</param>
+    /// <param name="data">A JSON value; null for none. A room rejects more than 8 KB; an emoji takes 12 bytes.</param>
     /// <exception cref="ArgumentException">
-    /// The name is not one line of 1 to 256 UTF-16 code units, or the text is not valid text.
+    /// The name is not one line of 1 to 256 UTF-16 code units, or the text or the data is not valid.
     /// </exception>
     public static Effect Post(string room, string text, string type = "", JsonElement? data = null)
     {
@@ -94,21 +104,34 @@ public sealed record Effect
             throw new ArgumentException("The room's name is empty, is too long or has a line break.", nameof(room));
         ValidateText(text, nameof(text));
         ValidateText(type, nameof(type));
-        if (data is not { ValueKind: not JsonValueKind.Undefined } given)
-            return new()
-            {
-                Room = room,
-                Text = text,
-                Type = type,
-            };
-        ValidateText(given.GetRawText(), nameof(data));
+        var json = data is { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given
+            ? ValidJson(given)
+            : null;
+        ValidateText(json ?? "", nameof(data));
         return new()
         {
             Room = room,
             Text = text,
             Type = type,
-            Data = given.Clone(),
+            DataJson = json,
         };
+    }
+
+    /// <summary>Returns a message's data without white space and needless escapes.</summary>
+    internal static string ValidJson(JsonElement data)
+    {
+        try
+        {
+            return JsonSerializer.Serialize(data, s_dataOptions);
+        }
+        catch (Exception cause) when (cause is JsonException or InvalidOperationException)
+        {
+            throw new ArgumentException(
+                $"The data cannot be stored: {cause.GetBaseException().Message}",
+                nameof(data),
+                cause
+            );
+        }
     }
 
     private static string ValidKind(string kind)
