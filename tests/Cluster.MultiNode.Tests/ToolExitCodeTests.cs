@@ -95,7 +95,8 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
         await using var db = new SqliteConnection($"Data Source={_cluster.Store};Pooling=False");
         await db.OpenAsync();
         await using var unreadable = new SqliteCommand(
-            "INSERT INTO ac_entity_index VALUES('cart', '1.1o', 9, 9, 2)",
+            "INSERT INTO ac_entity_index VALUES('cart', '1.1o', 9, 9);"
+                + "INSERT INTO ac_entity_key VALUES(char(2), 'cart', 'c1')",
             db
         );
         await unreadable.ExecuteNonQueryAsync();

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.Chat;
 using ActorCluster.Events;
 using ActorCluster.Membership;
+using ActorCluster.Persistence;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;

@@ -126,7 +126,7 @@ internal sealed class EffectHandover(
         string room;
         try
         {
-            room = _rooms.KeyOf(EffectAddress.NameOf(effect.Receiver));
+            room = _rooms.KeyOf(effect.Body.Room!);
         }
         catch (ArgumentException)
         {

@@ -37,13 +37,13 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     }
 
     /// <summary>
-    /// Returns the statement that adds the member <c>erased</c> to the JSON of the effects that meet an SQL condition.
+    /// Returns the statement that adds the member <c>$erased</c> to the JSON of the effects that meet an SQL condition.
     /// A deleted entity has no owner, so a later erasure could not find its effects otherwise.
     /// </summary>
     public StoreStatement NameThemInEffects(StoreStatement condition)
     {
         var named = EffectNamesThem();
-        byte[] start = [.. "{\"erased\":\""u8, .. JsonEncodedText.Encode(user).EncodedUtf8Bytes, .. "\","u8];
+        byte[] start = [.. "{\"$erased\":\""u8, .. JsonEncodedText.Encode(user).EncodedUtf8Bytes, .. "\","u8];
         return new(
             $"""
             UPDATE {_journal.Store.Table(EffectTable.Name)}
@@ -83,7 +83,8 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     /// <summary>
     /// Returns the kinds that have entities whose owner is unknown, because a rebuild could not read them.
     /// </summary>
-    public Task<List<string>> IncompleteKindsAsync() => KindsWithOwnersAsync("unreadable > 0");
+    public Task<List<string>> IncompleteKindsAsync() =>
+        KindsWithOwnersAsync($"{new KeyTable(_journal.Store).UnreadableCount} > 0");
 
     private Task<List<string>> KindsWithOwnersAsync(string condition) =>
         _journal.Reader.ReadAsync(

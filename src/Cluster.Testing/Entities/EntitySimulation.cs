@@ -144,7 +144,9 @@ internal sealed class EntitySimulation(long nowUnixMs)
         {
             if (effect.Outcome is null)
                 HandOver(effect);
-            else if (effect.Sender.Kind.CommandFor(receiver, body, effect.Outcome) is { } command)
+            else if (
+                !effect.Sender.IsDeleted && effect.Sender.Kind.CommandFor(receiver, body, effect.Outcome) is { } command
+            )
                 Send(effect, effect.Sender, command, user: null);
         }
         catch (InvalidDataException cause)
@@ -190,10 +192,7 @@ internal sealed class EntitySimulation(long nowUnixMs)
             new JsonCall(to.Key, ++_calls, claim.CommandId, command, user) { Effect = claim },
             NowUnixMs
         );
-        if (
-            turn.Result.ErrorFor(effect.Stored.Body, effect.Sender.Memory.Query(withState: false).IsDeleted) is
-            { } error
-        )
+        if (turn.Result.ErrorFor(effect.Stored.Body, effect.Sender.IsDeleted) is { } error)
             throw new InvalidDataException(error, turn.Cause);
         // As on a node, the outcome precedes the receiver's own effects.
         if (effect.Outcome is null)

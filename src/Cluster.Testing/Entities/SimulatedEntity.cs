@@ -15,6 +15,8 @@ internal sealed class SimulatedEntity(EntityKind kind, string key)
 
     public IReadOnlyList<string> Keys { get; private set; } = [];
 
+    public bool IsDeleted => Memory.Query(withState: false).IsDeleted;
+
     public IEnumerable<JsonEvent> Events => _journal.Select(row => JsonRow.Read(JsonRow.Manifest, row));
 
     public void Store(JsonTurn turn)

@@ -48,7 +48,7 @@ internal sealed class SimulatedKind<TState, TCommand, TEvent>(
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         cancel.ThrowIfCancellationRequested();
         var entity = EntityOf(id);
-        var events = entity.Memory.Query(withState: false).IsDeleted ? [] : entity.Events.ToList();
+        var events = entity.IsDeleted ? [] : entity.Events.ToList();
         return events
             .Select((stored, i) => kind.EntryOf<TEvent>(entity.Key, stored.ToItem(i + 1)))
             .Where(entry => entry.Seq > after)

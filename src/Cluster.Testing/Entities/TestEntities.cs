@@ -41,7 +41,7 @@ public sealed class TestEntities
     /// events that are stored.
     /// </summary>
     /// <exception cref="ClusterStartException">
-    /// The name is invalid or in use, a type cannot be stored, or a rule's signature is wrong.
+    /// The name is invalid or in use, a type cannot be stored, or a rule's signature or the initial state is wrong.
     /// </exception>
     public IEntities<TState, TCommand, TEvent> Add<TState, TCommand, TEvent>(
         string kind,
@@ -54,7 +54,7 @@ public sealed class TestEntities
     {
         var kinds = _simulation.Kinds;
         var created = EntityExtensions.CreateKind(kind, rules, options ?? new(), kinds.Values, kinds.GetValueOrDefault);
-        if (created.IgnoredRule is { } mistake)
+        if ((created.IgnoredRule ?? created.InitialWarning) is { } mistake)
             throw new ClusterStartException(mistake);
         kinds.Add(created.Name, created);
         return new SimulatedKind<TState, TCommand, TEvent>(_simulation, created);

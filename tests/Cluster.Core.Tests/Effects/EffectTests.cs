@@ -194,6 +194,19 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
     }
 
     [Fact]
+    public async Task Messages_keep_their_order_however_their_room_is_spelled()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("café", "eve");
+        var texts = Enumerable.Range(0, 20).Select(number => $"{number}").ToList();
+
+        await SendAsync("a", new("", [.. texts.Select(text => $"room café {text}"), "room cafe\u0301 last"]));
+
+        await DeliveredAsync();
+        Assert.Equal([.. texts, "last"], (await Node.Rooms.HistoryAsync("café", after: 1)).Select(entry => entry.Text));
+    }
+
+    [Fact]
     public async Task A_message_for_a_name_that_no_room_can_have_is_rejected()
     {
         Rules = new AskingAgents();

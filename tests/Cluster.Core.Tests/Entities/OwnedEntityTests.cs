@@ -186,6 +186,34 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
         Assert.EndsWith("The erasure is incomplete.", erasure.Remains, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_erasure_is_complete_once_the_entity_that_a_rebuild_could_not_read_is_deleted()
+    {
+        await StartAsync();
+        await SendAsync("cart", new("tea") { Owner = "eve" });
+        await Node.StopAsync();
+        Store.Execute("UPDATE ac_journal SET message = substr(message, 2) WHERE persistence_id = 'entity/agent/cart'");
+        Rules = new Agents { KeysVersion = 2 };
+        await StartAsync();
+        await AnswerAsync(() => Entities.FindAsync("any"));
+        var users = Node.Get<IUserData>();
+        Assert.Contains("were not searched", (await users.EraseAsync("joe")).Remains, StringComparison.Ordinal);
+
+        await Entities.DeleteAsync("cart");
+
+        Assert.Equal("", (await users.EraseAsync("joe")).Remains);
+    }
+
+    [Fact]
+    public async Task The_names_in_an_effects_stored_form_are_no_users()
+    {
+        await StartAsync();
+        await SendAsync("other", new("", "agent stuck poison"));
+
+        foreach (var id in new[] { "data", "name", "command" })
+            await Assert.ThrowsAsync<UnknownUserException>(() => Node.Get<IUserData>().EraseAsync(id));
+    }
+
     private async Task<JsonArray> ExportAsync(string user)
     {
         using var file = new MemoryStream();

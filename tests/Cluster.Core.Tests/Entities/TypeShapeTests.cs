@@ -163,6 +163,13 @@ public sealed class TypeShapeTests
             (s, w) => s.ToImmutableSortedDictionary().SetItem(w, 1),
             s => InOrder(s.Keys)
         ),
+        ["internal getter"] = Shape(() => new Hidden(), (s, w) => s with { Mute = w }, s => s.Mute, "Mute"),
+        ["comparer of values"] = Shape(
+            () => ImmutableDictionary.Create<int, string>(null, s_anyCase),
+            (s, w) => s.SetItem(1, w),
+            s => InOrder(s.Values),
+            "comparer"
+        ),
         ["private setter"] = Shape(() => new Hidden(), (s, w) => s.With(w), s => s.Guarded, "Guarded"),
         ["clamping getter"] = Shape(() => new Veiled(), (s, _) => s with { Credit = -5 }, s => $"{s}", "Credit"),
         ["getter with a fallback"] = Shape<Veiled?>(() => null, (_, _) => new() { Nick = null }, s => $"{s}", "Nick"),
@@ -458,6 +465,8 @@ public sealed class TypeShapeTests
         public string Ignored { get; init; } = "";
 
         public string Guarded { get; private init; } = "";
+
+        public string Mute { internal get; init; } = "";
 
         internal string Secret { get; init; } = "";
 

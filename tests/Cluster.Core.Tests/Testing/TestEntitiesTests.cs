@@ -226,6 +226,33 @@ public sealed class TestEntitiesTests
             Effect.Post("lobby", "hi", data: JsonElement.Parse(json, JsonRow.ReadOptions));
     }
 
+    [Fact]
+    public void An_initial_state_that_differs_each_time_is_named() =>
+        Assert.Contains(
+            "Initial",
+            Assert.Throws<ClusterStartException>(() => _kit.Add("token", new Tokens())).Message,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public async Task The_outcome_for_a_deleted_entity_is_dropped()
+    {
+        var agents = _kit.Add("agent", new AskingAgents());
+        await agents.SendAsync("a", new("", "job shout riddle"));
+        await agents.DeleteAsync("a");
+
+        Assert.Null(Record.Exception(() => _kit.CompleteJob(_kit.Jobs[0])));
+    }
+
+    private sealed class Tokens : IEntityRules<Guid, Say, Say>
+    {
+        public Guid Initial => Guid.NewGuid();
+
+        public Decision<Say> Decide(Guid state, Say command, CommandContext context) => command;
+
+        public Guid Apply(Guid state, Say happened) => state;
+    }
+
     private sealed record Traced(JsonDocument? Document)
     {
         [JsonIgnore]

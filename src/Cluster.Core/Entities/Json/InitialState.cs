@@ -27,6 +27,9 @@ internal sealed class InitialState<TState>
         _isConstant = !codec.MayBeMutable || CannotChange(first, depth: 0);
         _pristine = _isConstant ? first : codec.Read(codec.InitialJson);
         _usualDifference = codec.FindAnyDifference(first, _pristine);
+        var second = ofRules();
+        HasChanged =
+            !codec.Write(second).SequenceEqual(codec.InitialJson) && codec.FindAnyDifference(second, first) is not null;
     }
 
     /// <summary>Whether the rules' <c>Initial</c> is no longer what it was at the start.</summary>

@@ -78,26 +78,29 @@ internal static class JsonRow
     }
 
     /// <summary>Writes the members of a command or an event, except for its name.</summary>
-    public static void WriteData(Utf8JsonWriter json, NamedJson content)
+    public static void WriteData(Utf8JsonWriter json, NamedJson content, string prefix = "")
     {
         if (content.Notes is { } notes)
         {
-            json.WriteStartObject("notes");
+            json.WriteStartObject(prefix + "notes");
             foreach (var (place, note) in notes)
                 json.WriteString(place, note);
             json.WriteEndObject();
         }
 
-        json.WritePropertyName("data");
+        json.WritePropertyName(prefix + "data");
         json.WriteRawValue(content.Json, skipInputValidation: true);
     }
 
-    public static NamedJson ReadContent(JsonElement row)
+    public static NamedJson ReadContent(JsonElement row, string prefix = "")
     {
-        var name = row.GetProperty("name").GetString() ?? throw new FormatException("Its name is null.");
-        return new NamedJson(name, JsonMarshal.GetRawUtf8Value(row.GetProperty("data")).ToArray())
+        var name = row.GetProperty(prefix + "name").GetString() ?? throw new FormatException("Its name is null.");
+        return new NamedJson(
+            name[prefix.Length..],
+            JsonMarshal.GetRawUtf8Value(row.GetProperty(prefix + "data")).ToArray()
+        )
         {
-            Notes = row.TryGetProperty("notes", out var notes)
+            Notes = row.TryGetProperty(prefix + "notes", out var notes)
                 ? notes
                     .EnumerateObject()
                     .DistinctBy(place => place.Name)

@@ -15,10 +15,12 @@ internal sealed class TypeFacts
     private static readonly ConcurrentDictionary<Type, TypeFacts> s_known = new();
 
     private readonly PropertyInfo? _comparer;
+    private readonly PropertyInfo? _valueComparer;
 
     /// <summary>The collection inside a read-only wrapper.</summary>
     private readonly PropertyInfo? _wrapped;
     private readonly object? _defaultComparer;
+    private readonly object? _defaultValueComparer;
 
     private TypeFacts(Type type)
     {
@@ -38,12 +40,11 @@ internal sealed class TypeFacts
         HasHiddenState = type.Name is "Lazy`1" or "Dictionary`2" or "HashSet`1";
         if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
             _wrapped = type.GetProperty("Dictionary", Declared) ?? type.GetProperty("Set", Declared);
+        _valueComparer = IsImmutable ? type.GetProperty("ValueComparer") : null;
         _comparer = IsKeyed ? type.GetProperty("KeyComparer") ?? type.GetProperty("Comparer") : null;
-        if (_comparer?.PropertyType is not { GenericTypeArguments: [var key] } comparer)
-            return;
-        IsSorted = comparer.GetGenericTypeDefinition() == typeof(IComparer<>);
-        var defaults = (IsSorted ? typeof(Comparer<>) : typeof(EqualityComparer<>)).MakeGenericType(key);
-        _defaultComparer = defaults.GetProperty("Default")!.GetValue(null);
+        IsSorted = _comparer?.PropertyType.Name == typeof(IComparer<>).Name;
+        _defaultComparer = DefaultOf(_comparer, IsSorted ? typeof(Comparer<>) : typeof(EqualityComparer<>));
+        _defaultValueComparer = DefaultOf(_valueComparer, typeof(EqualityComparer<>));
     }
 
     public bool IsCollection { get; }
@@ -96,6 +97,19 @@ internal sealed class TypeFacts
             ? null
             : comparer;
     }
+
+    /// <summary>Like <see cref="ComparerOf"/>, for the values of an immutable dictionary.</summary>
+    public object? ValueComparerOf(object collection) =>
+        _valueComparer?.GetValue(collection) is { } comparer
+        && !comparer.Equals(_defaultValueComparer)
+        && comparer != StringComparer.Ordinal
+            ? comparer
+            : null;
+
+    private static object? DefaultOf(PropertyInfo? comparer, Type defaults) =>
+        comparer?.PropertyType.GenericTypeArguments is [var item]
+            ? defaults.MakeGenericType(item).GetProperty("Default")!.GetValue(null)
+            : null;
 
     private static bool MayBeMutable(Type type, JsonSerializerOptions options, HashSet<Type> seen)
     {

@@ -25,7 +25,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     private const int CycleDepth = 16;
 
     private const string NotStored =
-        " is not stored, or not read. Make it a public property with a setter or a constructor parameter, "
+        " is not stored, or not read. Make it a public property with a getter and a setter or a constructor parameter, "
         + "or mark a cache with [JsonIgnore]. If it is such a property, let its getter return the value unchanged, "
         + "or use another type or a JsonConverter.";
 
@@ -182,6 +182,11 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (!isSame && comparer is not null)
             return " loses its comparer. Declare it with its own type and give it that comparer in the initial state, "
                 + "or normalize the keys instead.";
+        if (
+            facts.ValueComparerOf(value) is { } ofValues
+            && !CollectionComparers.AreSame(ofValues, ofCopy.ValueComparerOf(copy))
+        )
+            return " loses the comparer of its values. Compare them in your rules instead.";
         return facts.IsSorted && ofCopy is { IsSorted: false, IsImmutable: true } ? TypeDifference(value, copy) : null;
     }
 
@@ -192,10 +197,13 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
             var property = allowsConversions ? PropertyOf(value.GetType(), name) : null;
             if (
                 allowsConversions
-                && (property is { Get: null } or { CustomConverter: not null } || IsIgnored(field, name))
+                && (
+                    property is { Get: null, Set: null } or { Get: not null, CustomConverter: not null }
+                    || IsIgnored(field, name)
+                )
             )
                 continue;
-            var isFieldWritten = isWritten && property is not null;
+            var isFieldWritten = isWritten && property?.Get is not null;
             if (
                 CompareAs(field.FieldType, field.GetValue(value), field.GetValue(copy), isFieldWritten, depth + 1) is
                 { } difference

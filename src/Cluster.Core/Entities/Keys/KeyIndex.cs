@@ -48,8 +48,8 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
     public StoreStatement Begin =>
         new(
             $"""
-            INSERT INTO {_indexes}(kind, version, position, target, unreadable)
-            VALUES(@kind, @version, 0, coalesce(({Newest}), 0), 0)
+            INSERT INTO {_indexes}(kind, version, position, target)
+            VALUES(@kind, @version, 0, coalesce(({Newest}), 0))
             ON CONFLICT DO NOTHING
             """,
             ("kind", kind.Name),

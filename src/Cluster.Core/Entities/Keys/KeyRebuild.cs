@@ -40,7 +40,7 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         else if (other is not null || progress?.Position >= progress?.Target)
             return NextStep.AfterPeriod;
         else if (progress is null)
-            await WriteAsync([index.Begin], stop).ConfigureAwait(false);
+            await WriteAsync([_keys.ForgetUnreadable(kind.Name), index.Begin], stop).ConfigureAwait(false);
         else
             await ContinueAsync(progress, stop).ConfigureAwait(false);
         return NextStep.SoonIf(hasMore: true);
@@ -54,16 +54,16 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         if (other is not null)
             return $"Entities of the kind {kind.Name} cannot be found while node {other} has other keys.";
         return progress is { Unreadable: > 0 } && progress.Position >= progress.Target
-            ? $"The keys of {progress.Unreadable} entities of the kind {kind.Name} could not be rebuilt, so look-ups, "
-                + "exports and erasures may miss them. The log names them (event 2372). "
-                + "Fix the rules, and raise KeysVersion."
+            ? $"The keys of {progress.Unreadable} of the entities of the kind {kind.Name} could not be rebuilt, so "
+                + "look-ups, exports and erasures may miss them. The log names them (event 2372). "
+                + "Delete them, or fix the rules and raise KeysVersion."
             : null;
     }
 
     private async Task<Progress?> ReadProgressAsync()
     {
         var read = new StoreStatement(
-            $"SELECT version, position, target, unreadable FROM {_indexes} WHERE kind = @kind",
+            $"SELECT version, position, target, {_keys.UnreadableCount} FROM {_indexes} WHERE kind = @kind",
             ("kind", kind.Name)
         );
         var rows = await _reader
@@ -94,11 +94,10 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         var replacements = await Task.WhenAll(ids.Select(id => KeysOfAsync(id, stop))).ConfigureAwait(false);
         var advance = new StoreStatement(
             $"""
-            UPDATE {_indexes} SET position = @reached, unreadable = unreadable + @unreadable
+            UPDATE {_indexes} SET position = @reached
             WHERE kind = @kind AND version = @version AND position = @after AND target = @target
             """,
             ("reached", found.Count == EntitiesPerStep ? found[^1].Position : upTo),
-            ("unreadable", replacements.Count(statements => statements.Length == 0)),
             ("kind", kind.Name),
             ("version", progress.Version),
             ("after", progress.Position),
@@ -107,7 +106,7 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         await WriteAsync([.. replacements.SelectMany(statements => statements), advance], stop).ConfigureAwait(false);
     }
 
-    /// <summary>Returns the statements that write an entity's keys; none if it cannot be read.</summary>
+    /// <summary>Returns the statements that write an entity's keys, or mark it as unreadable.</summary>
     private async Task<StoreStatement[]> KeysOfAsync(string persistenceId, CancellationToken stop)
     {
         var key = EntityKind.KeyOfPersistenceId(persistenceId);
@@ -119,7 +118,7 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         catch (InvalidDataException cause)
         {
             NotRebuilt(log, EntityKind.Describe(key), cause.Message);
-            return [];
+            return [_keys.MarkUnreadable(kind.Name, kind.IdOf(key))];
         }
     }
 

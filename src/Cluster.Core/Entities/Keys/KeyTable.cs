@@ -13,8 +13,19 @@ internal sealed class KeyTable(StoreAddress store)
     public const string Indexes = "ac_entity_index";
     private const string Keyed = "ac_entity_keyed";
 
+    /// <summary>
+    /// Marks an entity that a rebuild could not read. Its next commit or its deletion replaces this key.
+    /// </summary>
+    private const string UnreadableKey = "\u0002";
+
     private readonly string _keys = store.Table(Keys);
     private readonly string _keyed = store.Table(Keyed);
+
+    /// <summary>
+    /// For a row of <see cref="Indexes"/>, the SQL that counts its entities which a rebuild could not read.
+    /// </summary>
+    public string UnreadableCount =>
+        $"(SELECT count(*) FROM {_keys} u WHERE u.name = '{UnreadableKey}' AND u.kind = {Indexes}.kind)";
 
     public static IReadOnlyList<string> Statements(StoreAddress store)
     {
@@ -31,8 +42,7 @@ internal sealed class KeyTable(StoreAddress store)
                 """,
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Indexes)}(
-                    kind TEXT PRIMARY KEY, version TEXT NOT NULL, position BIGINT NOT NULL, target BIGINT NOT NULL,
-                    unreadable BIGINT NOT NULL)
+                    kind TEXT PRIMARY KEY, version TEXT NOT NULL, position BIGINT NOT NULL, target BIGINT NOT NULL)
                 """,
         ];
     }
@@ -53,6 +63,26 @@ internal sealed class KeyTable(StoreAddress store)
 
     public StoreStatement FindKept(string entity, string user) =>
         new($"SELECT 1 FROM {_keys} WHERE name = @user AND kind = '' AND id = @id", ("user", user), ("id", entity));
+
+    public StoreStatement MarkUnreadable(string kind, string id) =>
+        new(
+            $"INSERT INTO {_keys}(name, kind, id) VALUES('{UnreadableKey}', @kind, @id) ON CONFLICT DO NOTHING",
+            ("kind", kind),
+            ("id", id)
+        );
+
+    /// <summary>
+    /// Returns the statement that removes the marks of an earlier rebuild, unless the next has begun.
+    /// </summary>
+    public StoreStatement ForgetUnreadable(string kind) =>
+        new(
+            $"""
+            DELETE FROM {_keys}
+            WHERE name = '{UnreadableKey}' AND kind = @kind
+                AND NOT EXISTS (SELECT 1 FROM {store.Table(Indexes)} i WHERE i.kind = @kind)
+            """,
+            ("kind", kind)
+        );
 
     public StoreStatement ForgetKept(string entity) =>
         new($"DELETE FROM {_keys} WHERE id = @id AND kind = ''", ("id", entity));

@@ -189,7 +189,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public override string? InitialWarning =>
         States.InitialLoss is { } loss ? $"The kind {Name} can store no command. {loss}"
         : Initial.HasChanged
-            ? $"The Initial of the kind {Name} has changed since the node started, so rules that use it may be wrong. "
+            ? $"The Initial of the kind {Name} is not always the same, so states may be wrong. "
                 + "Let it return a new object with the same values each time."
         : null;
 

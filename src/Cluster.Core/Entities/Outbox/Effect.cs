@@ -56,6 +56,9 @@ public sealed record Effect
     /// <summary>The name under which <see cref="Kind"/> is registered.</summary>
     internal string? NormalKind => Kind?.ToLowerInvariant();
 
+    /// <summary>The form that all spellings of <see cref="Room"/> share.</summary>
+    internal string? NormalRoom => Room is null || Room.Any(char.IsControl) ? Room : NameForm.Normalize(Room);
+
     /// <summary>Sends a command to an entity.</summary>
     /// <param name="kind">The name under which <c>WithEntities</c> registered the receiver's kind.</param>
     /// <param name="id">The receiver's id.</param>

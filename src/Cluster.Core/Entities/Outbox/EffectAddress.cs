@@ -18,7 +18,7 @@ internal static class EffectAddress
     public static string ReceiverOf(Effect effect) =>
         effect switch
         {
-            { Room: { } room } => Rooms + room,
+            { NormalRoom: { } room } => Rooms + room,
             { Id: { } id } => $"{effect.NormalKind}/{id}",
             _ => Jobs + effect.NormalKind,
         };

@@ -28,6 +28,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
                     ? CommandsOf(effect.NormalKind!, command).Write(command).Written
                     : null,
                 Kind = effect.Kind == effect.NormalKind ? null : effect.Kind,
+                Room = effect.Room,
                 User = effect.User,
                 Text = effect.Input ?? effect.Text,
                 Type = effect.Type.Length > 0 ? effect.Type : null,
@@ -45,7 +46,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
         return EffectAddress.GroupOf(receiver) switch
         {
             EffectAddress.Jobs => Effect.Job(body.Kind ?? name, body.Text!),
-            EffectAddress.Rooms => Effect.Post(name, body.Text!, body.Type ?? "", body.Data),
+            EffectAddress.Rooms => Effect.Post(body.Room!, body.Text!, body.Type ?? "", body.Data),
             var kind => Effect.Send(body.Kind ?? kind, name, ReadCommand(kind, body.Command!.Value), body.User),
         };
     }

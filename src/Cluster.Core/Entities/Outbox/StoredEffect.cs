@@ -19,6 +19,9 @@ internal sealed record EffectBody
     /// <summary>The receiver's kind as the sender spelled it, which its rules may match; null for lower case.</summary>
     public string? Kind { get; init; }
 
+    /// <summary>A message's room as the sender spelled it.</summary>
+    public string? Room { get; init; }
+
     public string? User { get; init; }
 
     /// <summary>The owner of the sending entity, whose erasure looks for this effect; null for none.</summary>
@@ -37,9 +40,9 @@ internal sealed record EffectBody
     [JsonIgnore]
     public bool WantsOutcome => OutcomeBuild is not null;
 
-    public static EffectBody Read(byte[] bytes) => JsonSerializer.Deserialize(bytes, EffectJson.Default.EffectBody)!;
+    public static EffectBody Read(byte[] bytes) => JsonSerializer.Deserialize(bytes, EffectJson.Stored.EffectBody)!;
 
-    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Default.EffectBody);
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Stored.EffectBody);
 }
 
 /// <summary>
@@ -54,9 +57,9 @@ internal sealed record StoredOutcome(
     public static readonly StoredOutcome Skipped = new("Skipped");
 
     public static StoredOutcome Read(byte[] bytes) =>
-        JsonSerializer.Deserialize(bytes, EffectJson.Default.StoredOutcome)!;
+        JsonSerializer.Deserialize(bytes, EffectJson.Stored.StoredOutcome)!;
 
-    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Default.StoredOutcome);
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Stored.StoredOutcome);
 }
 
 /// <summary>
@@ -73,32 +76,4 @@ internal sealed record EffectClaim(string Lane, long Number, Guid Id, bool Wants
     public CommandId CommandId => CommandIds.Of(Id.ToByteArray(bigEndian: true));
 
     public int Size => FrameBudget.OfText(Lane.Length);
-}
-
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
-    MaxDepth = 1_000,
-    Converters = [typeof(NamedJsonConverter)]
-)]
-[JsonSerializable(typeof(EffectBody))]
-[JsonSerializable(typeof(StoredOutcome))]
-internal sealed partial class EffectJson : JsonSerializerContext;
-
-/// <summary>Stores a command or an event with the same members as a row of the journal.</summary>
-internal sealed class NamedJsonConverter : JsonConverter<NamedJson>
-{
-    public override NamedJson Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
-    {
-        using var document = JsonDocument.ParseValue(ref reader);
-        return JsonRow.ReadContent(document.RootElement);
-    }
-
-    public override void Write(Utf8JsonWriter writer, NamedJson value, JsonSerializerOptions options)
-    {
-        writer.WriteStartObject();
-        writer.WriteString("name", value.Name);
-        JsonRow.WriteData(writer, value);
-        writer.WriteEndObject();
-    }
 }

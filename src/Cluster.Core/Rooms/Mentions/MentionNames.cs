@@ -1,4 +1,5 @@
 using System.Text;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 

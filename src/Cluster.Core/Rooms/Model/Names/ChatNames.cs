@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
 using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 

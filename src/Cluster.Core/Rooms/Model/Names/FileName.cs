@@ -1,4 +1,5 @@
 using System.Buffers;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Rooms;
 

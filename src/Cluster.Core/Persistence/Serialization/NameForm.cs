@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using ADRaffy.ENSNormalize;
 
-namespace ActorCluster.Rooms;
+namespace ActorCluster.Persistence;
 
 /// <summary>
 /// Normalizes names, so that names which look alike are equal: composed characters (NFC), no outer or repeated spaces,
