@@ -63,6 +63,41 @@ public sealed class EntityStreamTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_cancelled_stream_is_unfollowed_at_once_and_not_retried()
+    {
+        using var cancel = new CancellationTokenSource();
+        var following = Lot.FollowAsync(0, _ => { }, cancel: cancel.Token);
+        await ExpectFollowAsync(id: 1, after: 0, at: 0);
+
+        await cancel.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => following);
+        await ExpectAsync("""{"op":"cmd","id":2,"cmd":"unfollow","stream":1}""");
+        await _server.SendAsync("""{"op":"err","id":1,"code":"Unavailable","retry":true,"afterMs":1}""");
+        await _server.SendAsync("""{"op":"err","id":2,"code":"Unavailable","retry":true,"afterMs":100}""");
+        await ExpectAsync("""{"op":"cmd","id":2,"cmd":"unfollow","stream":1}""");
+    }
+
+    [Fact]
+    public async Task No_more_commands_overtake_an_unanswered_one_than_its_entity_remembers()
+    {
+        for (var id = 1; id <= 256; id++)
+        {
+            _ = Lot.SendAsync("bid");
+            await _server.ReadAsync();
+            if (id > 1)
+                await _server.SendAsync($$"""{"op":"ok","id":{{id}}}""");
+        }
+
+        _ = Lot.SendAsync("close");
+
+        await _server.SendAsync("""{"op":"err","id":1,"code":"Unavailable","retry":true,"afterMs":1}""");
+        Assert.Equal(1, (long?)(await _server.ReadAsync())["id"]);
+        await _server.SendAsync("""{"op":"ok","id":1}""");
+        Assert.Equal("close", (string?)(await _server.ReadAsync())["name"]);
+    }
+
+    [Fact]
     public async Task A_command_is_not_resent_under_a_new_client_id()
     {
         var sending = Lot.SendAsync("close");

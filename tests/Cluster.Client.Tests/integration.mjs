@@ -238,6 +238,38 @@ const cases = {
     assert.deepEqual(seen, [{ seq: 4, at: 70, user: null, name: 'outbid', data: { amount: 9 } }, 2]);
   },
 
+  async 'a stream that is ended while it waits for a retry or in the queue frees its place'() {
+    const { client, socket } = await start({}, { limits: { unanswered: 1 } });
+    const lot = client.entity('auction', 'lot-7');
+    const stop = new AbortController();
+    const streams = [0, 5].map(after => lot.follow(after, () => {}, { signal: stop.signal }));
+    socket.answer({ code: 'Unavailable', retry: true });
+    stop.abort();
+    await Promise.all([...streams, pass(100)]);
+    socket.answer({});
+    assert.deepEqual(socket.sent.slice(1).map(frame => frame.cmd), ['follow', 'unfollow']);
+  },
+
+  async 'a command for an entity is rejected if JSON would drop one of its values'() {
+    const { client } = await start({}, {});
+    for (const value of [new Map([[1, 2]]), new Set([1]), NaN, Infinity]) {
+      const sending = client.entity('auction', 'lot-7').send('bid', { value });
+      await assert.rejects(Promise.race([sending, pass(0)]), { code: 'BadCommand', message: /'value'/ });
+    }
+  },
+
+  async 'no more commands overtake an unanswered one than its entity remembers'() {
+    const { client, socket } = await start({}, {});
+    for (const id of ['lot-8', 'lot-7']) client.entity('auction', id).send('bid');
+    for (let sent = 0; sent < 256; sent++) {
+      client.entity('auction', 'lot-7').send('bid');
+      if (sent < 255) socket.answer({});
+    }
+    assert.equal(socket.sent.at(-1).id, 257);
+    socket.tell({ op: 'ok', id: 2 });
+    assert.equal(socket.sent.at(-1).id, 258);
+  },
+
   async 'a signal ends a stream that is open or opening, and so does the end of the client'() {
     const { client, socket } = await start({}, {});
     const lot = client.entity('auction', 'lot-7');
@@ -248,7 +280,7 @@ const cases = {
     socket.tell({ op: 'ok', id: 2, after: 0 });
     for (const id of [1, 2]) socket.tell({ op: 'event', id, seq: 1, at: 1, name: 'opened', data: {} });
     await Promise.all([open, opening]);
-    assert.deepEqual(socket.sent.filter(frame => frame.cmd === 'unfollow').map(frame => frame.stream), [1, 2]);
+    assert.deepEqual(socket.sent.filter(frame => frame.cmd === 'unfollow').map(frame => frame.stream), [1, 2, 2]);
     await assert.rejects(lot.follow(-1, () => {}), { code: 'BadCommand' });
     await assert.rejects(lot.follow(() => {}), TypeError);
     client.close();

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Common;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Commands;
@@ -14,10 +15,8 @@ namespace ActorCluster.Commands;
 /// </param>
 internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeout, int runningMax = 10_000)
 {
-    private const long ReportEveryMs = 10_000;
-
+    private readonly LogPace _reports = new();
     private int _running;
-    private long _nextReportAt;
 
     public static bool IsRegistered<T>(IServiceProvider services) => IsRegistered(services, typeof(T));
 
@@ -34,15 +33,8 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
         return scope.ServiceProvider.GetService(service) is not null;
     }
 
-    /// <summary>
-    /// Returns true at most once in ten seconds, so that code which fails for every message does not flood the log.
-    /// </summary>
-    public bool IsTimeToReport()
-    {
-        var now = Environment.TickCount64;
-        var due = Volatile.Read(ref _nextReportAt);
-        return now >= due && Interlocked.CompareExchange(ref _nextReportAt, now + ReportEveryMs, due) == due;
-    }
+    /// <inheritdoc cref="LogPace.IsDue" />
+    public bool IsTimeToReport() => _reports.IsDue();
 
     /// <summary>Runs a call and returns its result. Exceptions of the call propagate.</summary>
     /// <exception cref="TimeoutException">The call did not end in time, and may still be running.</exception>

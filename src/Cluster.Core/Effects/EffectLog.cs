@@ -9,9 +9,7 @@ namespace ActorCluster.Effects;
 /// <summary>The log messages about effects. Thread-safe.</summary>
 internal sealed partial class EffectLog(ILogger log)
 {
-    private const int StuckLoggedEveryMs = 10_000;
-
-    private long _quietUntilMs;
+    private readonly LogPace _stuck = new();
 
     /// <summary>Returns a sender or receiver for operators, who must not see who is in a direct conversation.</summary>
     public static string Shown(string address)
@@ -27,11 +25,8 @@ internal sealed partial class EffectLog(ILogger log)
     /// </summary>
     public void Failed(WaitingEffect effect, string reason, Exception? cause)
     {
-        var now = EntityCalls.NowMs;
-        if (effect.Attempts + 1 != EffectTable.StuckAttempts || now < Volatile.Read(ref _quietUntilMs))
-            return;
-        Volatile.Write(ref _quietUntilMs, now + StuckLoggedEveryMs);
-        EffectStuck(log, cause, effect.Place.Id, Shown(effect.Sender), Shown(effect.Receiver), reason);
+        if (effect.Attempts + 1 == EffectTable.StuckAttempts && _stuck.IsDue())
+            EffectStuck(log, cause, effect.Place.Id, Shown(effect.Sender), Shown(effect.Receiver), reason);
     }
 
     /// <summary>Logs a rejection of which no rule learns.</summary>

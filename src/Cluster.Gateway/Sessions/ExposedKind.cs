@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using ActorCluster.Commands;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
@@ -27,6 +28,7 @@ internal sealed partial class ExposedKind(
     };
 
     private readonly IClientKind _types = kind.ForClients();
+    private readonly LogPace _warnings = new();
 
     /// <summary>
     /// Caches the items that were upgraded to the current event version. All subscribers of an entity share its items,
@@ -95,7 +97,9 @@ internal sealed partial class ExposedKind(
     /// </summary>
     public Rejection ReportFailure(string id, string reason)
     {
-        EntityFailed(log, Name, id, reason);
+        var level = _warnings.IsDue() ? LogLevel.Warning : LogLevel.Debug;
+        var line = OneLine.Sanitize(reason);
+        EntityFailed(log, level, Name, id, line);
         return new Rejection(nameof(CallFailure.Faulted), "The entity has failed. The server's log has the cause.");
     }
 
@@ -106,8 +110,8 @@ internal sealed partial class ExposedKind(
     )]
     private static partial void PolicyFailed(ILogger log, Exception cause, string kind);
 
-    [LoggerMessage(3021, LogLevel.Debug, "A client's request to entity {Kind}/{Id} failed: {Reason}")]
-    private static partial void EntityFailed(ILogger log, string kind, string id, string reason);
+    [LoggerMessage(EventId = 3021, Message = "A client's request to entity {Kind}/{Id} failed: {Reason}")]
+    private static partial void EntityFailed(ILogger log, LogLevel level, string kind, string id, string reason);
 
     private async Task<Rejection?> AskPolicyAsync(Func<IServiceProvider, CancellationToken, Task<bool>> allows)
     {

@@ -71,7 +71,7 @@ internal sealed class EntityStreams(GatewaySession session)
                 session.Commands.SendReply(EntityFrames.Following(id, after, at));
             }
 
-            _ = RunAsync(stream, after);
+            _ = RunAsync(stream, after, at);
             return null;
         }
         finally
@@ -143,13 +143,15 @@ internal sealed class EntityStreams(GatewaySession session)
             .ConfigureAwait(false);
         if (after == requested && requestedAt > 0)
             return (after, requestedAt);
-        return (after, after == bounds.Head ? bounds.HeadAt : 0);
+        if (after == bounds.Head && bounds.HeadAt > 0)
+            return (after, bounds.HeadAt);
+        return (after, await stream.Kind.Fanouts.TimeOfCursorAsync(stream.Key, after).ConfigureAwait(false));
     }
 
-    private async Task RunAsync(EntitySubscription stream, long after)
+    private async Task RunAsync(EntitySubscription stream, long after, long at)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(session.Closed, stream.Ended.Token);
-        using var reader = new FanoutReader<JsonItem>(stream.Kind.Fanouts, stream.Key, after);
+        using var reader = new FanoutReader<JsonItem>(stream.Kind.Fanouts, stream.Key, after, at);
         try
         {
             await foreach (var item in reader.ReadAsync(stop.Token).ConfigureAwait(false))

@@ -16,10 +16,13 @@ const ROOMLESS = new Set([
 const TRANSIENT = new Set(['fill', 'renew', 'follow', 'unfollow']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (room === '' && ['search', 'focus'].includes(kind));
+const entityOf = ({ kind, fields }) => (kind === 'entityCommand' ? `${String(fields.kind).toLowerCase()}/${fields.entity}` : null);
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
 
 /** What op, id and prev add to a command's frame at most. */
 const HEAD_BYTES_MAX = 80;
+/** An entity remembers 256 commands of a client, and rejects the retry of an older one. */
+const OVERTAKERS_MAX = 255;
 const FILL_LIMIT = 500;
 const PING_AFTER_TICKS = 5;
 
@@ -68,7 +71,7 @@ export class CommandWindow {
   }
 
   submit(command, effects) {
-    Object.assign(command, { id: 0, sent: false, refusals: 0 });
+    Object.assign(command, { id: 0, sent: false, refusals: 0, overtakers: 0 });
     const fault = copyData(command) ?? this.faultOf(command);
     if (fault) {
       effects.push({ complete: command, answer: fault });
@@ -129,6 +132,10 @@ export class CommandWindow {
   setTimer(afterMs, target, effects) { effects.push({ timer: { ...target, connection: this.connection }, afterMs }); }
 
   due({ lane, read }, effects) {
+    if (read?.isAbandoned && this.unanswered.includes(read)) {
+      this.settle(read);
+      this.advance(effects);
+    }
     if (read && this.unanswered.includes(read)) this.sendNow(read, effects);
     if (!lane) return;
     lane.waiting = false;
@@ -163,8 +170,14 @@ export class CommandWindow {
   /** Moves commands into the window of unanswered ones while there is a place, and sends them. */
   advance(effects) {
     while (this.isOpen && this.unanswered.length < Math.min(this.unansweredMax, this.serverMax)) {
-      const command = this.fills.shift() ?? this.waiting.shift();
-      if (!command) return;
+      const queue = this.fills.length > 0 ? this.fills : this.waiting;
+      if (queue.length === 0) return;
+      const entity = entityOf(queue[0]);
+      const overtaken = entity ? this.unanswered.filter(c => entityOf(c) === entity) : [];
+      if (overtaken.some(c => c.overtakers >= OVERTAKERS_MAX)) return;
+      for (const earlier of overtaken) earlier.overtakers++;
+      const command = queue.shift();
+      if (command.isAbandoned) continue;
       command.id = ++this.lastId;
       this.unanswered.push(command);
       if (!isOrdered(command) || !this.lanes.get(command.room)?.waiting) this.sendNow(command, effects);
@@ -187,6 +200,8 @@ function copyData({ kind, fields }) {
   const check = (key, value) => {
     if ([key, value].some(text => typeof text === 'string' && /\p{Surrogate}/u.test(text)))
       throw new Error('it holds half of a surrogate pair.');
+    const isDropped = value instanceof Map || value instanceof Set || (typeof value === 'number' && !Number.isFinite(value));
+    if (isDropped && kind === 'entityCommand') throw new Error(`'${key}' is ${value}, which JSON cannot hold.`);
     return value;
   };
   try {

@@ -2,9 +2,9 @@
 // like that module it uses no clock, socket or DOM.
 
 /**
- * @typedef {{ id: number }} Command
+ * @typedef {{ id: number, isAbandoned?: boolean }} Command
  * @typedef {{ kind: string, entity: string, after: number, at?: number }} Cursor
- * @typedef {{ fields: Cursor, command?: Command, isOpen?: boolean }} Stream `command` is its `follow` on this connection.
+ * @typedef {{ fields: Cursor, command?: Command }} Stream `command` is its `follow` on this connection.
  * @typedef {{ id: number, code?: string, message?: string, retry?: boolean }} End
  * @typedef {object} Commands
  * @property {boolean} isOpen
@@ -33,10 +33,11 @@ export class EntityStreams {
     this.#commands.advance(effects);
   }
 
-  /** A stream that is still opening is ended when its reply arrives. @param {Stream} stream @param {object[]} effects */
+  /** @param {Stream} stream @param {object[]} effects */
   unfollow(stream, effects) {
-    if (!this.#streams.delete(stream) || !stream.isOpen || !this.#commands.isOpen) return;
-    this.#commands.first('unfollow', '', { stream: stream.command?.id });
+    if (!this.#streams.delete(stream) || !stream.command || !this.#commands.isOpen) return;
+    stream.command.isAbandoned = true;
+    if (stream.command.id > 0) this.#commands.first('unfollow', '', { stream: stream.command.id });
     this.#commands.advance(effects);
   }
 
@@ -54,10 +55,9 @@ export class EntityStreams {
   opened(command, { after, at }, effects) {
     const stream = this.#find(command.id);
     if (!stream) {
-      this.#commands.first('unfollow', '', { stream: command.id });
+      this.#commands.first('unfollow', '', { stream: command.id }); // The first one may have overtaken the follow.
       return;
     }
-    stream.isOpen = true;
     if (after < stream.fields.after) effects.push({ stream, rewound: after });
     Object.assign(stream.fields, { after, at: at ?? 0 });
   }
@@ -88,7 +88,6 @@ export class EntityStreams {
 
   /** @param {Stream} stream */
   #ask(stream) {
-    stream.isOpen = false;
     stream.command = this.#commands.first('follow', '', { ...stream.fields });
   }
 

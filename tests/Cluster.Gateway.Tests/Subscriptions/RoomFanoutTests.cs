@@ -155,12 +155,50 @@ public sealed class RoomFanoutTests : IDisposable
         Assert.True(items.Current is { Seq: 2, Event: SaidEvent { IsDeleted: true } });
     }
 
+    [Fact]
+    public async Task A_reader_that_has_read_nothing_yet_goes_back_after_each_rollback()
+    {
+        using var journal = new RollingBack(_host);
+        using var reader = new FanoutReader<JsonItem>(journal, "r", after: 3);
+        using var stop = new CancellationTokenSource();
+        var reading = reader.ReadAsync(stop.Token).ToListAsync().AsTask();
+
+        await journal.ReplaceAsync([10, 20, 40, 50]);
+        await Eventually.IsAsync("the reader goes back", () => reader.Cursor == 2, () => $"{reader.Cursor}");
+        await journal.ReplaceAsync([10, 60, 70]);
+        await Eventually.IsAsync("it goes back again", () => reader.Cursor == 1, () => $"{reader.Cursor}");
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => reading);
+    }
+
     private Task SayAsync() =>
         Room.Execute(
             _said++ == 0 ? new JoinCommand("ada") : new SayCommand("ada", "hi"),
             new CommandId(Client, _said),
             IRoomHost.Unordered
         );
+
+    /// <summary>A journal whose events have only a time, and are never announced.</summary>
+    private sealed class RollingBack(MemoryHost host) : EntityFanouts<JsonItem>(host, Assert.Fail)
+    {
+        private volatile long[] _times = [10, 20, 30];
+
+        public async Task ReplaceAsync(long[] times)
+        {
+            await Eventually.IsAsync("the reader has subscribed", () => !Fanouts.IsEmpty, () => "nothing");
+            _times = times;
+            var fanout = Fanouts["r"];
+            Forget(fanout);
+            fanout.Invalidate();
+        }
+
+        public override Task<StreamBounds> BoundsAsync(string key) =>
+            Task.FromResult(new StreamBounds(1, _times.Length, 0));
+
+        protected override Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit) =>
+            Task.FromResult<IReadOnlyList<JsonItem>?>([new(after + 1, _times[after], new("event", []), User: null)]);
+    }
 
     private sealed class Follower : IRoomSubscriber
     {

@@ -143,6 +143,31 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         Assert.Equal("labelled", (await NextEventAsync()).Name);
     }
 
+    [Theory]
+    [InlineData("""{"text":"x"}""")]
+    [InlineData("""{"text":"x","about":{"amount":1,"$type":"added"}}""")]
+    public async Task A_resent_command_is_recognized_although_the_server_generates_one_of_its_values(string data)
+    {
+        await using var client = await RawClient.GreetAsync(server.Node.Url, _user);
+        var command = $"\"cmd\":\"entityCommand\",{Address},\"name\":\"label\",\"data\":{data}";
+
+        Assert.Equal(1, (long?)(await client.AskAsync(1, command))["seq"]);
+        Assert.Equal(1, (long?)(await client.AskAsync(1, command))["seq"]);
+    }
+
+    [Fact]
+    public async Task A_stream_begins_with_the_time_of_its_cursor_although_the_entity_does_not_know_it()
+    {
+        await server.Tallies.SendAsync(_id, new TallyCommand.Add(1));
+        await server.Tallies.SendAsync(_id, new TallyCommand.Add(2));
+        var first = await server.Tallies.ListenAsync(_id).FirstAsync();
+        await using var client = await RawClient.GreetAsync(server.Node.Url, _user);
+
+        var reply = await client.AskAsync(1, $"\"cmd\":\"follow\",{Address},\"after\":1");
+
+        Assert.Equal(first.At.ToUnixTimeMilliseconds(), (long?)reply["at"]);
+    }
+
     [Fact]
     public async Task A_command_that_is_resent_on_another_connection_takes_effect_once()
     {

@@ -70,7 +70,10 @@ internal abstract record TallyCommand
         public int Amount { get; } = Amount != 13 ? Amount : throw new ArgumentException("a secret of the constructor");
     }
 
-    internal sealed record Label(string Text, string? Note) : TallyCommand;
+    internal sealed record Label(string Text, string? Note, TallyEvent? About = null) : TallyCommand
+    {
+        public Guid Id { get; init; } = Guid.NewGuid();
+    }
 
     internal sealed record Clear : TallyCommand;
 

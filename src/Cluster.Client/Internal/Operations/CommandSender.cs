@@ -19,7 +19,15 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
         string room,
         CommandFields fields,
         CancellationToken cancel
-    ) => SubmitAndWaitAsync(new PendingCommand(kind, room, ClientFrames.Body(kind, room, fields)), cancel);
+    ) =>
+        SubmitAndWaitAsync(
+            new PendingCommand(kind, room, ClientFrames.Body(kind, room, fields))
+            {
+                Entity =
+                    kind == CommandKind.EntityCommand ? $"{fields.Kind?.ToLowerInvariant()}/{fields.Entity}" : null,
+            },
+            cancel
+        );
 
     /// <summary>
     /// Sends a command to a room and returns the sequence number in the reply. All errors, including an empty room

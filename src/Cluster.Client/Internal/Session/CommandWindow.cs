@@ -11,6 +11,8 @@ namespace ActorCluster.Client;
 /// </remarks>
 internal sealed class CommandWindow(int unansweredMax)
 {
+    /// <summary>An entity remembers 256 commands of a client, and rejects the retry of an older one.</summary>
+    private const int OvertakersMax = 255;
     private const int GapFillPageSize = 500;
     private const int PingAfterTicks = 5;
     private static readonly byte[] PingBody = ClientFrames.Body(CommandKind.Ping, "", default);
@@ -198,10 +200,18 @@ internal sealed class CommandWindow(int unansweredMax)
                 SendNow(command, effects);
     }
 
-    /// <summary>Resends an unordered command after its backoff, if it is still unanswered.</summary>
+    /// <summary>
+    /// Resends an unordered command after its backoff, if it is still unanswered. An abandoned read of an entity gives
+    /// up its place instead.
+    /// </summary>
     public void Resend(PendingCommand command, List<ClientEffect> effects)
     {
-        if (_unanswered.Contains(command))
+        if (
+            command is { IsAbandoned: true, Kind: CommandKind.Follow or CommandKind.EntityState }
+            && _unanswered.Remove(command)
+        )
+            Advance(effects);
+        else if (_unanswered.Contains(command))
             SendNow(command, effects);
     }
 
@@ -239,17 +249,25 @@ internal sealed class CommandWindow(int unansweredMax)
         while (
             _isOpen
             && _unanswered.Count < Math.Min(unansweredMax, _serverUnansweredMax)
-            && (_priorityQueue.TryDequeue(out var command) || _waiting.TryDequeue(out command))
+            && (_priorityQueue.TryDequeue(out var command) || (!MustNextWait() && _waiting.TryDequeue(out command)))
         )
         {
             if (command.IsAbandoned)
                 continue;
+            foreach (var earlier in UnansweredOf(command.Entity))
+                earlier.Overtakers++;
             command.Id = ++_lastId;
             _unanswered.Add(command);
             if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane) || !lane.IsBackingOff)
                 SendNow(command, effects);
         }
     }
+
+    private bool MustNextWait() =>
+        _waiting.TryPeek(out var next) && UnansweredOf(next.Entity).Any(earlier => earlier.Overtakers >= OvertakersMax);
+
+    private IEnumerable<PendingCommand> UnansweredOf(string? entity) =>
+        entity is null ? [] : _unanswered.Where(command => command.Entity == entity);
 
     private void SendNow(PendingCommand command, List<ClientEffect> effects)
     {

@@ -24,9 +24,6 @@ internal sealed class EntitySubscription(
     /// </summary>
     public PendingCommand? Command { get; set; }
 
-    /// <summary>Whether the server has accepted <see cref="Command"/>.</summary>
-    public bool IsOpen { get; set; }
-
     /// <summary>Returns the body of a <c>follow</c> command that continues after the cursor.</summary>
     /// <exception cref="ArgumentException">The address contains half of a surrogate pair.</exception>
     public byte[] Body() =>
@@ -58,15 +55,13 @@ internal sealed class EntityStreams(CommandWindow commands)
         commands.Advance(effects);
     }
 
-    /// <summary>
-    /// Ends a subscription. If the server has not accepted it yet, <see cref="OnOpened"/> ends it when the reply
-    /// arrives.
-    /// </summary>
     public void Unsubscribe(EntitySubscription stream, List<ClientEffect> effects)
     {
-        if (!_streams.Remove(stream) || !stream.IsOpen || !commands.IsOpen)
+        if (!_streams.Remove(stream) || stream.Command is not { } follow || !commands.IsOpen)
             return;
-        EnqueueUnfollow(stream.Command!.Id);
+        follow.IsAbandoned = true;
+        if (follow.WasSent)
+            EnqueueUnfollow(follow.Id);
         commands.Advance(effects);
     }
 
@@ -86,7 +81,7 @@ internal sealed class EntityStreams(CommandWindow commands)
     {
         if (Find(ok.Id) is not { } stream)
         {
-            // The application unsubscribed before this reply arrived.
+            // The application has unsubscribed, but that request may have overtaken the follow.
             EnqueueUnfollow(ok.Id);
             return;
         }
@@ -94,7 +89,6 @@ internal sealed class EntityStreams(CommandWindow commands)
         var after = ok.After ?? 0;
         if (after < stream.Cursor.After)
             effects.Add(new ClientEffect.RewindEntity(stream, after));
-        stream.IsOpen = true;
         stream.Cursor = (after, ok.AtUnixMs);
     }
 
@@ -132,11 +126,8 @@ internal sealed class EntityStreams(CommandWindow commands)
 
     private EntitySubscription? Find(long id) => _streams.Find(stream => stream.Command?.Id == id);
 
-    private void EnqueueFollow(EntitySubscription stream)
-    {
-        stream.IsOpen = false;
+    private void EnqueueFollow(EntitySubscription stream) =>
         stream.Command = commands.EnqueuePriority(CommandKind.Follow, "", stream.Body());
-    }
 
     private void EnqueueUnfollow(long id) =>
         commands.EnqueuePriority(

@@ -85,6 +85,12 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     /// <summary>The room's address, or empty if the command needs no room.</summary>
     public string Room { get; } = room;
 
+    /// <summary>The kind and id of the entity that the command changes; null for other commands.</summary>
+    public string? Entity { get; init; }
+
+    /// <summary>How many later commands were sent to that entity while this one was unanswered.</summary>
+    public int Overtakers { get; set; }
+
     /// <summary>The frame without <c>op</c>, <c>id</c> and <c>prev</c>, which are added for each send.</summary>
     public byte[] Body { get; } = body;
 

@@ -15,6 +15,12 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
     public bool HasPrivateId { get; init; }
 
     /// <summary>
+    /// The <see cref="Fingerprint"/> of the bytes that a client sent; 0 for other callers. Parsing them may generate
+    /// values, which differ for each retry.
+    /// </summary>
+    public uint SentFingerprint { get; init; }
+
+    /// <summary>
     /// The call's name in traces and metrics: the kind of entity, a slash and the command's name. The kind and the
     /// slash are taken from the key, which is a marker character followed by <c>kind/id</c>.
     /// </summary>

@@ -41,6 +41,7 @@ internal static class JsonWire
             Trace = call.Trace,
             Notes = { NotesOf(call.Command) },
             PrivateId = call.HasPrivateId,
+            SentFingerprint = call.SentFingerprint,
         };
         if (call.User is not null)
             wire.User = call.User;
@@ -55,6 +56,7 @@ internal static class JsonWire
         {
             Trace = wire.Trace,
             HasPrivateId = wire.PrivateId,
+            SentFingerprint = wire.SentFingerprint,
             Effect = From(wire.Claim),
         };
     }

@@ -99,6 +99,7 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
     {
         var strict = new JsonSerializerOptions(json)
         {
+            AllowOutOfOrderMetadataProperties = true,
             RespectNullableAnnotations = true,
             RespectRequiredConstructorParameters = true,
             TypeInfoResolver = json.TypeInfoResolver!.WithAddedModifier(AllowMissingNullables),

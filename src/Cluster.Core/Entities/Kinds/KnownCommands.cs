@@ -50,7 +50,7 @@ internal sealed class KnownCommands(JsonCodec commands)
             {
                 Command = call.Id,
                 Fingerprint = call.Fingerprint,
-                Meaning = call.HasPrivateId ? 0 : commands.MeaningOf(call.Command, call.User),
+                Meaning = call.HasPrivateId ? 0 : MeaningOf(call),
             }
             : last;
 
@@ -72,7 +72,9 @@ internal sealed class KnownCommands(JsonCodec commands)
 
     private static JsonTurn Retry(JsonResult first) => new(first, []) { IsRetry = true };
 
+    private uint MeaningOf(JsonCall call) =>
+        call.SentFingerprint != 0 ? call.SentFingerprint : commands.MeaningOf(call.Command, call.User);
+
     private bool IsSame(JsonCall call, ExecutedCommand executed) =>
-        executed.Fingerprint == call.Fingerprint
-        || (executed.Count != 0 && (uint)executed.Count == commands.MeaningOf(call.Command, call.User));
+        executed.Fingerprint == call.Fingerprint || (executed.Count != 0 && (uint)executed.Count == MeaningOf(call));
 }

@@ -73,12 +73,21 @@ internal abstract class EntityFanouts<TItem> : IDisposable
     /// <inheritdoc cref="StreamRewind.FindAsync" path="/summary" />
     /// <exception cref="CallFailedException">The database is unavailable.</exception>
     public Task<long> FindLastCommonEventAsync(string key, long after, long at, StreamBounds bounds) =>
-        StreamRewind.FindAsync(after, at, bounds, async seq =>
+        StreamRewind.FindAsync(after, at, bounds, seq => ReadTimeAsync(key, seq));
+
+    /// <summary>Returns the time by which a cursor is recognized after a rollback; 0 if it has no event.</summary>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
+    public async Task<long> TimeOfCursorAsync(string key, long cursor)
+    {
+        try
         {
-            var page = await PageAsync(key, seq - 1, 1, seq).ConfigureAwait(false)
-                ?? throw new CallFailedException(CallFailure.StoreUnavailable, "The database is unavailable.");
-            return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
-        });
+            return cursor == 0 ? 0 : await ReadTimeAsync(key, cursor).ConfigureAwait(false) ?? 0;
+        }
+        catch (InvalidDataException)
+        {
+            return 0; // A reader may begin after a damaged event. Those that need it get the error.
+        }
+    }
 
     /// <summary>Reads a page like <see cref="ReadAsync"/>, but an override may take the events from memory.</summary>
     /// <param name="key">The entity's key.</param>
@@ -120,5 +129,12 @@ internal abstract class EntityFanouts<TItem> : IDisposable
             Forget(fanout);
             fanout.Invalidate();
         }
+    }
+
+    private async Task<long?> ReadTimeAsync(string key, long seq)
+    {
+        var page = await PageAsync(key, seq - 1, 1, seq).ConfigureAwait(false)
+            ?? throw new CallFailedException(CallFailure.StoreUnavailable, "The database is unavailable.");
+        return page is [var item] && item.Seq == seq ? item.AtUnixMs : null;
     }
 }

@@ -11,7 +11,8 @@ namespace ActorCluster.Entities;
 /// <param name="after">
 /// The sequence number before the first event; null for the events that are committed from now on.
 /// </param>
-internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string key, long? after)
+/// <param name="at">The time of that event, in milliseconds since 1970; 0 if it is not known.</param>
+internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string key, long? after, long at = 0)
     : IFanoutSubscriber,
         IDisposable
     where TItem : EntityItem
@@ -21,13 +22,13 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
     /// <summary>The delay before the journal is read again while the database is unavailable.</summary>
     private const int ReadAgainAfterMs = 500;
 
-    /// <summary>The delay before <see cref="RewindAsync"/> retries after a failure.</summary>
+    /// <summary>The delay before <see cref="RetryAsync"/> retries after a failure.</summary>
     private const int AskAgainAfterMs = 250;
 
     private readonly SemaphoreSlim _changed = new(0, 1);
 
-    /// <summary>The time of the last event that was read; 0 for none.</summary>
-    private long _lastEventUnixMs;
+    /// <summary>The time of the event at the cursor; 0 if it is not known.</summary>
+    private long _lastEventUnixMs = at;
 
     /// <summary>The sequence number up to which events were read; null until the starting point is known.</summary>
     public long? Cursor { get; private set; } = after;
@@ -40,6 +41,9 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
     {
         while (true)
         {
+            if (Cursor is > 0 and var start && _lastEventUnixMs == 0)
+                _lastEventUnixMs = await RetryAsync(() => fanouts.TimeOfCursorAsync(key, start), cancel)
+                    .ConfigureAwait(false);
             var fanout = fanouts.Subscribe(key, this);
             try
             {
@@ -52,7 +56,7 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
             }
 
             if (Cursor is { } cursor)
-                Cursor = await RewindAsync(cursor, cancel).ConfigureAwait(false);
+                Cursor = await RetryAsync(() => RewindAsync(cursor), cancel).ConfigureAwait(false);
             _lastEventUnixMs = 0;
         }
     }
@@ -111,16 +115,19 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
     }
 
     /// <summary>After the database has lost commits, returns the newest event that was read and still exists.</summary>
-    private async Task<long> RewindAsync(long cursor, CancellationToken cancel)
+    private async Task<long> RewindAsync(long cursor)
+    {
+        var bounds = await fanouts.BoundsAsync(key).ConfigureAwait(false);
+        return await fanouts.FindLastCommonEventAsync(key, cursor, _lastEventUnixMs, bounds).ConfigureAwait(false);
+    }
+
+    private static async Task<long> RetryAsync(Func<Task<long>> ask, CancellationToken cancel)
     {
         for (; ; await Task.Delay(AskAgainAfterMs, cancel).ConfigureAwait(false))
         {
             try
             {
-                var bounds = await fanouts.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false);
-                return await fanouts
-                    .FindLastCommonEventAsync(key, cursor, _lastEventUnixMs, bounds)
-                    .ConfigureAwait(false);
+                return await ask().WaitAsync(cancel).ConfigureAwait(false);
             }
             catch (CallFailedException failure) when (failure.IsRetryable)
             {

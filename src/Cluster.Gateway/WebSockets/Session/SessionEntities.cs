@@ -60,7 +60,10 @@ internal sealed class SessionEntities(GatewaySession session)
             kind.KeyOf(fields.Id),
             new CommandId(session.SignIn.Client, id),
             parsed.Written
-        );
+        )
+        {
+            Sent = fields.Command,
+        };
 
         // Commands for the same entity are dispatched in the order of their arrival, however long the policy takes for
         // each.
