@@ -31,95 +31,91 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
     private readonly ConcurrentBag<string> _deleted = [];
     private readonly UserEntities _owned = new(kinds, user);
 
-    /// <summary>Whether the last search has left anything but entities that their rules keep.</summary>
-    private volatile bool _hasFailed;
+    /// <summary>What the last search has left through an error or a waiting effect.</summary>
+    private readonly List<string> _failures = [];
 
-    /// <summary>Returns a description of what is left; empty for nothing.</summary>
+    /// <summary>The entities that their rules have kept in the last search.</summary>
+    private readonly List<string> _kept = [];
+
+    /// <summary>Returns a description of what is left, with the failures first; empty for nothing.</summary>
     public async Task<string> EraseAsync(CancellationToken stop)
     {
-        var remains = new List<string>();
-        for (var search = 1; await EraseFoundAsync(remains, stop).ConfigureAwait(false); search++)
+        for (var search = 1; await EraseFoundAsync(stop).ConfigureAwait(false); search++)
         {
             if (search < SearchesMax)
                 continue;
-            remains.Insert(0, Endless);
-            _hasFailed = true;
+            _failures.Insert(0, Endless);
             break;
         }
 
         await kinds.Deleted.FinishInterruptedAsync().WaitAsync(stop).ConfigureAwait(false);
+        foreach (var kind in await _owned.IncompleteKindsAsync().ConfigureAwait(false))
+            _failures.Add($"Entities of the kind {kind} whose keys could not be rebuilt were not searched.");
+        List<string> remains = [.. _failures, .. _kept];
         if (remains.Count > RemainsNamedMax)
             remains = [.. remains.Take(RemainsNamedMax), "Further entities or effects are left."];
-        var unsearched = await _owned.IncompleteKindsAsync().ConfigureAwait(false);
-        foreach (var kind in unsearched)
-            remains.Add($"Entities of the kind {kind} whose keys could not be rebuilt were not searched.");
-        if (_hasFailed || unsearched.Count > 0)
+        if (_failures.Count > 0)
             remains.Add(Incomplete);
         return string.Join(" | ", remains.Select(text => OneLine.Sanitize(text)));
     }
 
-    /// <summary>Replaces the list with what is left now. Returns whether it has deleted any entity.</summary>
-    private async Task<bool> EraseFoundAsync(List<string> remains, CancellationToken stop)
+    private static void Note(List<string> list, IEnumerable<string?> left) =>
+        list.AddRange([.. left.OfType<string>().Except(list).Take(RemainsNamedMax + 1 - list.Count)]);
+
+    /// <summary>Makes one search. Returns whether it has deleted any entity.</summary>
+    private async Task<bool> EraseFoundAsync(CancellationToken stop)
     {
         var deletedBefore = _deleted.Count;
-        remains.Clear();
-        Note(await WaitingEffectsAsync(_owned.EffectNamesThem(), stop).ConfigureAwait(false));
+        _failures.Clear();
+        _kept.Clear();
+        Note(_failures, await WaitingEffectsAsync(_owned.EffectNamesThem(), stop).ConfigureAwait(false));
         foreach (var some in _deleted.Chunk(EntitiesPerQuery))
         {
-            Note(await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false));
+            Note(_failures, await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false));
             await MarkWaitingEffectsAsync(some, stop).ConfigureAwait(false);
         }
 
-        _hasFailed = remains.Count > 0;
         await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
         {
             // After a crash, nothing else would connect the user with the effects of entities that are deleted by then.
             await MarkWaitingEffectsAsync(page.Select(entity => $"{entity.Kind}/{entity.Id}"), stop)
                 .ConfigureAwait(false);
-            Note(
-                await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, stop)))
-                    .ConfigureAwait(false)
-            );
+            var results = await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, stop)))
+                .ConfigureAwait(false);
+            foreach (var (left, isFailure) in results)
+                Note(isFailure ? _failures : _kept, [left]);
         }
 
         return _deleted.Count > deletedBefore;
-
-        void Note(IEnumerable<string?> left) =>
-            remains.AddRange([.. left.OfType<string>().Except(remains).Take(RemainsNamedMax + 1 - remains.Count)]);
     }
 
-    private async Task<string?> EraseAsync(string kind, string id, CancellationToken stop)
+    private async Task<(string? Left, bool IsFailure)> EraseAsync(string kind, string id, CancellationToken stop)
     {
-        if (await TryDeleteAsync(kind, id, stop).ConfigureAwait(false) is not { } reason)
-            return null;
+        var (reason, isFailure) = await TryDeleteAsync(kind, id, stop).ConfigureAwait(false);
+        if (reason is null)
+            return (null, false);
         await kinds.Journal.WriteAsync(new StatementWork(_owned.MarkKept($"{kind}/{id}"), stop)).ConfigureAwait(false);
-        return $"Entity {kind}/{id} was kept: {reason}";
+        return ($"Entity {kind}/{id} was kept: {reason}", isFailure);
     }
 
-    /// <summary>Returns why an entity is kept; null if it is deleted, or has another owner by now.</summary>
-    private async Task<string?> TryDeleteAsync(string kind, string id, CancellationToken stop)
+    /// <summary>Returns why an entity is kept; no reason if it is deleted, or has another owner by now.</summary>
+    private async Task<(string? Reason, bool IsFailure)> TryDeleteAsync(string kind, string id, CancellationToken stop)
     {
         if (kinds.Find(kind) is not { } known)
-            return Failed("the node that runs erasures lacks its kind. Delete it with DeleteAsync.");
+            return ("the node that runs erasures lacks its kind. Delete it with DeleteAsync.", true);
         try
         {
             var result = await kinds.DeleteAsync(known.KeyOf(id), user).WaitAsync(stop).ConfigureAwait(false);
             if (!result.IsDeleted)
-                return result.Error is { } error ? Failed(error) : result.Rejection;
+                return (result.Error ?? result.Rejection, result.Error is not null);
         }
         catch (CallFailedException failure) when (!failure.IsRetryable)
         {
-            return Failed(failure.Message);
+            return (failure.Message, true);
         }
 
         _deleted.Add($"{kind}/{id}");
-        return null;
-    }
-
-    private string Failed(string reason)
-    {
-        _hasFailed = true;
-        return reason;
+        return (null, false);
     }
 
     private Task MarkWaitingEffectsAsync(IEnumerable<string> entities, CancellationToken stop) =>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Entities;
@@ -15,22 +16,31 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     /// <summary>A younger effect is probably being handed over, and a lock on its row would hold that up.</summary>
     private const int MarkAfterMs = 500;
 
+    /// <summary>The pairs of characters that can enclose a number in compact JSON.</summary>
+    private static readonly string[] s_aroundNumbers = [":,", ":}", "[,", ",,", ",]", "[]"];
+
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
     private readonly string _key = KeyTable.OwnerKey(user);
 
     /// <summary>
-    /// The SQL condition that an effect or its outcome has the user's id as a JSON string, in either usual spelling.
+    /// The SQL condition that an effect or its outcome has the user's id as a JSON string, number or Guid.
     /// </summary>
     public StoreStatement EffectNamesThem()
     {
         var sql = _journal.Store.Sql;
-        return new(
-            $"{In("body")} OR (outcome IS NOT NULL AND ({In("outcome")}))",
-            ("plain", Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping)),
-            ("escaped", Quoted(JavaScriptEncoder.Default))
-        );
+        List<byte[]> spellings =
+        [
+            Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping),
+            Quoted(JavaScriptEncoder.Default),
+        ];
+        if (user.All(char.IsAsciiDigit))
+            spellings.AddRange(s_aroundNumbers.Select(ends => Encoding.UTF8.GetBytes($"{ends[0]}{user}{ends[1]}")));
+        if (Guid.TryParse(user, out var guid))
+            spellings.Add(Encoding.UTF8.GetBytes($"\"{guid}\""));
+        var values = spellings.Select((bytes, i) => (Name: $"spelling{i}", Value: (object)bytes)).ToArray();
+        return new($"{In("body")} OR (outcome IS NOT NULL AND ({In("outcome")}))", values);
 
-        string In(string column) => $"{sql.HasBytes(column, "plain")} OR {sql.HasBytes(column, "escaped")}";
+        string In(string column) => string.Join(" OR ", values.Select(value => sql.HasBytes(column, value.Name)));
 
         byte[] Quoted(JavaScriptEncoder encoder) =>
             [(byte)'"', .. JsonEncodedText.Encode(user, encoder).EncodedUtf8Bytes, (byte)'"'];

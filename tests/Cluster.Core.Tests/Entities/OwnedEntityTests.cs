@@ -214,6 +214,33 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
             await Assert.ThrowsAsync<UnknownUserException>(() => Node.Get<IUserData>().EraseAsync(id));
     }
 
+    [Fact]
+    public async Task An_effect_may_name_a_user_by_a_number()
+    {
+        Rules = new AskingAgents { Poison = "data:NotInRoom:" };
+        await StartAsync();
+        await SendAsync("other", new("", """data nowhere {"customer":42}"""));
+        var users = Node.Get<IUserData>();
+
+        Assert.Contains("to agent/other waits", (await users.EraseAsync("42")).Remains, StringComparison.Ordinal);
+        await Assert.ThrowsAsync<UnknownUserException>(() => users.EraseAsync("4"));
+    }
+
+    [Fact]
+    public async Task Many_kept_entities_do_not_hide_one_that_has_failed()
+    {
+        Rules = new Agents { Poison = "" };
+        await StartAsync();
+        await Task.WhenAll(
+            Enumerable.Range(0, 25).Select(i => SendAsync($"bill{i}", new("invoice") { Owner = "eve" }))
+        );
+        await SendAsync("profile", new("name") { Owner = "eve" });
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve");
+
+        Assert.StartsWith("Entity agent/profile", erasure.Remains, StringComparison.Ordinal);
+    }
+
     private async Task<JsonArray> ExportAsync(string user)
     {
         using var file = new MemoryStream();

@@ -39,6 +39,21 @@ public sealed class TimerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Timers_of_one_time_both_fire_if_their_commands_differ_only_outside_JSON()
+    {
+        var rules = new Rules<int, Alarm>(0, (round, _) => round + 1)
+        {
+            Timer = round => round > 0 ? new(s_past, new Alarm { Round = round - 1 }) : null,
+        };
+        var run = new MemoryRun<int, Alarm>(rules);
+        run.Send(new Alarm());
+
+        Assert.Single(run.Running.Fire(1_700_000_000_001).Events);
+
+        Assert.Equal(1_700_000_000_000, run.Running.TimerDue);
+    }
+
+    [Fact]
     public async Task A_rejected_timer_is_not_decided_again_after_a_restart()
     {
         var decisions = 0;
@@ -128,4 +143,9 @@ public sealed class TimerTests(ITestOutputHelper output)
         new(0, (_, tick) => tick.Round) { Timer = round => round > 0 ? new(at(round), new Tick(round + 1)) : null };
 
     private sealed record Tick(int Round);
+
+    private sealed record Alarm
+    {
+        internal int Round { get; init; }
+    }
 }

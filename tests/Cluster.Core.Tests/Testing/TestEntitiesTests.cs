@@ -189,6 +189,7 @@ public sealed class TestEntitiesTests
             {
                 (new Unlisted(), "Unlisted.OnOutcome"),
                 (new Misdeclared(), "Misdeclared.StateVersion"),
+                (new Inheriting(), "Inheriting.StateVersion"),
             }
         )
             Assert.Contains(
@@ -266,6 +267,13 @@ public sealed class TestEntitiesTests
     {
         public Say? OnOutcome(EffectOutcome outcome) => new(outcome.Rejection ?? Poison);
     }
+
+    private abstract class WithConstant : Agents
+    {
+        public const int StateVersion = 2;
+    }
+
+    private sealed class Inheriting : WithConstant;
 
     private sealed class Misdeclared : Agents, IEntityRules<Agent, Say, Say>
     {

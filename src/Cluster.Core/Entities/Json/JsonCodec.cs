@@ -151,13 +151,14 @@ internal class JsonCodec
     }
 
     /// <summary>
-    /// Returns whether two values have the same type and JSON. <c>Equals</c> would compare classes and lists by
+    /// Returns whether two values have the same type, JSON and fields. <c>Equals</c> would compare classes and lists by
     /// reference.
     /// </summary>
     public bool AreSame(object one, object other) =>
         one.GetType() == other.GetType()
         && JsonSerializer.Serialize(one, one.GetType(), _options)
-            == JsonSerializer.Serialize(other, other.GetType(), _options);
+            == JsonSerializer.Serialize(other, other.GetType(), _options)
+        && new ValueComparison(_options, isState: false, allowsConversions: true).FindDifference(one, other) is null;
 
     /// <summary>Deserializes a value. Returns null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>

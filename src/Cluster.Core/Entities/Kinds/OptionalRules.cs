@@ -8,7 +8,11 @@ namespace ActorCluster.Entities;
 internal sealed class OptionalRules(Type rules, Type contract)
 {
     private const BindingFlags Any =
-        BindingFlags.Instance | BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
+        BindingFlags.Instance
+        | BindingFlags.Static
+        | BindingFlags.Public
+        | BindingFlags.NonPublic
+        | BindingFlags.FlattenHierarchy;
 
     private readonly HashSet<string> _defaults =
     [
@@ -32,7 +36,10 @@ internal sealed class OptionalRules(Type rules, Type contract)
         var ignored = rules.GetMethods(Any).Where(method => _defaults.Contains(method.Name)).ToList();
         if (ignored.Find(UsesEffects) is { } meant)
             throw new InvalidOperationException(Describe(meant));
-        return ignored is [var first, ..] ? Describe(first) : null;
+        var fields = rules
+            .GetFields(Any)
+            .Where(field => _defaults.Contains(field.Name) || _defaults.Contains($"get_{field.Name}"));
+        return ignored.Concat<MemberInfo>(fields).Select(Describe).FirstOrDefault();
     }
 
     private static bool UsesEffects(MethodInfo method) =>
@@ -40,8 +47,8 @@ internal sealed class OptionalRules(Type rules, Type contract)
         || method.ReturnType == typeof(Effect)
         || method.GetParameters().Any(parameter => parameter.ParameterType == typeof(EffectOutcome));
 
-    private string Describe(MethodInfo method) =>
-        $"{rules.Name}.{method.Name.Replace("get_", "", StringComparison.Ordinal)} is never used as a rule. "
-        + "Make it public and not static, with exactly the parameter and return types of IEntityRules, "
+    private string Describe(MemberInfo member) =>
+        $"{rules.Name}.{member.Name.Replace("get_", "", StringComparison.Ordinal)} is never used as a rule. "
+        + "Make it a public method or property, not static, with exactly the types of IEntityRules, "
         + "in a class that lists that interface. If it is no rule, rename it.";
 }
