@@ -19,19 +19,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     private readonly KnownCommands _known = new(kind.Commands);
     private readonly HeldState<TState> _state = new(kind.States, kind.Initial.New());
+    private readonly HeldTimer<TCommand> _timer = new(kind.Commands);
     private ChainClock? _chains;
     private bool _isDeleted;
 
     /// <summary>The keys that were last written; null if none were since the entity was loaded.</summary>
     private IReadOnlyList<string>? _keys;
-
-    private EntityTimer<TCommand>? _timer;
-
-    /// <summary>The <see cref="TimeOf"/> the current timer if it has fired; otherwise 0.</summary>
-    private long _timerFired;
-
-    /// <inheritdoc cref="JsonEvent.TimerRejected" />
-    private uint _timerRejected;
 
     /// <summary>
     /// The time of the newest event, in milliseconds since 1970; 0 if no event was applied since the snapshot.
@@ -48,10 +41,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             ? _known.Window.Count / (1 + (_state.Bytes / CopiedBytesPerStep))
             : _known.Window.Count + (_state.Bytes / BytesPerEntry);
 
-    public long TimerDue =>
-        _timer is null || TimeOf(_timer) == _timerFired
-            ? 0
-            : TimeOf(_timer) + Math.Sign(_timer.At.UtcTicks % TimeSpan.TicksPerMillisecond);
+    public long TimerDue => _timer.Due;
 
     public bool IsEarly(CommandId id, long after) => false;
 
@@ -70,11 +60,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         var turn = TryDecide(call: null, nowUnixMs);
         if (turn is { Events.Count: 0, Result.Error: null })
-        {
-            _timerFired = TimeOf(_timer);
-            _timerRejected = kind.Commands.MeaningOfTimer(_timer!.Command);
-        }
-
+            _timer.RecordFiringWithoutEvent();
         return turn;
     }
 
@@ -132,9 +118,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         if (_state.FindLoss() is { } loss)
             kind.ReportLoss(id, loss);
         if (Head > 0 && !_isDeleted)
-            _timer = kind.TimerOf(_state.Value);
-        if (_timerRejected != 0 && _timer is not null && _timerRejected != kind.Commands.MeaningOfTimer(_timer.Command))
-            _timerFired = _timerRejected = 0;
+            _timer.Value = kind.TimerOf(_state.Value);
+        _timer.ResetIfChanged();
     }
 
     public void SkipTo(long seq) => Head = seq;
@@ -146,7 +131,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         try
         {
             var state = kind.States.ReadSaved(saved.State);
-            _timer = kind.TimerOf(state);
+            _timer.Value = kind.TimerOf(state);
             _state.Set(state, saved.State);
         }
         catch (Exception)
@@ -154,8 +139,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             return false; // If the rules are the cause, the replay reports the error.
         }
 
-        _timerFired = saved.TimerFired;
-        _timerRejected = saved.TimerRejected;
+        _timer.Record(saved.TimerFired, saved.TimerRejected);
         _known.Window.Restore(saved.Clients);
         Head = seq;
         return true;
@@ -165,18 +149,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         _known.Window.Expire(nowUnixMs);
         return !_isDeleted && _state.FindLoss() is null && Query(withState: true).State is { } state
-            ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _known.Window.Save())
+            ? new JsonSnapshot(kind.StateVersion, state, _timer.Fired, _known.Window.Save())
             {
-                TimerRejected = _timerRejected,
+                TimerRejected = _timer.Rejected,
             }
             : null;
     }
-
-    /// <summary>
-    /// Returns the stored time by which a timer is recognized. Unlike its due time, it is rounded down.
-    /// </summary>
-    private static long TimeOf(EntityTimer<TCommand>? timer) =>
-        timer is null ? 0 : Math.Max(1, timer.At.ToUnixTimeMilliseconds());
 
     private TState StateForRules() => Head == 0 ? kind.Initial.New() : _state.ForRules();
 
@@ -188,7 +166,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         try
         {
             if (call is null)
-                return Decide(_timer!.Command, call, nowUnixMs);
+                return Decide(_timer.Value!.Command, call, nowUnixMs);
             if (call.Command.IsDeletion)
                 return Delete(call, nowUnixMs);
             var command = kind.Commands.Read(call.Command)
@@ -231,13 +209,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         rows[^1] = _known.Mark(rows[^1], call);
         if (!next.IsExact)
             rows[^1] = rows[^1] with { CopiesState = true };
-        if ((call is null || _timerFired != 0) && IsCurrent(timer))
-            rows[^1] = rows[^1] with { TimerFired = TimeOf(timer), TimerRejected = call is null ? 0 : _timerRejected };
+        rows[^1] = _timer.Mark(rows[^1], timer, isFiring: call is null);
 
         // Nothing fails from here on, so a command changes all of the memory or none of it.
         var changedKeys = _keys?.SequenceEqual(keys!) == true ? null : keys;
         _state.Set(next.State, next.StateJson);
-        _timer = timer;
+        _timer.Value = timer;
         _keys = keys;
         foreach (var row in rows)
             RecordEvent(row);
@@ -275,18 +252,10 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         };
     }
 
-    /// <summary>
-    /// Returns whether a timer equals the current one. Different timers may be due at the same time, so their commands
-    /// are compared too.
-    /// </summary>
-    private bool IsCurrent(EntityTimer<TCommand>? timer) =>
-        timer is not null && timer.At == _timer?.At && kind.Commands.AreSame(timer.Command, _timer.Command);
-
     private void RecordEvent(JsonEvent row)
     {
         _headAt = row.AtUnixMs;
-        _timerFired = row.TimerFired;
-        _timerRejected = row.TimerRejected;
+        _timer.Record(row.TimerFired, row.TimerRejected);
         _known.RecordEvent(row, ++Head);
     }
 
@@ -296,6 +265,6 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _headAt = tombstone.AtUnixMs;
         _isDeleted = true;
         _state.Set(kind.Initial.New(), kind.States.InitialJson);
-        _timer = null;
+        _timer.Value = null;
     }
 }
