@@ -58,14 +58,12 @@ internal sealed class EffectRows
         _store = store;
         _reader = new StoreReader(store, connectionsMax: 2);
         _table = store.Table(EffectTable.Name);
-        // It is not kept prepared, because a plan for the usually empty table would scan it during a burst.
         var heads = $"SELECT {Columns}, k.slot FROM {store.Sql.KeyRows} k {FirstOf("k.id", rows: 2)}";
         _heads = new(async keys =>
         {
             var found = new WaitingEffect?[keys.Count];
-            var rows = await _reader
-                .ReadAsync(new(heads, store.Sql.Keys(keys)), row => (row.GetInt64(11), Read(row)))
-                .ConfigureAwait(false);
+            var query = new StoreStatement(heads, store.Sql.Keys(keys)) { IsLookup = true, ReadsQueue = true };
+            var rows = await _reader.ReadAsync(query, row => (row.GetInt64(11), Read(row))).ConfigureAwait(false);
             foreach (var (slot, effect) in rows)
                 found[slot] = found[slot] is { } other ? Earlier(effect, other) with { HasMore = true } : effect;
             return found;

@@ -65,21 +65,20 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
         }
 
         foreach (var chunk in statements.Chunk(StatementsPerBatch))
-        {
-            var batch = Connection.CreateBatch();
-            batch.Transaction = transaction;
-            batch.Timeout = 0;
-            foreach (var statement in chunk)
-            {
-                var command = batch.CreateBatchCommand();
-                command.CommandText = statement.Sql;
-                SqlRows.Bind(command.Parameters, command.CreateParameter, statement.Values!);
-                batch.BatchCommands.Add(command);
-            }
-
-            await ExecuteAndDisposeAsync(batch, all => all.ExecuteNonQueryAsync()).ConfigureAwait(false);
-        }
+            await ExecuteAndDisposeAsync(BatchOf(chunk), all => all.ExecuteNonQueryAsync()).ConfigureAwait(false);
     }
+
+    /// <summary>
+    /// Runs statements in one round trip to PostgreSQL, and returns how many rows each has changed. The connection
+    /// keeps them prepared, so their texts must come from a small, fixed set.
+    /// </summary>
+    public Task<List<int>> RunPreparedAsync(IEnumerable<StoreStatement> statements) =>
+        ExecuteAndDisposeAsync(BatchOf(statements), async batch =>
+        {
+            await batch.PrepareAsync().ConfigureAwait(false);
+            await batch.ExecuteNonQueryAsync().ConfigureAwait(false);
+            return batch.BatchCommands.Select(command => command.RecordsAffected).ToList();
+        });
 
     /// <summary>Begins a write transaction. On SQLite, no other connection writes until it ends.</summary>
     public abstract Task<StoreTransaction> BeginAsync();
@@ -102,6 +101,22 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
     /// Closes the connection. If a statement was abandoned, that happens once the statement has ended.
     /// </summary>
     public virtual ValueTask DisposeAsync() => Connection.DisposeAsync();
+
+    private DbBatch BatchOf(IEnumerable<StoreStatement> statements)
+    {
+        var batch = Connection.CreateBatch();
+        batch.Transaction = transaction;
+        batch.Timeout = 0;
+        foreach (var statement in statements)
+        {
+            var command = batch.CreateBatchCommand();
+            command.CommandText = statement.Sql;
+            SqlRows.Bind(command.Parameters, command.CreateParameter, statement.Values!);
+            batch.BatchCommands.Add(command);
+        }
+
+        return batch;
+    }
 
     private async Task<T> ExecuteAndDisposeAsync<TCommand, T>(TCommand command, Func<TCommand, Task<T>> run)
         where TCommand : IDisposable

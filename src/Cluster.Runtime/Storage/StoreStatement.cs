@@ -14,8 +14,14 @@ internal readonly record struct StoreStatement(string Sql, params (string Name, 
     public bool IsLookup { get; init; }
 
     /// <summary>
+    /// Whether a lookup's table is usually empty, but can fill within seconds. Its plan must then use the index even
+    /// while a scan is cheaper.
+    /// </summary>
+    public bool ReadsQueue { get; init; }
+
+    /// <summary>
     /// For a frequent statement that is committed with events: the PostgreSQL text in which each parameter is an array.
-    /// All such statements of a commit then run as one, before the others. SQLite keeps the statement prepared instead,
+    /// All such statements of a commit then run as one, before the others. Both databases keep it prepared,
     /// so its text must be one of a small, fixed set.
     /// </summary>
     public string? ForArrays { get; init; }

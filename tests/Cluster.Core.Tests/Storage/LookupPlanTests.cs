@@ -1,3 +1,6 @@
+using ActorCluster.Effects;
+using ActorCluster.Entities;
+using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
@@ -47,6 +50,46 @@ public sealed class LookupPlanTests : IDisposable
         await ListAsync(journal);
 
         Assert.InRange(await BlocksReadAsync() - before, 1, 200);
+    }
+
+    [Fact]
+    public async Task An_outbox_that_was_empty_is_not_scanned_during_a_burst()
+    {
+        var table = new EffectTable(_store.Address);
+        var rows = new EffectRows(_store.Address);
+        await using var writer = await _store.Address.OpenAsync(SessionKind.Writer);
+        _store.Address.Postgres.Lookups.PlansKeptFor = TimeSpan.FromHours(1);
+        _store.Execute(string.Join(';', EffectTable.Statements(_store.Address)));
+        _store.Execute("ANALYZE");
+        for (var i = 0; i < 10; i++)
+            await DeliverAsync();
+        _store.Execute(
+            $"""
+            INSERT INTO ac_effect(lane, number, id, sender, receiver, chain, length, since, due, body)
+                SELECT n, 1, '', '', '', 0, 0, 0, 0, '' FROM generate_series(1, {Rooms}) n;
+            SELECT pg_stat_force_next_flush()
+            """
+        );
+        var before = await BlocksReadAsync();
+
+        await DeliverAsync();
+
+        Assert.InRange(await BlocksReadAsync() - before, 1, 100);
+
+        async Task DeliverAsync()
+        {
+            await CommitAsync(table.Add("order/7", new NewEffect("stock/tea", new EffectBody())));
+            var effect = await rows.HeadAsync(EffectAddress.Lane("order/7", "stock/tea"));
+            await CommitAsync(table.Settle(effect!.Claim, new StoredOutcome()));
+            await writer.RunAsync("SELECT pg_stat_force_next_flush()");
+        }
+
+        async Task CommitAsync(StoreStatement statement)
+        {
+            await using var transaction = await writer.BeginAsync();
+            Assert.True(await PostgresExtraStatements.TryRunAsync(writer, [statement]));
+            await transaction.CommitAsync();
+        }
     }
 
     [Fact]

@@ -5,21 +5,29 @@ namespace ActorCluster.Persistence;
 /// <summary>Runs the statements that are committed with events on PostgreSQL, merging those that allow it.</summary>
 internal static class PostgresExtraStatements
 {
+    /// <summary>A kept plan that was made for an empty table would scan it during a burst.</summary>
+    private static readonly StoreStatement s_planEachTime = new("SET LOCAL plan_cache_mode = force_custom_plan");
+
     /// <summary>Returns false if a statement that must change a row did not. The caller must then roll back.</summary>
     public static async Task<bool> TryRunAsync(StoreSession db, IEnumerable<StoreStatement> statements)
     {
         var byForm = statements.ToLookup(statement => statement.ForArrays);
-        var merged = byForm.Where(group => group.Key is not null).ToLookup(group => group.First().MustChangeARow);
-        foreach (var guards in merged[true])
+        var groups = byForm.Where(group => group.Key is not null).OrderByDescending(IsGuard).ToList();
+        if (groups.Count > 0)
         {
-            var all = Merge(guards);
-            if (await db.RunAsync(all.Sql, all.Values!).ConfigureAwait(false) != guards.Count())
-                return false;
+            var changed = await db.RunPreparedAsync(groups.Select(Merge).Prepend(s_planEachTime)).ConfigureAwait(false);
+            foreach (var (group, rows) in groups.Zip(changed.Skip(1)))
+            {
+                if (IsGuard(group) && rows != group.Count())
+                    return false;
+            }
         }
 
-        await db.RunAllAsync(merged[false].Select(Merge).Concat(byForm[null])).ConfigureAwait(false);
+        await db.RunAllAsync(byForm[null]).ConfigureAwait(false);
         return true;
     }
+
+    private static bool IsGuard(IEnumerable<StoreStatement> alike) => alike.First().MustChangeARow;
 
     private static StoreStatement Merge(IEnumerable<StoreStatement> alike)
     {

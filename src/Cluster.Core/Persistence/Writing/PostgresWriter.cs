@@ -52,6 +52,9 @@ internal sealed class PostgresWriter : IStoreWriter
             await RunAsync(lane, statements).ConfigureAwait(false);
             store.Health.CommitEnded(StoreWork.FailureIn(writes));
             StoreQueue.CompleteAll([.. statements]);
+            // Such commits take several round trips. Let waiting actors run first, so that more share the next.
+            if (writes.Exists(write => write is EventsWork { ExtraStatements.Count: > 0 }))
+                await Task.Yield();
         }
 
         _queue.Close(); // This wakes the next lane, so that it stops too.

@@ -19,6 +19,8 @@ internal sealed class PostgresLookups
         "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), "
         + "set_config('enable_bitmapscan', 'off', true)";
 
+    private const string QueueSettings = $"{PlannerSettings}, set_config('enable_seqscan', 'off', true)";
+
     /// <summary>
     /// The ids of the server processes that have discarded their plans since <see cref="_renewedAt"/>.
     /// </summary>
@@ -41,7 +43,8 @@ internal sealed class PostgresLookups
         }
 
         await using var command = connection.CreateCommand();
-        (statement with { Sql = $"{PlannerSettings}; {statement.Sql}" }).Fill(command);
+        var settings = statement.ReadsQueue ? QueueSettings : PlannerSettings;
+        (statement with { Sql = $"{settings}; {statement.Sql}" }).Fill(command);
         await command.PrepareAsync().ConfigureAwait(false); // Without a round trip if the connection has it already.
         await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
         await reader.NextResultAsync().ConfigureAwait(false);
