@@ -46,7 +46,7 @@ internal sealed class EffectHandover(
             null => throw new InvalidDataException("The job's row is gone, so its result is unknown."),
             { HasEnded: false } => null,
             { State: JobState.Done } => new(Result: job.Result),
-            { State: JobState.Failed, Error.Length: > 0 } => new(job.Error),
+            { State: JobState.Failed, Error.Length: > 0 } => new(EntityLimits.Shortened(job.Error)),
             _ => new($"{job.State}"),
         };
 
@@ -147,7 +147,7 @@ internal sealed class EffectHandover(
             null => new(reply.Refusal == RoomRefusal.None ? null : $"{reply.Refusal}"),
             { RetryAfterMs: not null } or { Code: MessageFilters.Failed or RoomRequest.NotSupported } =>
                 throw new CallFailedException(CallFailure.Unavailable, rejection.Message),
-            _ => new(rejection.Message),
+            _ => new(EntityLimits.Shortened(rejection.Message)),
         };
     }
 }

@@ -6,6 +6,8 @@ namespace ActorCluster.UserData;
 /// <summary>Writes a user's entities for their export.</summary>
 internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
 {
+    private const string MissingEvents = "Events are missing. The entity may have been deleted during the export.";
+
     private readonly StoredEntities _stored = new(kinds.Journal);
 
     /// <summary>The kinds of the entities that were written with an error.</summary>
@@ -18,12 +20,14 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
         {
             foreach (var (kind, id) in page)
             {
+                if (await owned.NewestOwnedEventAsync(kind, id).ConfigureAwait(false) is not { } newest)
+                    continue;
                 json.WriteStartObject();
                 json.WriteString("kind", kind);
                 if (await owned.WasKeptAsync($"{kind}/{id}").ConfigureAwait(false))
                     json.WriteString("withheld", "It was kept when an earlier user of this id was erased.");
                 else
-                    await WriteEntityAsync(json, kind, id, cancel).ConfigureAwait(false);
+                    await WriteEntityAsync(json, kind, id, newest, cancel).ConfigureAwait(false);
                 json.WriteEndObject();
             }
         }
@@ -44,13 +48,19 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
         }
     }
 
-    private async Task WriteEntityAsync(Utf8JsonWriter json, string kind, string id, CancellationToken cancel)
+    private async Task WriteEntityAsync(
+        Utf8JsonWriter json,
+        string kind,
+        string id,
+        long newest,
+        CancellationToken cancel
+    )
     {
         json.WriteString("id", id);
-        var stateError = await ErrorOfAsync(WriteStateAsync(json, kind, id, cancel)).ConfigureAwait(false);
+        var stateError = await ErrorOfAsync(WriteStateAsync(json, kind, id, newest, cancel)).ConfigureAwait(false);
         var events = _stored.EventsAsync(EntityKind.PersistenceIdAt($"{kind}/{id}"), 0, cancel);
         json.WriteStartArray("events");
-        var eventError = await ErrorOfAsync(WriteEventsAsync(json, events, cancel)).ConfigureAwait(false);
+        var eventError = await ErrorOfAsync(WriteEventsAsync(json, events, newest, cancel)).ConfigureAwait(false);
         json.WriteEndArray();
         if ((eventError ?? stateError) is not { } error)
             return;
@@ -58,13 +68,21 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
         FailedKinds.Add(kind);
     }
 
-    private async Task WriteStateAsync(Utf8JsonWriter json, string kind, string id, CancellationToken cancel)
+    private async Task WriteStateAsync(
+        Utf8JsonWriter json,
+        string kind,
+        string id,
+        long newest,
+        CancellationToken cancel
+    )
     {
         var known = kinds.Find(kind)
             ?? throw new InvalidDataException(
                 "The node that made this export lacks the kind, and cannot compute the state."
             );
-        var memory = await _stored.LoadAsync(known, known.KeyOf(id), cancel).ConfigureAwait(false);
+        var memory = await _stored.LoadAsync(known, known.KeyOf(id), newest, cancel).ConfigureAwait(false);
+        if (memory.Head < newest)
+            throw new InvalidDataException(MissingEvents);
         memory.EndReplay();
         var result = memory.Query(withState: true);
         var state = result.State ?? throw new InvalidDataException(result.Error);
@@ -74,12 +92,15 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
 
     private static async Task WriteEventsAsync(
         Utf8JsonWriter json,
-        IAsyncEnumerable<(long, JsonEvent)> events,
+        IAsyncEnumerable<(long Seq, JsonEvent Event)> events,
+        long newest,
         CancellationToken cancel
     )
     {
-        await foreach (var (seq, stored) in events.ConfigureAwait(false))
+        var written = 0L;
+        await foreach (var (seq, stored) in events.TakeWhile(row => row.Seq <= newest).ConfigureAwait(false))
         {
+            written++;
             json.WriteStartObject();
             json.WriteNumber("seq", seq);
             json.WriteString("at", DateTimeOffset.FromUnixTimeMilliseconds(stored.AtUnixMs));
@@ -89,5 +110,8 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
             if (json.BytesPending > EntityLimits.CommandOrEventBytesMax)
                 await json.FlushAsync(cancel).ConfigureAwait(false);
         }
+
+        if (written < newest)
+            throw new InvalidDataException(MissingEvents);
     }
 }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Entities;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.UserData;
@@ -74,6 +75,29 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
             .Reader.ReadAsync(new KeyTable(_journal.Store).FindKept(entity, user), _ => true)
             .ConfigureAwait(false)
             is not [];
+
+    /// <summary>
+    /// Returns the number of an entity's newest event; null if the user no longer owns it. One statement reads both, so
+    /// no event up to that number was stored for a later owner.
+    /// </summary>
+    public async Task<long?> NewestOwnedEventAsync(string kind, string id)
+    {
+        var query = new StoreStatement(
+            $"""
+            SELECT (
+                SELECT coalesce(max(sequence_number), 0) FROM {_journal.Store.Table(JournalSchema.Journal)}
+                WHERE persistence_id = @entity)
+            FROM {_journal.Store.Table(KeyTable.Keys)}
+            WHERE name = @key AND kind = @kind AND id = @id
+            """,
+            ("entity", EntityKind.PersistenceIdAt($"{kind}/{id}")),
+            ("key", _key),
+            ("kind", kind),
+            ("id", id)
+        );
+        var found = await _journal.Reader.ReadAsync(query, row => row.GetInt64(0)).ConfigureAwait(false);
+        return found is [var newest] ? newest : null;
+    }
 
     public async Task<bool> MayHaveAnyAsync(CancellationToken cancel) =>
         await PagesAsync(cancel).AnyAsync(cancel).ConfigureAwait(false)

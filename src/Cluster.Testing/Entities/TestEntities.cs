@@ -93,7 +93,7 @@ public sealed class TestEntities
     public void FailJob(Effect job, string error)
     {
         ArgumentException.ThrowIfNullOrEmpty(error);
-        _simulation.EndJob(job, new(error));
+        _simulation.EndJob(job, new(EntityLimits.Shortened(error)));
     }
 
     /// <summary>Deletes a user's entities as an erasure does, unless their rules keep them.</summary>

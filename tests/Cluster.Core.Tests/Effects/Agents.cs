@@ -90,6 +90,8 @@ public sealed class Shout : IJob
     {
         if (run.Input == "hang")
             await Task.Delay(Timeout.Infinite, cancel);
-        return run.Input == "fail" ? throw new InvalidOperationException("hoarse") : run.Input.ToUpperInvariant();
+        return run.Input == "fail"
+            ? throw new InvalidOperationException("hoarse".PadRight(2_000, '!'))
+            : run.Input.ToUpperInvariant();
     }
 }

@@ -63,7 +63,7 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         Assert.Equal(["one::one", "no:No:", "nothing::", "two::two"], await HeardAsync("a"));
         Assert.Equal(["hey:Deleted:", "hi::", "ho:NotInRoom:", "self", "self::self"], (await HeardAsync("c")).Order());
         Assert.Matches(
-            "^fail:.*hoarse.*,hang:Cancelled:,loud::LOUD$",
+            "^fail:(?=.*hoarse).{1000}:,hang:Cancelled:,loud::LOUD$",
             string.Join(',', (await HeardAsync("d")).Order())
         );
         Assert.Equal("hi", Assert.Single(await Node.Rooms.HistoryAsync("lobby", after: 1)).Text);

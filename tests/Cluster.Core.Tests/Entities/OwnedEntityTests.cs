@@ -241,11 +241,62 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
         Assert.StartsWith("Entity agent/profile", erasure.Remains, StringComparison.Ordinal);
     }
 
-    private async Task<JsonArray> ExportAsync(string user)
+    [Fact]
+    public async Task An_export_has_nothing_that_is_stored_for_a_new_owner_while_it_runs()
     {
-        using var file = new MemoryStream();
+        await StartAsync();
+        await FillAsync("attic", "eve");
+        await SendAsync("cellar", new("wine") { Owner = "eve" });
+
+        var export = await ExportAsync("eve", async () =>
+        {
+            await SendAsync("attic", new("secret") { Owner = "bob" });
+            await SendAsync("cellar", new("secret") { Owner = "bob" });
+        });
+
+        Assert.Equal(
+            ["attic 150 "],
+            export.Select(entity => $"{entity!["id"]} {entity["events"]!.AsArray().Count} {entity["error"]}")
+        );
+    }
+
+    [Fact]
+    public async Task An_export_says_if_a_deletion_has_cut_an_entitys_events_short()
+    {
+        await StartAsync();
+        await FillAsync("attic", "eve");
+
+        var export = await ExportAsync("eve", () => Entities.DeleteAsync("attic"));
+
+        Assert.Contains("deleted", $"{Assert.Single(export)!["error"]}", StringComparison.Ordinal);
+    }
+
+    /// <summary>Stores more than a page of events, which compress badly.</summary>
+    private async Task FillAsync(string id, string owner)
+    {
+        var random = new Random(7);
+        for (var i = 0; i < 150; i++)
+            await SendAsync(id, new("") { Owner = owner, From = random.GetHexString(20_000) });
+    }
+
+    private async Task<JsonArray> ExportAsync(string user, Func<Task>? meanwhile = null)
+    {
+        using var file = new InterruptedFile(meanwhile);
         await Node.Get<IUserData>().ExportAsync(user, file);
         using var zip = new ZipArchive(file);
         return JsonNode.Parse(zip.GetEntry("entities.json")!.Open())!.AsArray();
+    }
+
+    private sealed class InterruptedFile(Func<Task>? meanwhile) : MemoryStream
+    {
+        public override async ValueTask WriteAsync(
+            ReadOnlyMemory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
+        {
+            if (Length > 20_000 && Interlocked.Exchange(ref meanwhile, null) is { } interrupt)
+                await interrupt();
+            await base.WriteAsync(buffer, cancellationToken);
+        }
     }
 }

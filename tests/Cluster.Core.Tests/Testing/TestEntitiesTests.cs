@@ -190,6 +190,7 @@ public sealed class TestEntitiesTests
                 (new Unlisted(), "Unlisted.OnOutcome"),
                 (new Misdeclared(), "Misdeclared.StateVersion"),
                 (new Inheriting(), "Inheriting.StateVersion"),
+                (new InheritingPrivate(), "InheritingPrivate.StateVersion"),
             }
         )
             Assert.Contains(
@@ -274,6 +275,15 @@ public sealed class TestEntitiesTests
     }
 
     private sealed class Inheriting : WithConstant;
+
+    private abstract class WithPrivate : Agents
+    {
+        private int StateVersion => KeysVersion;
+
+        public override string ToString() => $"{StateVersion}";
+    }
+
+    private sealed class InheritingPrivate : WithPrivate;
 
     private sealed class Misdeclared : Agents, IEntityRules<Agent, Say, Say>
     {

@@ -58,7 +58,7 @@ internal class JsonCodec
         {
             throw new InvalidOperationException(
                 $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on "
-                    + $"{baseType.Name} for each; {PlainName.FixHint}."
+                    + $"{baseType.Name} for each; {PlainName.FixHint}. If it is the only {noun}, seal it instead."
             );
         }
 

@@ -112,7 +112,7 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         var key = EntityKind.KeyOfPersistenceId(persistenceId);
         try
         {
-            var memory = await _entities.LoadAsync(kind, key, stop).ConfigureAwait(false);
+            var memory = await _entities.LoadAsync(kind, key, long.MaxValue, stop).ConfigureAwait(false);
             return _keys.Replace(kind.Name, kind.IdOf(key), memory.Head, memory.Keys());
         }
         catch (InvalidDataException cause)

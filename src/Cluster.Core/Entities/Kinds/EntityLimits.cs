@@ -35,7 +35,9 @@ internal static class EntityLimits
             : $"A key needs 1 to {KeyCharactersMax} characters, without control characters or unpaired surrogates.";
 
     public static string Shortened(string text) =>
-        text.Length <= ReasonCharactersMax ? text : text[..ReasonCharactersMax];
+        text.Length <= ReasonCharactersMax
+            ? text
+            : text[..(ReasonCharactersMax - (char.IsLowSurrogate(text[ReasonCharactersMax]) ? 1 : 0))];
 
     /// <summary>Validates an entity id or a user id.</summary>
     /// <exception cref="ArgumentException">The name is empty, too long or not plain text.</exception>

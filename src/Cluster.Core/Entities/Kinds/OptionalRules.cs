@@ -7,13 +7,6 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class OptionalRules(Type rules, Type contract)
 {
-    private const BindingFlags Any =
-        BindingFlags.Instance
-        | BindingFlags.Static
-        | BindingFlags.Public
-        | BindingFlags.NonPublic
-        | BindingFlags.FlattenHierarchy;
-
     private readonly HashSet<string> _defaults =
     [
         .. rules
@@ -33,14 +26,20 @@ internal sealed class OptionalRules(Type rules, Type contract)
     /// </exception>
     public string? FindIgnored()
     {
-        var ignored = rules.GetMethods(Any).Where(method => _defaults.Contains(method.Name)).ToList();
-        if (ignored.Find(UsesEffects) is { } meant)
+        var ignored = MembersOf(rules)
+            .Where(member => _defaults.Contains(member.Name) || _defaults.Contains($"get_{member.Name}"))
+            .ToList();
+        if (ignored.OfType<MethodInfo>().FirstOrDefault(UsesEffects) is { } meant)
             throw new InvalidOperationException(Describe(meant));
-        var fields = rules
-            .GetFields(Any)
-            .Where(field => _defaults.Contains(field.Name) || _defaults.Contains($"get_{field.Name}"));
-        return ignored.Concat<MemberInfo>(fields).Select(Describe).FirstOrDefault();
+        return ignored.Select(Describe).FirstOrDefault();
     }
+
+    private static IEnumerable<MemberInfo> MembersOf(Type? type) =>
+        type is null
+            ? []
+            : type.GetMembers(TypeFacts.Declared | BindingFlags.Static)
+                .Where(member => member is not Type)
+                .Concat(MembersOf(type.BaseType));
 
     private static bool UsesEffects(MethodInfo method) =>
         method.ReturnType.IsAssignableTo(typeof(IEnumerable<Effect>))

@@ -13,16 +13,15 @@ internal sealed class StoredEntities(JournalStore journal)
     private readonly RecoveryQueries _queries = new(journal);
 
     /// <exception cref="InvalidDataException">An event cannot be read or applied.</exception>
-    public async Task<IJsonMemory> LoadAsync(EntityKind kind, string key, CancellationToken cancel)
+    public async Task<IJsonMemory> LoadAsync(EntityKind kind, string key, long upToSeq, CancellationToken cancel)
     {
         var memory = kind.NewMemory(key);
         var id = EntityKind.PersistenceIdOf(key);
-        var snapshots = await _queries
-            .SnapshotAsync(id, long.MaxValue, DateTime.MaxValue, cancel)
-            .ConfigureAwait(false);
+        var snapshots = await _queries.SnapshotAsync(id, upToSeq, DateTime.MaxValue, cancel).ConfigureAwait(false);
         if (snapshots is [var saved] && JsonWire.TryReadSnapshot(saved.Manifest, saved.Bytes) is { } snapshot)
             memory.TryRestore(snapshot, saved.Seq);
-        await foreach (var (seq, stored) in EventsAsync(id, memory.Head, cancel).ConfigureAwait(false))
+        var events = EventsAsync(id, memory.Head, cancel).TakeWhile(row => row.Seq <= upToSeq);
+        await foreach (var (seq, stored) in events.ConfigureAwait(false))
             memory.Replay(stored, seq);
         return memory;
     }
