@@ -53,11 +53,7 @@ internal sealed class EffectHandover(
     private async Task<bool> IsDeletedAsync(string address)
     {
         var id = EntityKind.PersistenceIdAt(address);
-        var newest = await _journal.HighestOfAsync(id).ConfigureAwait(false);
-        return await _stored
-            .EventsAsync(id, newest - 1, CancellationToken.None)
-            .AnyAsync(row => row.Event.Content.IsDeletion)
-            .ConfigureAwait(false);
+        return (await _stored.NewestAsync(id, CancellationToken.None).ConfigureAwait(false)).IsDeletion;
     }
 
     private EntityKind KindOf(string receiver)

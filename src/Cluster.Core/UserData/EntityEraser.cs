@@ -102,7 +102,10 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
     private async Task<(string? Reason, bool IsFailure)> TryDeleteAsync(string kind, string id, CancellationToken stop)
     {
         if (kinds.Find(kind) is not { } known)
-            return ("the node that runs erasures lacks its kind. Delete it with DeleteAsync.", true);
+            return (
+                "the node that runs erasures lacks its kind. Call WithEntities for it there, and erase again.",
+                true
+            );
         try
         {
             var result = await kinds.DeleteAsync(known.KeyOf(id), user).WaitAsync(stop).ConfigureAwait(false);

@@ -37,7 +37,9 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         await SendAsync("c", new("") { Keys = ["Open"] });
         // A rebuild that has read the entity before its last event must not bring the old keys back.
         var late = new KeyTable(Store.Address).Replace("agent", "c", seq: 1, ["open"]);
-        await JournalStore.Of(Node.System).WriteAsync(new StatementWork(late, default));
+        // Nor may a paused node's rebuild, after one of another version has replaced it.
+        var overtaken = new KeyTable(Store.Address).Replace("agent", "c", seq: 2, ["open"], rebuild: "0.1k");
+        await JournalStore.Of(Node.System).WriteAsync(new StatementWork([.. late, .. overtaken], default));
 
         Assert.Equal(["Z", "a'%", "b"], await Entities.FindAsync("open", limit: 3));
         Assert.Equal(["é"], await Entities.FindAsync("open", after: "b"));
@@ -78,6 +80,22 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         await Assert.ThrowsAsync<EntityException>(() => Entities.GetAsync("damaged"));
         await Entities.DeleteAsync("damaged");
         Assert.True((await Entities.GetAsync("damaged")).IsDeleted);
+    }
+
+    [Fact]
+    public async Task An_unreadable_entity_that_is_deleted_during_a_rebuild_leaves_no_mark()
+    {
+        await RebuildAsync(meanwhile: () => Entities.DeleteAsync("damaged"));
+
+        Assert.Equal((1, 0), (Count("ac_entity_key"), Count("ac_entity_key WHERE id = 'damaged'")));
+    }
+
+    [Fact]
+    public async Task A_rebuild_does_not_mark_an_entity_whose_deletion_has_left_unreadable_events()
+    {
+        await RebuildAsync(before: () => Entities.DeleteAsync("damaged"));
+
+        Assert.Equal((1, 0), (Count("ac_entity_key"), Count("ac_entity_key WHERE id = 'damaged'")));
     }
 
     [Fact]
@@ -147,6 +165,45 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         Assert.Equal(["b 1 one", "b 2 two", "a deleted"], handler.Seen);
         await Entities.DeleteAsync("b");
         await Node.ShowsAsync("stuck", "room seq", "entity/agent/b (deletion) 3");
+    }
+
+    /// <summary>Rebuilds the keys of a damaged entity, and of a slow one that holds up their shared commit.</summary>
+    private async Task RebuildAsync(Func<Task>? before = null, Func<Task>? meanwhile = null)
+    {
+        await StartAsync();
+        await SendAsync("damaged", new("") { Keys = ["open"] });
+        await SendAsync("slow", new("") { Keys = ["open"] });
+        await (before?.Invoke() ?? Task.CompletedTask);
+        await Node.StopAsync();
+        Store.Execute(
+            """
+            UPDATE ac_journal SET manifest = 'later', deleted = FALSE
+            WHERE persistence_id = 'entity/agent/damaged' AND sequence_number = 1
+            """
+        );
+        using var proceed = new ManualResetEventSlim(meanwhile is null);
+        Rules = new SlowKeys(proceed) { KeysVersion = 2 };
+        await StartAsync();
+        if (meanwhile is not null)
+        {
+            await ((SlowKeys)Rules).Asked.Task.WaitAsync(TestCluster.DefaultTimeout);
+            await meanwhile();
+            proceed.Set();
+        }
+
+        Assert.Equal(["slow"], await AnswerAsync(() => Entities.FindAsync("open2")));
+    }
+
+    private sealed class SlowKeys(ManualResetEventSlim proceed) : Agents, IEntityRules<Agent, Say, Say>
+    {
+        public TaskCompletionSource Asked { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        IEnumerable<string> IEntityRules<Agent, Say, Say>.KeysOf(Agent state)
+        {
+            Asked.TrySetResult();
+            Assert.True(proceed.Wait(TestCluster.DefaultTimeout));
+            return KeysOf(state);
+        }
     }
 
     private sealed class ReadModel : IEntityFeedHandler<Say>

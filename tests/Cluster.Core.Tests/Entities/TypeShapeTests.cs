@@ -28,6 +28,12 @@ public sealed class TypeShapeTests
         ["lazy sequence"] = Shape<IEnumerable<string>>(() => [], (s, w) => s.Append(w), InOrder),
         ["queue"] = Shape(() => ImmutableQueue<string>.Empty, (s, w) => s.Enqueue(w), InOrder),
         ["stack"] = Shape(() => ImmutableStack<string>.Empty, (s, w) => s.Push(w), InOrder, "Value"),
+        ["ranges"] = Shape(
+            () => ImmutableList<Range>.Empty,
+            (s, w) => s.Add(1..w.Length),
+            s => $"{s.Count}",
+            "Value has a Range"
+        ),
         ["set"] = Shape(() => ImmutableHashSet<string>.Empty, (s, w) => s.Add(w), Sorted),
         ["ordinal set"] = Shape(
             () => ImmutableHashSet.Create<string>(StringComparer.Ordinal),

@@ -120,8 +120,11 @@ internal sealed class EntityCalls(
     public void Close()
     {
         foreach (var call in _calls.Close())
-            call.Fail(CallFailure.Unavailable, "This node is stopping; the call may have taken effect.");
+            call.Fail(CallFailure.Unavailable, $"This node is stopping{Consequence(call)}.");
     }
+
+    private static string Consequence(PendingCall call) =>
+        call.Message is JsonQuery ? "" : "; the call may have taken effect";
 
     private long GiveUpAtMs() => NowMs + (long)limits.AskTimeout.TotalMilliseconds;
 
@@ -232,7 +235,7 @@ internal sealed class EntityCalls(
         // Look for advice in this node's own recent database errors too. On SQLite, the call's commit may not have
         // failed itself, but still be waiting for this node's other writers.
         var hint = StoreErrors.AdviceOn($"{reason} {node.StoreError} {health.ErrorSince(call.Began)}");
-        call.Fail(kind, $"{reason.TrimEnd('.')}. {timeoutText}; the call may have taken effect.{hint}");
+        call.Fail(kind, $"{reason.TrimEnd('.')}. {timeoutText}{Consequence(call)}.{hint}");
     }
 
     private (CallFailure Kind, string Reason) ExplainTimeout(PendingCall call)

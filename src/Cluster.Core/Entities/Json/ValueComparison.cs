@@ -80,6 +80,11 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         $" is a {value.GetType().Name}, but reads back as a {copy.GetType().Name}. "
         + "Declare it with its own type, or put a named JsonDerivedType on its base type.";
 
+    private static string ItemDifference(object? item, List<object?> copies) =>
+        item is null || copies.Contains(item)
+            ? " reads back with other items, or in another order."
+            : $" has a {item.GetType().Name} that does not read back. Use another type or a JsonConverter.";
+
     /// <summary>The serializer does not list members that are not public, even with an attribute.</summary>
     private static bool IsIgnored(FieldInfo field, string name) =>
         field
@@ -240,7 +245,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
             for (var i = 0; i < left.Count; i++)
             {
                 if (CompareAs(itemType, left[i], right[i], isWritten, depth + 1) is { } found)
-                    return found == NotStored ? " reads back with other items, or in another order." : $"[]{found}";
+                    return found == NotStored ? ItemDifference(left[i], right) : $"[]{found}";
             }
 
             return null;

@@ -110,15 +110,18 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
     private async Task<StoreStatement[]> KeysOfAsync(string persistenceId, CancellationToken stop)
     {
         var key = EntityKind.KeyOfPersistenceId(persistenceId);
+        var newest = await _entities.NewestAsync(persistenceId, stop).ConfigureAwait(false);
+        if (newest.IsDeletion)
+            return [];
         try
         {
             var memory = await _entities.LoadAsync(kind, key, long.MaxValue, stop).ConfigureAwait(false);
-            return _keys.Replace(kind.Name, kind.IdOf(key), memory.Head, memory.Keys());
+            return _keys.Replace(kind.Name, kind.IdOf(key), memory.Head, memory.Keys(), kind.KeysVersion);
         }
         catch (InvalidDataException cause)
         {
             NotRebuilt(log, EntityKind.Describe(key), cause.Message);
-            return [_keys.MarkUnreadable(kind.Name, kind.IdOf(key))];
+            return _keys.MarkUnreadable(kind.Name, kind.IdOf(key), newest.Seq, kind.KeysVersion);
         }
     }
 

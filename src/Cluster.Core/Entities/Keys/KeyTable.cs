@@ -64,12 +64,12 @@ internal sealed class KeyTable(StoreAddress store)
     public StoreStatement FindKept(string entity, string user) =>
         new($"SELECT 1 FROM {_keys} WHERE name = @user AND kind = '' AND id = @id", ("user", user), ("id", entity));
 
-    public StoreStatement MarkUnreadable(string kind, string id) =>
-        new(
-            $"INSERT INTO {_keys}(name, kind, id) VALUES('{UnreadableKey}', @kind, @id) ON CONFLICT DO NOTHING",
-            ("kind", kind),
-            ("id", id)
-        );
+    /// <summary>Like <see cref="Replace"/>, but adds the mark of an unreadable entity to its old keys.</summary>
+    public StoreStatement[] MarkUnreadable(string kind, string id, long seq, string rebuild)
+    {
+        var (locking, _, add) = Change(kind, id, seq, [UnreadableKey], rebuild);
+        return [locking, add];
+    }
 
     /// <summary>
     /// Returns the statement that removes the marks of an earlier rebuild, unless the next has begun.
@@ -91,12 +91,36 @@ internal sealed class KeyTable(StoreAddress store)
     /// Returns the statements that replace an entity's keys, unless those of a later event are stored. The first one
     /// locks the entity's row, so that a rebuild and the entity's own commit take turns.
     /// </summary>
-    public StoreStatement[] Replace(string kind, string id, long seq, IReadOnlyList<string> keys)
+    /// <remarks>A rebuild passes its version, and changes no key once another one has replaced it.</remarks>
+    public StoreStatement[] Replace(
+        string kind,
+        string id,
+        long seq,
+        IReadOnlyList<string> keys,
+        string? rebuild = null
+    )
+    {
+        var (locking, removeOthers, add) = Change(kind, id, seq, keys, rebuild);
+        return [locking, removeOthers, add];
+    }
+
+    private (StoreStatement Lock, StoreStatement RemoveOthers, StoreStatement Add) Change(
+        string kind,
+        string id,
+        long seq,
+        IReadOnlyList<string> keys,
+        string? rebuild
+    )
     {
         (string, object)[] values = [("kind", kind), ("id", id), ("seq", seq), ("keys", store.Sql.List(keys))];
         var isCurrent = $"(SELECT seq FROM {_keyed} WHERE kind = @kind AND id = @id) = @seq";
-        return
-        [
+        if (rebuild is not null)
+        {
+            isCurrent += $" AND (SELECT version FROM {store.Table(Indexes)} WHERE kind = @kind) = @version";
+            values = [.. values, ("version", rebuild)];
+        }
+
+        return (
             new(
                 $"""
                 INSERT INTO {_keyed}(kind, id, seq) VALUES(@kind, @id, @seq)
@@ -118,7 +142,7 @@ internal sealed class KeyTable(StoreAddress store)
                 ON CONFLICT DO NOTHING
                 """,
                 values
-            ),
-        ];
+            )
+        );
     }
 }

@@ -26,6 +26,21 @@ internal sealed class StoredEntities(JournalStore journal)
         return memory;
     }
 
+    /// <summary>Returns the number of an entity's newest event, and whether that event has deleted it.</summary>
+    public async Task<(long Seq, bool IsDeletion)> NewestAsync(string persistenceId, CancellationToken cancel)
+    {
+        var newest = await _queries.HighestAsync(persistenceId, 0, cancel).ConfigureAwait(false);
+        try
+        {
+            var events = EventsAsync(persistenceId, newest - 1, cancel);
+            return (newest, await events.AnyAsync(row => row.Event.Content.IsDeletion, cancel).ConfigureAwait(false));
+        }
+        catch (InvalidDataException)
+        {
+            return (newest, false); // Loading the entity reports the damaged row.
+        }
+    }
+
     /// <exception cref="InvalidDataException">A row is damaged.</exception>
     public async IAsyncEnumerable<(long Seq, JsonEvent Event)> EventsAsync(
         string persistenceId,
