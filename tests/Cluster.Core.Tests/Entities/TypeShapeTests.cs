@@ -32,7 +32,7 @@ public sealed class TypeShapeTests
             () => ImmutableList<Range>.Empty,
             (s, w) => s.Add(1..w.Length),
             s => $"{s.Count}",
-            "Value has a Range"
+            "has a Range"
         ),
         ["set"] = Shape(() => ImmutableHashSet<string>.Empty, (s, w) => s.Add(w), Sorted),
         ["ordinal set"] = Shape(
