@@ -1,6 +1,6 @@
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
-using ActorCluster.Persistence;
+using ActorCluster.Jobs;
 
 namespace ActorCluster.Testing;
 
@@ -85,7 +85,7 @@ public sealed class TestEntities
     public void CompleteJob(Effect job, string result = "") =>
         _simulation.EndJob(
             job,
-            StoredText.Validate(result) is { } error ? new($"The result {error}") : new(Result: result)
+            JobOutcome.Returned(result ?? "") is { IsFailure: true } failed ? new(failed.Text) : new(Result: result)
         );
 
     /// <summary>Ends one of <see cref="Jobs"/> as if all its attempts had failed.</summary>

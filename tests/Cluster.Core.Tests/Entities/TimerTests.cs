@@ -38,6 +38,35 @@ public sealed class TimerTests(ITestOutputHelper output)
         );
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("No")]
+    public void A_fired_timer_that_new_rules_have_moved_survives_other_events(string? rejection)
+    {
+        var before = new MemoryRun<int, Tick>(RulesFor(s_past));
+        before.Send(new Tick(1));
+        before.Journal.AddRange(before.Running.Fire(1_700_000_000_001).Events);
+        before.Send(new Tick(2));
+        var after = new MemoryRun<int, Tick>(RulesFor(DateTimeOffset.FromUnixTimeMilliseconds(1_900_000_000_000)))
+        {
+            Journal = before.Journal,
+        };
+
+        Assert.Null(after.Send(before.Call(new Tick(3))).Error);
+
+        Assert.Equal(0, before.Running.TimerDue);
+        Assert.All([after.Running, after.Replayed(), after.Restored()], memory =>
+            Assert.Equal(1_900_000_000_000, memory.TimerDue)
+        );
+
+        Rules<int, Tick> RulesFor(DateTimeOffset at) =>
+            new(0, (count, _) => count + 1)
+            {
+                Timer = count => count > 0 ? new(at, new Tick(0)) : null,
+                Reject = (_, tick) => tick.Round == 0 ? rejection : null,
+            };
+    }
+
     [Fact]
     public void Timers_of_one_time_both_fire_if_their_commands_differ_only_outside_JSON()
     {

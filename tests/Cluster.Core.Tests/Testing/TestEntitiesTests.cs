@@ -32,6 +32,19 @@ public sealed class TestEntitiesTests
         Assert.Throws<ArgumentException>(() => _kit.CompleteJob(Effect.Job("shout", "a")));
     }
 
+    [Theory]
+    [InlineData(null, "a::")]
+    [InlineData("\0", "a:Its result ")]
+    public async Task A_jobs_result_is_judged_as_on_a_node(string? result, string heard)
+    {
+        var agents = _kit.Add("agent", new AskingAgents());
+        await agents.SendAsync("a", new("", "job shout a"));
+
+        _kit.CompleteJob(_kit.Jobs[0], result!);
+
+        Assert.StartsWith(heard, Assert.Single((await agents.GetAsync("a")).State.Heard), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Held_effects_wait_and_an_erasure_runs_the_last_command()
     {

@@ -40,7 +40,7 @@ internal sealed class HeldTimer<TCommand>(JsonCodec<TCommand> commands)
     /// <param name="next">The next state's timer.</param>
     /// <param name="isFiring">Whether the command is the timer's own.</param>
     public JsonEvent Mark(JsonEvent last, EntityTimer<TCommand>? next, bool isFiring) =>
-        (isFiring || Fired != 0) && IsCurrent(next)
+        (isFiring || Fired == Time) && IsCurrent(next)
             ? last with
             {
                 TimerFired = Time,
