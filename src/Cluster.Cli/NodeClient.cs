@@ -55,6 +55,8 @@ internal sealed class NodeClient(ParseResult parseResult)
         Timeout = Timeout.InfiniteTimeSpan,
     };
 
+    private string _readAdvice = "Specify a running node with --url.";
+
     public static Command WithOptions(Command verb)
     {
         foreach (var option in new[] { Url, SecretFile, Cluster })
@@ -95,7 +97,11 @@ internal sealed class NodeClient(ParseResult parseResult)
         var outcome = await SendAsync(HttpMethod.Post, action, await IssueTokenAsync().ConfigureAwait(false), body)
             .ConfigureAwait(false);
         if (afterSuccess is not null && $"{outcome["done"]}" == "true")
+        {
+            _readAdvice = "The request was accepted before that. To see how it ends, ask a running node with --url.";
             outcome = await afterSuccess().ConfigureAwait(false);
+        }
+
         Output.For(parseResult).Show(outcome, printer => printer.Line($"{outcome["reason"]}"));
         return $"{outcome["done"]}" == "true" ? 0 : 1;
     }
@@ -273,9 +279,7 @@ internal sealed class NodeClient(ParseResult parseResult)
             var reason = timeoutSource.IsCancellationRequested
                 ? $"no response arrived within {timeout.TotalSeconds:0} s"
                 : cause.GetBaseException().Message.TrimEnd('.');
-            var advice = body is null
-                ? "Specify a running node with --url."
-                : "The node may have carried out the request anyway.";
+            var advice = body is null ? _readAdvice : "The node may have carried out the request anyway.";
             throw new RejectionException($"{node} does not respond: {reason}. {advice}");
         }
     }

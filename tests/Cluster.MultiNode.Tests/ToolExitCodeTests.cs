@@ -53,8 +53,10 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
         );
     }
 
-    [Fact]
-    public async Task An_erasure_that_waits_says_why_and_exits_with_0_once_it_is_done()
+    [Theory]
+    [InlineData(false, 0, "is erased")]
+    [InlineData(true, 64, "The request was accepted")]
+    public async Task An_erasure_that_waits_says_why_and_how_it_has_ended(bool nodeDies, int code, string text)
     {
         var share = Directory.CreateDirectory(_cluster.Folder.At("share")).FullName;
         await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
@@ -76,8 +78,12 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
             () => Task.FromResult(Said().Contains("retried: The file store 'folder'", StringComparison.Ordinal)),
             () => Task.FromResult(Said())
         );
-        Directory.Move($"{share} away", share);
-        Assert.Equal(0, await erasure.WaitAsync(TimeSpan.FromSeconds(45)));
+        if (nodeDies)
+            await _cluster[0].KillAsync();
+        else
+            Directory.Move($"{share} away", share);
+        Assert.Equal(code, await erasure.WaitAsync(TimeSpan.FromSeconds(45)));
+        Assert.Contains(text, Said(), StringComparison.Ordinal);
 
         string Said()
         {
