@@ -55,8 +55,6 @@ internal sealed class NodeClient(ParseResult parseResult)
         Timeout = Timeout.InfiniteTimeSpan,
     };
 
-    private string _readAdvice = "Specify a running node with --url.";
-
     public static Command WithOptions(Command verb)
     {
         foreach (var option in new[] { Url, SecretFile, Cluster })
@@ -96,10 +94,17 @@ internal sealed class NodeClient(ParseResult parseResult)
             body[name] = value;
         var outcome = await SendAsync(HttpMethod.Post, action, await IssueTokenAsync().ConfigureAwait(false), body)
             .ConfigureAwait(false);
-        if (afterSuccess is not null && $"{outcome["done"]}" == "true")
+        try
         {
-            _readAdvice = "The request was accepted before that. To see how it ends, ask a running node with --url.";
-            outcome = await afterSuccess().ConfigureAwait(false);
+            if (afterSuccess is not null && $"{outcome["done"]}" == "true")
+                outcome = await afterSuccess().ConfigureAwait(false);
+        }
+        catch (RejectionException failure)
+        {
+            throw new RejectionException(
+                $"{failure.Message} The request was accepted before that, and the cluster may still carry it out.",
+                failure
+            );
         }
 
         Output.For(parseResult).Show(outcome, printer => printer.Line($"{outcome["reason"]}"));
@@ -279,7 +284,9 @@ internal sealed class NodeClient(ParseResult parseResult)
             var reason = timeoutSource.IsCancellationRequested
                 ? $"no response arrived within {timeout.TotalSeconds:0} s"
                 : cause.GetBaseException().Message.TrimEnd('.');
-            var advice = body is null ? _readAdvice : "The node may have carried out the request anyway.";
+            var advice = body is null
+                ? "Specify a running node with --url."
+                : "The node may have carried out the request anyway.";
             throw new RejectionException($"{node} does not respond: {reason}. {advice}");
         }
     }

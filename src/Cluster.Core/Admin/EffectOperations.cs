@@ -74,7 +74,7 @@ internal sealed class EffectOperations(NodeState node)
         Prepare("retry", arguments, _rows.Retry, "is being retried.");
 
     public (string Description, Func<Task<Outcome>> Run) PrepareSkip(AdminArguments arguments) =>
-        Prepare("skip", arguments, Skip, "is skipped, and the later effects follow.");
+        Prepare("skip", arguments, Skip, "is skipped.");
 
     private static string TimeOf(long unixMs) => ViewFormat.Time(DateTimeOffset.FromUnixTimeMilliseconds(unixMs));
 

@@ -46,7 +46,7 @@ internal sealed class EntitySimulation(long nowUnixMs)
     {
         for (var search = 1; search <= EntityEraser.SearchesMax; search++)
         {
-            // A node deletes the entities of one search at the same time, before their effects arrive.
+            // A node may delete the entities of one search at the same time, before their effects arrive.
             var turns = WithKey(KeyTable.OwnerKey(user))
                 .ToDictionary(entity => entity.Key, entity => Decide(entity, _ids.Next(), NamedJson.Deletion, user));
             Run();

@@ -64,6 +64,19 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void An_empty_value_counts_as_used_unless_it_is_the_default()
+    {
+        AssertChange<Patch, Deposit>(new(1), null);
+        AssertChange<Patch, Deposit>(new(1, Fee: 0.00m), null);
+        AssertChange<Patch, Deposit>(new(1, Renews: false), "'renews'");
+        AssertChange<Patch, Deposit>(new(1, Paint: Colour.Red), "'paint'");
+        AssertChange<Patch, Deposit>(new(1, Note: ""), "'note'");
+        AssertChange<Patch, Deposit>(new(1, Tags: []), "'tags'");
+        AssertChange<Patch, Deposit>(new(1, Limit: null), "'limit'");
+        AssertChange<Extended, Deposit>(new(1, Fee: 0), "'fee'");
+    }
+
+    [Fact]
     public void A_default_is_recognized_with_its_own_converter_and_in_a_type_that_checks_its_values()
     {
         AssertUnused(new Converted(5), new Converted(5, Shifted.Blue));
@@ -198,6 +211,16 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
         where T : class => new(0, (count, _) => count + 1);
 
     private sealed record Deposit(int Amount);
+
+    private sealed record Patch(
+        int Amount,
+        bool? Renews = null,
+        Colour? Paint = null,
+        string? Note = null,
+        int[]? Tags = null,
+        int? Limit = 0,
+        decimal Fee = 0
+    );
 
     private sealed record Converted(
         int Amount,

@@ -14,8 +14,8 @@ internal readonly record struct NamedJson(string Name, byte[] Json)
 
     /// <summary>
     /// What another build must know about the type that wrote the value; null for nothing. <c>path:number</c> names the
-    /// member of an enum, <c>path:default</c> has a default that is not empty, and <c>path:computed</c> marks a
-    /// property that is never read.
+    /// member of an enum, <c>path:default</c> has a default other than null (or is empty if the value is a null that
+    /// differs from it), and <c>path:computed</c> marks a property that is never read.
     /// </summary>
     public IReadOnlyDictionary<string, string>? Notes { get; init; }
 

@@ -46,9 +46,11 @@ internal static class JsonRoundTrip
             return (null, strict.IsExact);
         // Writing the copy also fills the caches that writing the value has filled.
         var hasSameJson = UnorderedJson.AreSame(JsonOf(value), JsonOf(copy));
-        return Comparison(allowsConversions: hasSameJson).FindDifference(value, copy) is { } difference
-            ? ($"The {noun} {type.Name} does not read back as it was written: {type.Name}{difference}", false)
-            : (null, false);
+        if (Comparison(allowsConversions: hasSameJson).FindDifference(value, copy) is not { } difference)
+            return (null, false);
+        if (!UnorderedJson.AreSame(JsonOf(value), JsonOf(value)))
+            difference += " A getter also gives another value each time, as by a clock. Mark it with [JsonIgnore].";
+        return ($"The {noun} {type.Name} does not read back as it was written: {type.Name}{difference}", false);
 
         JsonElement JsonOf(object one) => JsonElement.Parse(Write(one, type, options, noun), JsonRow.ReadOptions);
 

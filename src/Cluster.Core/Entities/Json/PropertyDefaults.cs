@@ -12,24 +12,17 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal static class PropertyDefaults
 {
-    private static readonly JsonElement[] s_emptyValues =
-    [
-        .. JsonElement.Parse("""[null, false, 0, "", [], {}]""").EnumerateArray(),
-    ];
-
     private static readonly ConditionalWeakTable<JsonPropertyInfo, Known> s_known = [];
-
-    public static bool IsEmpty(JsonElement value) => s_emptyValues.Any(empty => JsonElement.DeepEquals(empty, value));
 
     public static bool IsDefault(TypedObject owner, JsonPropertyInfo property, JsonElement value) =>
         Of(owner, property) is { } byDefault && JsonElement.DeepEquals(byDefault, value);
 
-    /// <summary>Returns whether a property may have a default that is not empty.</summary>
+    /// <summary>Returns whether a property may have a default other than null.</summary>
     public static bool MayBeNotable(JsonTypeInfo owner, JsonPropertyInfo property) =>
-        property.Get is not null
+        property is { Get: not null, IsRequired: false }
         && !PropertyFacts.IsRequiredParameter(property)
         && KnownOf(owner, property) is var known
-        && (known.NeedsOwner || (known.Value is { } value && !IsEmpty(value)));
+        && (known.NeedsOwner || known.Value is { ValueKind: not JsonValueKind.Null });
 
     /// <summary>Returns the default's JSON; null if the property has no valid default.</summary>
     public static JsonElement? Of(TypedObject owner, JsonPropertyInfo property)

@@ -79,6 +79,6 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
 
     private bool WasDefault(JsonElement value, string path) =>
         notes?.GetValueOrDefault(ShapeNotes.DefaultKey(path)) is { } noted
-            ? noted == value.GetRawText()
-            : PropertyDefaults.IsEmpty(value);
+            ? noted.Length > 0 && JsonElement.DeepEquals(JsonElement.Parse(noted), value)
+            : value.ValueKind == JsonValueKind.Null;
 }

@@ -10,7 +10,7 @@ namespace ActorCluster.Entities;
 internal sealed class ShapeNotes : ShapeVisitor
 {
     private const int EnumValuesMax = 64;
-    private const int OptionalMax = 32;
+    private const int OptionalMax = 128;
     private const int DefaultCharactersMax = 100;
 
     private readonly Dictionary<string, string> _notes = [];
@@ -48,17 +48,26 @@ internal sealed class ShapeNotes : ShapeVisitor
 
     protected override void OnProperty(TypedObject owner, JsonPropertyInfo property, JsonElement value, string path)
     {
-        if (_notes.Count - _enumValues >= OptionalMax)
-            return;
+        var hasRoom = _notes.Count - _enumValues < OptionalMax;
         if (!IsRead(owner.Type, property))
-            _notes[ComputedKey(path)] = "";
+        {
+            if (hasRoom)
+                _notes[ComputedKey(path)] = "";
+        }
         else if (
             PropertyDefaults.MayBeNotable(owner.Type, property)
-            && PropertyDefaults.Of(owner, property) is { } byDefault
-            && !PropertyDefaults.IsEmpty(byDefault)
-            && byDefault.GetRawText() is { Length: <= DefaultCharactersMax } text
-            && (PropertyDefaults.IsEmpty(value) || text == value.GetRawText())
+            && PropertyDefaults.Of(owner, property) is { ValueKind: not JsonValueKind.Null } byDefault
         )
-            _notes[DefaultKey(path)] = text;
+        {
+            // Without a note, another build ignores only a null. So a null that is no default needs one at any size.
+            if (value.ValueKind == JsonValueKind.Null)
+                _notes[DefaultKey(path)] = "";
+            else if (
+                hasRoom
+                && JsonElement.DeepEquals(byDefault, value)
+                && byDefault.GetRawText() is { Length: <= DefaultCharactersMax } text
+            )
+                _notes[DefaultKey(path)] = text;
+        }
     }
 }
