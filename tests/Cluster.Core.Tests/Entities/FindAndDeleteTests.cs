@@ -99,6 +99,26 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
     }
 
     [Fact]
+    public async Task A_rebuild_replays_long_histories_one_at_a_time()
+    {
+        string[] ids = ["a", "b", "c"];
+        await StartAsync();
+        foreach (var id in ids)
+            await Task.WhenAll(
+                Enumerable.Range(0, 250).Select(_ => SendAsync(id, new("") { Keys = ["open"], From = id }))
+            );
+        await Node.StopAsync();
+        Store.Execute("DELETE FROM ac_snapshot");
+        var rules = new WatchedReplays { KeysVersion = 2 };
+        Rules = rules;
+
+        await StartAsync();
+
+        Assert.Equal(ids, await AnswerAsync(() => Entities.FindAsync("open2")));
+        Assert.Equal(ids, rules.Replayed.Chunk(250).Select(run => Assert.Single(run.Distinct())).Order());
+    }
+
+    [Fact]
     public async Task Keys_are_rebuilt_after_a_release_without_keys_has_run_alone()
     {
         await StartAsync();
@@ -192,6 +212,17 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         }
 
         Assert.Equal(["slow"], await AnswerAsync(() => Entities.FindAsync("open2")));
+    }
+
+    private sealed class WatchedReplays : Agents, IEntityRules<Agent, Say, Say>
+    {
+        public ConcurrentQueue<string> Replayed { get; } = [];
+
+        Agent IEntityRules<Agent, Say, Say>.Apply(Agent state, Say happened)
+        {
+            Replayed.Enqueue(happened.From!);
+            return Apply(state, happened);
+        }
     }
 
     private sealed class SlowKeys(ManualResetEventSlim proceed) : Agents, IEntityRules<Agent, Say, Say>

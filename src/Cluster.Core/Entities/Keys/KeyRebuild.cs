@@ -14,6 +14,9 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
     private const int PositionsPerStep = 50_000;
     private const int EntitiesPerStep = 200;
 
+    /// <summary>Entities with more events are replayed one at a time, so that the node keeps serving.</summary>
+    private const int ShortHistoryMax = 20;
+
     private readonly StoreReader _reader = new(journal.Address, connectionsMax: 1);
     private readonly StoredEntities _entities = new(journal);
     private readonly KeyTable _keys = new(journal.Address);
@@ -91,7 +94,9 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
             .ConfigureAwait(false);
         // The entities' own commits lock their rows in this order too, which avoids deadlocks.
         var ids = found.Select(entity => entity.Id).Order(StringComparer.Ordinal);
-        var replacements = await Task.WhenAll(ids.Select(id => KeysOfAsync(id, stop))).ConfigureAwait(false);
+        using var longReplay = new SemaphoreSlim(1);
+        var replacements = await Task.WhenAll(ids.Select(id => KeysOfAsync(id, longReplay, stop)))
+            .ConfigureAwait(false);
         var advance = new StoreStatement(
             $"""
             UPDATE {_indexes} SET position = @reached
@@ -107,12 +112,19 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
     }
 
     /// <summary>Returns the statements that write an entity's keys, or mark it as unreadable.</summary>
-    private async Task<StoreStatement[]> KeysOfAsync(string persistenceId, CancellationToken stop)
+    private async Task<StoreStatement[]> KeysOfAsync(
+        string persistenceId,
+        SemaphoreSlim longReplay,
+        CancellationToken stop
+    )
     {
         var key = EntityKind.KeyOfPersistenceId(persistenceId);
         var newest = await _entities.NewestAsync(persistenceId, stop).ConfigureAwait(false);
         if (newest.IsDeletion)
             return [];
+        var isLong = newest.Seq > ShortHistoryMax;
+        if (isLong)
+            await longReplay.WaitAsync(stop).ConfigureAwait(false);
         try
         {
             var memory = await _entities.LoadAsync(kind, key, long.MaxValue, stop).ConfigureAwait(false);
@@ -122,6 +134,11 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         {
             NotRebuilt(log, EntityKind.Describe(key), cause.Message);
             return _keys.MarkUnreadable(kind.Name, kind.IdOf(key), newest.Seq, kind.KeysVersion);
+        }
+        finally
+        {
+            if (isLong)
+                longReplay.Release();
         }
     }
 
