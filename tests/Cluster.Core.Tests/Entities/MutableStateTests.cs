@@ -1,3 +1,5 @@
+using System.Text;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorCluster.Entities;
 
@@ -25,6 +27,28 @@ public sealed class MutableStateTests
         var kind = KindOf(new Carts { Constant = new(), ClearsPending = true });
 
         Parallel.For(1, 3_000, item => Assert.Equal([item], Send(kind, $"{item}", item).Running));
+    }
+
+    [Fact]
+    public void A_member_that_only_looks_immutable_is_not_shared()
+    {
+        AssertOwn<Memory<int>>(new int[1], (seats, number) => seats.Span[0] += number);
+        AssertOwn(new Draft(new()), (draft, number) => draft.Text.Append('x', number).Length);
+        AssertOwn<ICounter>(new Counter(), (counter, number) => counter.Count += number);
+
+        static void AssertOwn<T>(T initial, Func<T, int, int> add)
+            where T : notnull
+        {
+            Rules<(T Part, int Sum), Item> rules = new((initial, 0), (state, item) =>
+                (state.Part, add(state.Part, item.Number))
+            );
+            var ann = new MemoryRun<(T Part, int Sum), Item>(rules);
+            var bob = new MemoryRun<(T Part, int Sum), Item>(rules) { Kind = ann.Kind };
+
+            Assert.Null(ann.Send(new Item(1)).Error ?? bob.Send(new Item(2)).Error);
+
+            Assert.All([bob.Running, bob.Replayed()], memory => Assert.Equal(2, bob.StateOf(memory).Sum));
+        }
     }
 
     [Fact]
@@ -98,6 +122,40 @@ public sealed class MutableStateTests
         return (ItemsOf(running), ItemsOf(replayed));
 
         List<int> ItemsOf(IJsonMemory memory) => kind.ReadState(memory.Query(withState: true).State!).Items;
+    }
+
+    private sealed record Draft([property: JsonConverter(typeof(AsText))] StringBuilder Text);
+
+    private sealed class AsText : JsonConverter<StringBuilder>
+    {
+        public override StringBuilder Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) => new(reader.GetString());
+
+        public override void Write(Utf8JsonWriter writer, StringBuilder value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.ToString());
+    }
+
+    [JsonConverter(typeof(AsNumber))]
+    private interface ICounter
+    {
+        int Count { get; set; }
+    }
+
+    private sealed class Counter : ICounter
+    {
+        public int Count { get; set; }
+    }
+
+    private sealed class AsNumber : JsonConverter<ICounter>
+    {
+        public override ICounter Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            new Counter { Count = reader.GetInt32() };
+
+        public override void Write(Utf8JsonWriter writer, ICounter value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(value.Count);
     }
 
     private sealed record Fill(int[] Items);

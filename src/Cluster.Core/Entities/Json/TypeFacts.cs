@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 
 namespace ActorCluster.Entities;
 
@@ -30,7 +31,7 @@ internal sealed class TypeFacts
         Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
         Internals = IsOpaque ? InternalsOf(type) : null;
         HasOwnProperties = Fields.Any(member => member.Name != "Count" && type.GetMember(member.Name).Length > 0);
-        IsImmutable = type.Namespace == "System.Collections.Immutable";
+        IsImmutable = type.Namespace == "System.Collections.Immutable" && type.Name != "Builder";
         IsMutable = IsCollection
             ? type.Namespace == "System.Collections.Generic"
             : Fields.Any(member => !member.Field.IsInitOnly);
@@ -116,15 +117,35 @@ internal sealed class TypeFacts
         if (!seen.Add(type))
             return false;
         var facts = Of(type);
-        var isReadOnly = facts.IsCollection
-            ? facts.IsImmutable || type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
-            : type.IsValueType
-                || ((type.IsSealed || !facts.IsOpaque) && facts.Fields.All(member => member.Field.IsInitOnly));
+        if (!IsReadOnly(type, facts))
+            return true;
         var parts = type.GenericTypeArguments.Concat(facts.Fields.Select(member => member.Field.FieldType));
-        if (isReadOnly && !type.IsSealed && options.TryGetTypeInfo(type, out var info))
+        if (facts is { IsOpaque: false, IsCollection: false } && options.TryGetTypeInfo(type, out var info))
+        {
+            if (MayHoldUnlistedTypes(info))
+                return true;
             parts = parts.Concat(info.PolymorphismOptions?.DerivedTypes.Select(derived => derived.DerivedType) ?? []);
-        return !isReadOnly || parts.Any(part => MayBeMutable(part, options, seen));
+        }
+
+        return parts.Any(part => MayBeMutable(part, options, seen));
     }
+
+    /// <summary>The framework's fields are not examined, so its classes count only if they are known.</summary>
+    private static bool IsReadOnly(Type type, TypeFacts facts) =>
+        facts switch
+        {
+            { IsCollection: true } => facts.IsImmutable || type.Name.StartsWith("IReadOnly", StringComparison.Ordinal),
+            _ when type.IsValueType => type.Name != typeof(Memory<>).Name,
+            { IsOpaque: true } => type == typeof(string) || type == typeof(Version) || type == typeof(TimeZoneInfo),
+            _ => !facts.IsMutable,
+        };
+
+    /// <summary>A converter, or the initializer of an ignored member, can create any derived type.</summary>
+    private static bool MayHoldUnlistedTypes(JsonTypeInfo info) =>
+        info
+            is { Type.IsSealed: false, Kind: JsonTypeInfoKind.None }
+                or { Type.IsAbstract: true, PolymorphismOptions: null }
+        || info.Properties.Any(property => property is { CustomConverter: not null, PropertyType.IsSealed: false });
 
     private static bool HasItems(Type type) => type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable));
 
