@@ -70,11 +70,10 @@ internal sealed class EffectHandover(
             );
         if (outcome is null)
             return null;
-        var kind = KindOf(effect.Receiver);
         NamedJson? answer;
         try
         {
-            answer = kind.CommandFor(effect.Sender, effect.Body, outcome);
+            answer = KindOf(effect.Receiver).CommandFor(effect.Sender, effect.Body, outcome);
         }
         catch (InvalidDataException)
         {

@@ -1,6 +1,7 @@
 using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Hosting;
+using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
@@ -66,13 +67,12 @@ internal sealed class FeedFeature(
 
     /// <summary>Adds a feed that calls a handler for each message that a user has missed while offline.</summary>
     /// <inheritdoc cref="Add" path="/exception" />
-    public void AddMissed(
-        string name,
-        FeedOptions options,
-        Func<IServiceProvider, IMissedMessageHandler> createHandler
-    ) =>
+    public void AddMissed<T>(string name, FeedOptions options)
+        where T : IMissedMessageHandler =>
         AddMissed(name, options, (scope, message, user, cancel) =>
-            createHandler(scope).HandleAsync(new(user, message.Room, message.Entry), cancel)
+            ScopedInstance.CallAsync<T>(scope, handler =>
+                handler.HandleAsync(new(user, message.Room, message.Entry), cancel)
+            )
         );
 
     private void AddMissed(

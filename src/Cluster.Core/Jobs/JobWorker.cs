@@ -239,13 +239,8 @@ internal sealed partial class JobWorker(
         var attempt = new JobAttempt(job, membership.Snapshot.Live.Options.Jobs, clock, async (run, stop) =>
         {
             await using var scope = services.CreateAsyncScope();
-            var registered = scope.ServiceProvider.GetService(kinds[job.Kind]);
-            var created = registered is null
-                ? ActivatorUtilities.CreateInstance(scope.ServiceProvider, kinds[job.Kind])
-                : null;
-            using (created is IAsyncDisposable ? null : created as IDisposable)
-            await using (created as IAsyncDisposable)
-                return await ((IJob)(registered ?? created!)).RunAsync(run, stop).ConfigureAwait(false);
+            await using var instance = new ScopedInstance(scope.ServiceProvider, kinds[job.Kind]);
+            return await ((IJob)instance.Value).RunAsync(run, stop).ConfigureAwait(false);
         });
         _attempts.Add(attempt);
         _ = attempt.Ended.ContinueWith(

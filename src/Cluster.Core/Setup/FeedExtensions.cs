@@ -1,7 +1,7 @@
 using ActorCluster.Entities;
 using ActorCluster.Feed;
+using ActorCluster.Jobs;
 using Akka.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Hosting;
 
@@ -31,11 +31,10 @@ public static class FeedExtensions
     )
         where T : class, IFeedHandler
     {
-        var createHandler = FactoryOf<T>();
         FeedOf(akka)
             .Add(
                 new(name.ToLowerInvariant(), OptionsOf(configure), (scope, feedEvent, _, cancel) =>
-                    createHandler(scope).HandleAsync(feedEvent, cancel)
+                    ScopedInstance.CallAsync<T>(scope, handler => handler.HandleAsync(feedEvent, cancel))
                 )
             );
         return akka;
@@ -53,7 +52,7 @@ public static class FeedExtensions
     )
         where T : class, IMissedMessageHandler
     {
-        FeedOf(akka).AddMissed(name.ToLowerInvariant(), OptionsOf(configure), FactoryOf<T>());
+        FeedOf(akka).AddMissed<T>(name.ToLowerInvariant(), OptionsOf(configure));
         return akka;
     }
 
@@ -89,11 +88,12 @@ public static class FeedExtensions
             throw new ClusterStartException(
                 $"Feed handler '{name}': the events of '{kind}' are {known.EventType.Name}, not {typeof(TEvent).Name}."
             );
-        var createHandler = FactoryOf<T>();
         var entities = new EntityFeed(known, (scope, key, item, cancel) =>
             item.Content.IsDeletion
-                ? createHandler(scope).HandleDeletionAsync(known.IdOf(key), cancel)
-                : createHandler(scope).HandleAsync(known.EntryOf<TEvent>(key, item), cancel)
+                ? ScopedInstance.CallAsync<T>(scope, handler => handler.HandleDeletionAsync(known.IdOf(key), cancel))
+                : ScopedInstance.CallAsync<T>(scope, handler =>
+                    handler.HandleAsync(known.EntryOf<TEvent>(key, item), cancel)
+                )
         );
         FeedOf(akka).Add(new(name.ToLowerInvariant(), OptionsOf(configure), Handle: null) { Entities = entities });
         return akka;
@@ -106,16 +106,5 @@ public static class FeedExtensions
         var options = new FeedOptions();
         configure?.Invoke(options);
         return options;
-    }
-
-    /// <summary>
-    /// Returns a factory that resolves the type from the services, with its registered lifetime, or creates an instance
-    /// if it is not registered.
-    /// </summary>
-    private static Func<IServiceProvider, T> FactoryOf<T>()
-        where T : class
-    {
-        var create = new Lazy<ObjectFactory<T>>(() => ActivatorUtilities.CreateFactory<T>([]));
-        return scope => scope.GetService<T>() ?? create.Value(scope, null);
     }
 }

@@ -97,6 +97,7 @@ public sealed class TestEntities
     }
 
     /// <summary>Deletes a user's entities as an erasure does, unless their rules keep them.</summary>
+    /// <remarks>Unlike a node, it does not report held effects or open jobs that name the user.</remarks>
     /// <exception cref="EntityException">The rules of an entity have failed. The others are deleted.</exception>
     public void Erase(string user) => _simulation.Erase(user);
 

@@ -70,6 +70,28 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
     }
 
     [Fact]
+    public async Task The_outcome_for_a_deleted_entity_is_dropped_although_its_kind_is_gone()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        await SendAsync("a", new("", "agent b poison"));
+        await Entities.DeleteAsync("a");
+        await Node.StopAsync();
+        Store.Execute(
+            """
+            UPDATE ac_journal SET persistence_id = 'entity/retired/a' WHERE persistence_id = 'entity/agent/a';
+            UPDATE ac_effect SET sender = 'retired/a', lane = replace(lane, 'agent/a', 'retired/a')
+            """
+        );
+        Rules = new AskingAgents { Poison = "fixed" };
+
+        await StartAsync();
+
+        await DeliveredAsync();
+        Assert.Equal(["poison"], await HeardAsync("b"));
+    }
+
+    [Fact]
     public async Task Effects_and_outcomes_arrive_once_and_in_order_although_a_node_dies()
     {
         Rules = new AskingAgents();

@@ -136,6 +136,29 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Preserved_references_are_no_change_and_hide_none()
+    {
+        var json = new EntityOptions().Json;
+        json.ReferenceHandler = ReferenceHandler.Preserve;
+        json = EntityKind.Complete(json);
+        var events = new JsonCodec<Route<Stop>>(json, "event");
+        var home = new Stop { Town = "Ulm" };
+
+        var stored = events.Write(new Route<Stop> { Stops = [home, home], End = home }).Written;
+
+        Assert.Null(events.FindChange(stored));
+        Assert.Contains(
+            "'stops.town'",
+            new JsonCodec<Route<Guarded>>(json, "event").FindChange(stored),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void A_populated_list_may_write_its_numbers_as_texts() =>
+        AssertChange<Numbered, Numbered>(new() { Ids = { 7 } }, null);
+
+    [Fact]
     public void A_derived_set_may_have_another_order_in_another_process() =>
         AssertChange<Listed, Derived>(new("a b", ["b", "a"]), null);
 
@@ -221,6 +244,25 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
         int? Limit = 0,
         decimal Fee = 0
     );
+
+    private sealed class Numbered
+    {
+        [JsonObjectCreationHandling(JsonObjectCreationHandling.Populate)]
+        [JsonNumberHandling(JsonNumberHandling.WriteAsString | JsonNumberHandling.AllowReadingFromString)]
+        public List<long> Ids { get; } = [];
+    }
+
+    private sealed class Stop
+    {
+        public string Town { get; set; } = "";
+    }
+
+    private sealed class Route<T>
+    {
+        public List<T> Stops { get; set; } = [];
+
+        public T? End { get; set; }
+    }
 
     private sealed record Converted(
         int Amount,

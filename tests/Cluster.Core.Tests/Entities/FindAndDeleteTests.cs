@@ -187,6 +187,20 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         await Node.ShowsAsync("stuck", "room seq", "entity/agent/b (deletion) 3");
     }
 
+    [Fact]
+    public async Task A_feed_handler_that_is_no_service_is_disposed_after_each_call()
+    {
+        var model = new ReadModel();
+        Services = services => services.AddSingleton(model);
+        With = akka => akka.WithEntityFeedHandler<Disposable, Say>("model", "agent");
+        await StartAsync();
+
+        await SendAsync("a", new("one"));
+
+        await TestCluster.UntilAsync("the call has ended", () => model.Seen.Count == 2);
+        Assert.Equal(["a 1 one", "disposed"], model.Seen);
+    }
+
     /// <summary>Rebuilds the keys of a damaged entity, and of a slow one that holds up their shared commit.</summary>
     private async Task RebuildAsync(Func<Task>? before = null, Func<Task>? meanwhile = null)
     {
@@ -235,6 +249,15 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
             Assert.True(proceed.Wait(TestCluster.DefaultTimeout));
             return KeysOf(state);
         }
+    }
+
+    private sealed class Disposable(ReadModel model) : IEntityFeedHandler<Say>, IDisposable
+    {
+        public Task HandleAsync(EntityEntry<Say> entry, CancellationToken cancel) => model.HandleAsync(entry, cancel);
+
+        public Task HandleDeletionAsync(string id, CancellationToken cancel) => model.HandleDeletionAsync(id, cancel);
+
+        public void Dispose() => model.Seen.Enqueue("disposed");
     }
 
     private sealed class ReadModel : IEntityFeedHandler<Say>

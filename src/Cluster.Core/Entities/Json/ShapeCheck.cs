@@ -71,9 +71,9 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
     /// property, it may be an alias that was left after a rename.
     /// </summary>
     private static bool IsLost(TypedObject owner, JsonPropertyInfo property, JsonElement stored) =>
-        JsonShape.TypeOf(property) is { } valueType
+        JsonShape.TypeOf(property) is not null
         && (HasField(owner.Type, property) || owner.LacksAProperty)
-        && !UnorderedJson.AreSame(stored, JsonSerializer.SerializeToElement(owner.Read(property), valueType));
+        && !(owner.Rewrite().TryGetProperty(property.Name, out var read) && UnorderedJson.AreSame(stored, read));
 
     private bool WasComputed(string path) => notes?.ContainsKey(ShapeNotes.ComputedKey(path)) == true;
 

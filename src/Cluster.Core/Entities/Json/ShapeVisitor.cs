@@ -31,6 +31,13 @@ internal abstract class ShapeVisitor
     {
         switch (value.ValueKind)
         {
+            case JsonValueKind.Object
+                when type?.Options.ReferenceHandler is not null && value.TryGetProperty("$ref", out _):
+                break; // The object is visited where it is written.
+            case JsonValueKind.Object
+                when type?.Kind == JsonTypeInfoKind.Enumerable && value.TryGetProperty("$values", out var items):
+                Visit(items, type, path);
+                break;
             case JsonValueKind.Object when JsonShape.Actual(type, value) is { } actual:
                 VisitObject(new(value, actual), type!, path);
                 break;
@@ -79,6 +86,8 @@ internal abstract class ShapeVisitor
 internal readonly record struct TypedObject(JsonElement Json, JsonTypeInfo Type)
 {
     public bool LacksAProperty => PropertyFacts.LacksAProperty(Json, Type);
+
+    public JsonElement Rewrite() => JsonSerializer.SerializeToElement(Json.Deserialize(Type), Type);
 
     public object? Read(JsonPropertyInfo property) => property.Get!(Json.Deserialize(Type)!);
 }
