@@ -1,7 +1,6 @@
 using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Hosting;
-using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Presence;

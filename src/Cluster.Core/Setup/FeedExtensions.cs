@@ -1,6 +1,6 @@
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
-using ActorCluster.Jobs;
 using Akka.Hosting;
 
 namespace ActorCluster.Hosting;

@@ -2,7 +2,6 @@ using ActorCluster.Controller;
 using ActorCluster.Controllers;
 using ActorCluster.Lifecycle;
 using Akka.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Hosting;
 
@@ -36,11 +35,9 @@ public static class ControllerExtensions
         ArgumentNullException.ThrowIfNull(akka);
         ClusterNode
             .GetOrAdd(akka)
-            .Controllers.Add(
-                name ?? ControllerNames.FromType(typeof(T)),
-                configure,
-                ActivatorUtilities.GetServiceOrCreateInstance<T>
-            );
+            .Controllers.Add(name ?? ControllerNames.FromType(typeof(T)), configure, scope => new ScopedController<T>(
+                scope
+            ));
         return akka;
     }
 }

@@ -119,6 +119,17 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void What_this_build_would_write_itself_is_no_change()
+    {
+        var json = new EntityOptions().Json;
+        json.TypeInfoResolver = Generated.Default;
+        json.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault;
+        var events = new JsonCodec<Counted>(EntityKind.Complete(json), "event");
+
+        Assert.Null(events.FindChange(events.Write(new Counted(1) { Count = 0 }).Written));
+    }
+
+    [Fact]
     public void A_computed_property_may_have_a_type_that_cannot_be_read() => AssertChange<Billed, Billed>(new(7), null);
 
     [Fact]

@@ -154,6 +154,26 @@ public sealed class TimerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_timer_of_new_rules_is_stored_although_the_first_attempt_fails()
+    {
+        var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round);
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("clock", rules) };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        var store = new TestStore(node.Node.Store);
+        await node.Get<IEntities<int, Tick, Tick>>().SendAsync("c", new Tick(1));
+        await node.StopAsync();
+        rules = Ticks(_ => s_past.AddYears(100));
+        await (node = net.Start("ann")).ServesWithAsync();
+        store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_entity_timer BEGIN SELECT RAISE(ABORT, 'full'); END");
+
+        await node.Get<IEntities<int, Tick, Tick>>().GetAsync("c");
+        await net.NotedAsync("could not store its timer");
+        store.Execute("DROP TRIGGER full");
+
+        await TestCluster.UntilAsync("it is stored", () => store.Execute("SELECT 1 FROM ac_entity_timer") is not null);
+    }
+
+    [Fact]
     public void A_replay_asks_only_for_the_timer_of_the_last_state()
     {
         var before = new MemoryRun<int, Tick>(Ticks(_ => s_past));

@@ -93,6 +93,8 @@ internal abstract class EntityActor : PersistentActor
     /// <summary>The sequence number of the newest snapshot.</summary>
     protected long SnapshotSeq => _snapshots.Seq;
 
+    protected CancellationToken Stopped => _stopped.Token;
+
     protected long NowUnixMs => _setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>The entity's name at the beginning of an error message, such as "Room lobby".</summary>

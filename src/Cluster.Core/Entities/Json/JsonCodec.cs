@@ -96,20 +96,10 @@ internal class JsonCodec
         );
 
     /// <inheritdoc cref="ShapeCheck.FindChange" />
-    public string? FindChange(NamedJson stored)
-    {
-        try
-        {
-            return _types.TryGetValue(stored.Name, out var type)
-                ? ShapeCheck.FindChange(stored, _options.GetTypeInfo(type))
-                : null;
-        }
-        catch (Exception cause) // Constructors and converters are the application's code.
-        {
-            // The value may still be readable as a whole. The result is public, so it must not quote the value.
-            return $"reading a part of it throws {cause.GetType().Name}";
-        }
-    }
+    public string? FindChange(NamedJson stored) =>
+        _types.TryGetValue(stored.Name, out var type) && CheckShape(stored, type) is { } change && !WouldWrite(stored)
+            ? change
+            : null;
 
     /// <exception cref="InvalidDataException">The type has changed, so that the value would be misread.</exception>
     public void RequireUnchanged(NamedJson stored)
@@ -164,6 +154,34 @@ internal class JsonCodec
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
     public object? Read(NamedJson named) =>
         _types.TryGetValue(named.Name, out var type) ? JsonRoundTrip.Read(named.Json, type, _options, _noun) : null;
+
+    private string? CheckShape(NamedJson stored, Type type)
+    {
+        try
+        {
+            return ShapeCheck.FindChange(stored, _options.GetTypeInfo(type));
+        }
+        catch (Exception cause) // Constructors and converters are the application's code.
+        {
+            // The value may still be readable as a whole. The result is public, so it must not quote the value.
+            return $"reading a part of it throws {cause.GetType().Name}";
+        }
+    }
+
+    /// <summary>Returns whether this build stores the value that it reads with the same JSON and notes.</summary>
+    private bool WouldWrite(NamedJson stored)
+    {
+        try
+        {
+            var own = Write(Read(stored)!).Written;
+            return UnorderedJson.AreSame(own.Json, stored.Json)
+                && (own.Notes?.ToHashSet() ?? []).SetEquals(stored.Notes?.AsEnumerable() ?? []);
+        }
+        catch (InvalidDataException)
+        {
+            return false; // The caller reports the change.
+        }
+    }
 
     private string NameOf(object value) =>
         _names.GetValueOrDefault(value.GetType())

@@ -52,7 +52,7 @@ internal static class JsonRoundTrip
             difference += " A getter also gives another value each time, as by a clock. Mark it with [JsonIgnore].";
         return ($"The {noun} {type.Name} does not read back as it was written: {type.Name}{difference}", false);
 
-        JsonElement JsonOf(object one) => JsonElement.Parse(Write(one, type, options, noun), JsonRow.ReadOptions);
+        byte[] JsonOf(object one) => Write(one, type, options, noun);
 
         ValueComparison Comparison(bool allowsConversions) =>
             new(options, noun == State, allowsConversions) { IsChangedInPlace = isChangedInPlace };

@@ -11,6 +11,9 @@ internal static class UnorderedJson
     public static bool AreSame(JsonElement one, JsonElement other) =>
         JsonElement.DeepEquals(one, other) || Sorted(one) == Sorted(other);
 
+    public static bool AreSame(byte[] one, byte[] other) =>
+        AreSame(JsonElement.Parse(one, JsonRow.ReadOptions), JsonElement.Parse(other, JsonRow.ReadOptions));
+
     private static string Sorted(JsonElement value)
     {
         var parts = value.ValueKind switch

@@ -86,10 +86,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public override string? FindDifferingMember(byte[] state, byte[] other)
     {
-        var hasSameJson = UnorderedJson.AreSame(
-            JsonElement.Parse(state, JsonRow.ReadOptions),
-            JsonElement.Parse(other, JsonRow.ReadOptions)
-        );
+        var hasSameJson = UnorderedJson.AreSame(state, other);
         var comparison = new ValueComparison(_json, isState: true, allowsConversions: hasSameJson);
         return comparison.FindDifference(ReadState(state), ReadState(other)) is { } difference
             ? typeof(TState).Name + difference.Split(' ')[0]
@@ -171,7 +168,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     {
         try
         {
-            return Rules.Upgrade(stored.Name, JsonElement.Parse(stored.Json));
+            return Rules.Upgrade(stored.Name, JsonElement.Parse(stored.Json, JsonRow.ReadOptions));
         }
         catch (Exception cause)
         {

@@ -22,17 +22,14 @@ internal sealed class JsonEntityActor(string key, EntityKind kind, EntitySetup s
 
     protected override string Description => $"Entity {EntityKind.Describe(Key)}";
 
-    /// <summary>
-    /// Repairs the timer's row, because new rules may give a stored state a timer that has no row yet. If this write
-    /// fails, the next event writes the row.
-    /// </summary>
+    /// <summary>Repairs the timer's row, because new rules may give a stored state a timer without one.</summary>
     protected override void OnRecovered()
     {
         if (_memory.TimerDue == 0)
             return;
         _rowDue = Unknown;
         var repair = rows.Timers.Ensure(PersistenceId, kind.Name, _memory.Head, _memory.TimerDue);
-        _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(repair, CancellationToken.None));
+        _ = TimerRepair.RunAsync(repair, JournalStore.Of(Context.System), Log, Description, Stopped);
     }
 
     protected override void Serve(object message, IActorRef sender)

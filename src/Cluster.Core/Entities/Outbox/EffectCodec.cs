@@ -81,7 +81,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
             return Effect.Send(
                 body.Kind ?? kind,
                 EffectAddress.NameOf(receiver),
-                JsonElement.Parse(body.Command!.Value.Json),
+                JsonElement.Parse(body.Command!.Value.Json, JsonRow.ReadOptions),
                 body.User
             );
         }

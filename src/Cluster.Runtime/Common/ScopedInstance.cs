@@ -1,10 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ActorCluster.Jobs;
+namespace ActorCluster.Common;
 
 /// <summary>
-/// An application's job or handler for one call. A registered type keeps its registered lifetime. Any other is created
-/// and disposed here, because a scope disposes only what it has created itself.
+/// An application's controller, job or handler for one call. A registered type keeps its registered lifetime. Any other
+/// is created and disposed here, because a scope disposes only what it has created itself.
 /// </summary>
 internal sealed class ScopedInstance : IAsyncDisposable
 {
