@@ -32,6 +32,9 @@ internal sealed class JobAttempt
     /// <summary>Completes with the outcome to record. It never throws.</summary>
     public Task<JobOutcome> Ended { get; }
 
+    /// <summary>What the job had thrown when the attempt ended; null for nothing.</summary>
+    public Exception? Cause { get; private set; }
+
     /// <summary>
     /// The task of the application's code. If that hangs, it keeps running after <see cref="Ended"/> has completed.
     /// </summary>
@@ -75,26 +78,36 @@ internal sealed class JobAttempt
             await Work.WaitAsync(GracePeriod, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         Duration = clock.GetElapsedTime(startedAt);
-        var cause = work.Exception?.InnerException;
+        Cause = work.IsCompleted ? await FailureOfAsync(work).ConfigureAwait(false) : null;
         JobOutcome outcome;
         if (work.IsCompletedSuccessfully)
             outcome = JobOutcome.Returned(work.Result ?? "");
         else if (wasStopped)
             outcome = JobOutcome.Requeued;
         else
-            outcome = JobOutcome.Failed(DescribeFailure(isUnfinished, cause, options), Job.Failures, options);
+            outcome = JobOutcome.Failed(DescribeFailure(isUnfinished, Cause, options), Job.Failures, options);
 
         if (outcome.IsFailure)
-            span?.Fail(cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for an unknown error type.
+            span?.Fail(Cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for an unknown error type.
         return outcome;
     }
 
-    private static string DescribeFailure(bool isUnfinished, Exception? cause, JobOptions options)
+    /// <summary>A cancelled task, as after a timeout of HttpClient, gives its exception only to an awaiter.</summary>
+    private static async Task<Exception?> FailureOfAsync(Task work)
     {
-        if (isUnfinished)
-            return $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout).";
-        return cause is null
-            ? "An operation that the job awaited was cancelled."
-            : $"{cause.GetType().Name}: {cause.Message}";
+        try
+        {
+            await work.ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception cause)
+        {
+            return cause;
+        }
     }
+
+    private static string DescribeFailure(bool isUnfinished, Exception? cause, JobOptions options) =>
+        isUnfinished || cause is null
+            ? $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout)."
+            : $"{cause.GetType().Name}: {cause.Message}";
 }

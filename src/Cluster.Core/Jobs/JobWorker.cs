@@ -263,7 +263,7 @@ internal sealed partial class JobWorker(
         _durations[kind] = (ms + attempt.Duration.TotalMilliseconds, count + 1);
         meters.JobEnded(kind, $"{outcome.State}".ToLowerInvariant(), attempt.Duration);
         if (outcome.State == JobState.Failed)
-            LogJobFailed(log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, outcome.Text);
+            LogJobFailed(log, attempt.Cause, kind, attempt.Key.Id, outcome.Text);
     }
 
     private JobTable Table(StoreSession db) => new(connection.Store, db);

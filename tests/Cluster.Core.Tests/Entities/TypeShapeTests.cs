@@ -94,6 +94,8 @@ public sealed class TypeShapeTests
             s => $"{s.Count}",
             "PriorityQueue"
         ),
+        ["URI of a path"] = Shape<Uri?>(() => null, (_, w) => new($"//host/{w}"), s => $"{s}", "Value"),
+        ["URI with a scheme"] = Shape<Uri?>(() => null, (_, w) => new($"file://host/{w}"), s => $"{s}"),
         ["lazy value"] = Shape<Lazy<int>?>(() => null, (_, w) => new(w.Length + 1), s => $"{s?.Value}", "Value"),
         ["derived list"] = Shape(() => new List<string>(), (_, w) => new Tags { Owner = w }, InOrder, "Tags"),
         ["set as mutable collection"] = Shape<ICollection<string>>(

@@ -13,6 +13,7 @@ internal sealed class Errand : IJob
         return (run.Input, run.Attempt) switch
         {
             ("throws twice", < 3) => throw new IOException("no\0\npaper"),
+            ("times out", _) => throw new TaskCanceledException("no answer"),
             ("hangs", _) => await new TaskCompletionSource<string>().Task,
             ("returns 100 MB", _) => new string('x', 50_000_000),
             _ => $"{run.Id} {run.Input}",

@@ -72,11 +72,13 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         var tooLarge = await RunAsync(jobs, "returns 100 MB"); // On a busy machine, that takes longer than the timeout below.
         await nodes.SetAsync("Jobs:Attempts=2", "Jobs:Timeout=00:00:01");
 
+        var timedOut = RunAsync(jobs, "times out");
         Job[] ended = [.. await Task.WhenAll(RunAsync(jobs, "throws twice"), RunAsync(jobs, "hangs")), tooLarge];
         Assert.Equal(
             ["Failed 2 IOException: no  paper", "Failed 2 It did not end within ", "Failed 1 Its result has 5000000"],
             ended.Select(j => $"{j.State} {j.Attempts} {j.Error[..22]}")
         );
+        Assert.Equal("TaskCanceledException: no answer", (await timedOut).Error);
         Assert.True(await jobs.RetryAsync(ended[0].Id));
         Assert.Equal(JobState.Done, (await EndedAsync(jobs, ended[0].Id)).State);
 

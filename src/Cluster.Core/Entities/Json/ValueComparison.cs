@@ -289,18 +289,17 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     }
 
     /// <summary>
-    /// The serializer's own converters change no number, time or valid text. If such a field differs although the JSON
-    /// is the same, a getter has hidden its value.
+    /// The serializer's own converters may change only an invalid text. If another value differs although the JSON is
+    /// the same, a getter has hidden it, or the JSON is ambiguous.
     /// </summary>
     private bool IsConverted(object? value, object? copy)
     {
         var either = copy ?? value!;
-        if (either is JsonElement or JsonNode)
+        if (either is JsonElement or JsonNode or JsonDocument)
             return true;
         if (!options.TryGetTypeInfo(either.GetType(), out var info) || info.Kind != JsonTypeInfoKind.None)
             return false;
-        return either is not IComparable
-            || IsOwn(info.Converter)
+        return IsOwn(info.Converter)
             || (
                 value is string or char
                 && Encoding.UTF8.GetString(Encoding.UTF8.GetBytes($"{value}")) == copy?.ToString()

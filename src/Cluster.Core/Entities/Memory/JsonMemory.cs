@@ -220,8 +220,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             RecordEvent(row);
         return new JsonTurn(new JsonResult(Head) { IsSettled = call?.Claim is not null }, rows)
         {
-            Effects =
-                next.Effects.Count == 0 ? next.Effects : (_chains ??= new()).Number(next.Effects, call?.Claim?.Chain),
+            Effects = kind.HasEffects
+                ? (_chains ??= new(Head - rows.Length)).Number(next.Effects, call?.Claim?.Chain)
+                : [],
             Keys = changedKeys,
         };
     }
