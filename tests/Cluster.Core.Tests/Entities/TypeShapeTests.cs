@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Collections.ObjectModel;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
@@ -96,6 +98,22 @@ public sealed class TypeShapeTests
         ),
         ["URI of a path"] = Shape<Uri?>(() => null, (_, w) => new($"//host/{w}"), s => $"{s}", "Value"),
         ["URI with a scheme"] = Shape<Uri?>(() => null, (_, w) => new($"file://host/{w}"), s => $"{s}"),
+        ["derived from a class of .NET"] = Shape(
+            () => new Triage(),
+            Mutate<Triage>((s, w) => s.Enqueue(w, 1)),
+            s => $"{s.Count}",
+            "Value"
+        ),
+        ["derived from an empty class"] = Shape(() => new Notice(""), (_, w) => new(w), s => s.Text),
+        ["generated class"] = Shape(() => new Generated(), (_, w) => new() { Text = w }, s => $"{s.Text}", "Text"),
+        ["inline array"] = Shape(() => new Pair(), (_, w) => Pair.EndingWith(w), s => $"{s[1]}", "Value"),
+        ["keyed collection"] = Shape(() => new Names(), (_, w) => [w], InOrder),
+        ["keyed collection with a comparer"] = Shape(
+            () => new Names(),
+            (_, w) => new(StringComparer.OrdinalIgnoreCase) { w },
+            s => $"{s.Comparer}",
+            "comparer"
+        ),
         ["lazy value"] = Shape<Lazy<int>?>(() => null, (_, w) => new(w.Length + 1), s => $"{s?.Value}", "Value"),
         ["derived list"] = Shape(() => new List<string>(), (_, w) => new Tags { Owner = w }, InOrder, "Tags"),
         ["set as mutable collection"] = Shape<ICollection<string>>(
@@ -479,5 +497,39 @@ public sealed class TypeShapeTests
         internal string Secret { get; init; } = "";
 
         public Hidden With(string word) => this with { Guarded = word };
+    }
+
+    private sealed class Names(StringComparer? comparer) : KeyedCollection<string, string>(comparer)
+    {
+        public Names()
+            : this(null) { }
+
+        protected override string GetKeyForItem(string item) => item;
+    }
+
+    private sealed class Triage : PriorityQueue<string, int>;
+
+    private sealed class Notice(string text) : EventArgs
+    {
+        public string Text => text;
+    }
+
+    [CompilerGenerated]
+    private sealed class Generated
+    {
+        internal string? Text { get; init; }
+    }
+
+    [InlineArray(2)]
+    private struct Pair
+    {
+        private string? _item;
+
+        public static Pair EndingWith(string text)
+        {
+            var pair = new Pair();
+            pair[1] = text;
+            return pair;
+        }
     }
 }

@@ -27,6 +27,7 @@ internal sealed class TypeFacts
     {
         IsCollection = HasItems(type);
         IsOpaque = type.IsEnum || (!IsCollection && IsOfTheFramework(type));
+        IsInlineArray = type.IsDefined(typeof(InlineArrayAttribute));
         IsKeyed = IsSetOrDictionary(type);
         Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
         Internals = IsOpaque ? InternalsOf(type) : null;
@@ -42,7 +43,8 @@ internal sealed class TypeFacts
         if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
             _wrapped = type.GetProperty("Dictionary", Declared) ?? type.GetProperty("Set", Declared);
         _valueComparer = IsImmutable ? type.GetProperty("ValueComparer") : null;
-        _comparer = IsKeyed ? type.GetProperty("KeyComparer") ?? type.GetProperty("Comparer") : null;
+        _comparer =
+            IsKeyed || IsKeyedCollection(type) ? type.GetProperty("KeyComparer") ?? type.GetProperty("Comparer") : null;
         IsSorted = _comparer?.PropertyType.Name == typeof(IComparer<>).Name;
         _defaultComparer = DefaultOf(_comparer, IsSorted ? typeof(Comparer<>) : typeof(EqualityComparer<>));
         _defaultValueComparer = DefaultOf(_valueComparer, typeof(EqualityComparer<>));
@@ -57,6 +59,11 @@ internal sealed class TypeFacts
     public bool IsKeyed { get; }
 
     public bool IsSorted { get; }
+
+    public bool HasComparer => _comparer is not null;
+
+    /// <summary>Reflection and the serializer see only the first item of such a struct.</summary>
+    public bool IsInlineArray { get; }
 
     /// <summary>Whether the type is one of the immutable collections.</summary>
     public bool IsImmutable { get; }
@@ -159,13 +166,12 @@ internal sealed class TypeFacts
         if (type.Name is "Memory`1" or "ReadOnlyMemory`1")
             return [memory => type.GetMethod("ToArray")!.Invoke(memory, null)];
         return !HasValueEquality(type)
-            ?
-            [
-                .. type.GetFields(Declared & ~BindingFlags.DeclaredOnly)
-                    .Select(field => (Func<object, object?>)field.GetValue),
-            ]
+            ? [.. FieldsOf(type).Select(field => (Func<object, object?>)field.GetValue)]
             : null;
     }
+
+    private static bool IsKeyedCollection(Type? type) =>
+        type is not null && (type.Name == "KeyedCollection`2" || IsKeyedCollection(type.BaseType));
 
     private static bool IsSetOrDictionary(Type type) =>
         type.GetInterfaces()
@@ -185,10 +191,15 @@ internal sealed class TypeFacts
         && !type.IsAssignableTo(typeof(ITuple))
         && type.Name != typeof(KeyValuePair<,>).Name;
 
+    /// <summary>Includes inherited fields, except those in which the framework's collections keep their items.</summary>
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
-        type is null || IsOfTheFramework(type) || type.IsDefined(typeof(CompilerGeneratedAttribute), inherit: false)
+        type is null || (IsOfTheFramework(type) && HasItems(type)) || IsUnnamed(type)
             ? []
             : FieldsOf(type.BaseType).Concat(type.GetFields(Declared));
+
+    /// <summary>Source generators use the compiler's attribute too, but for types with ordinary names.</summary>
+    private static bool IsUnnamed(Type type) =>
+        type.IsDefined(typeof(CompilerGeneratedAttribute), inherit: false) && type.Name.ContainsAny('<', '$', '@');
 
     /// <summary>The compiler names the field of a property or a captured parameter <c>&lt;Name&gt;suffix</c>.</summary>
     private static string MemberNameOf(FieldInfo field) =>

@@ -129,6 +129,8 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         }
 
         var facts = TypeFacts.Of(value.GetType());
+        if (facts.IsInlineArray)
+            return " is an inline array, which JSON does not store. Use a list.";
         var isSameType = value.GetType() == copy.GetType();
         if (!isSameType && !(facts.IsCollection && copy is IEnumerable && !facts.HasOwnProperties))
             return TypeDifference(value, copy);
@@ -224,7 +226,11 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (value is ValueType && value.Equals(copy))
             return null; // A default ImmutableArray cannot be enumerated.
         var ofCopy = TypeFacts.Of(copy.GetType());
-        if (isState && (facts.IsKeyed || ofCopy.IsKeyed) && CompareComparers(value, facts, copy, ofCopy) is { } lost)
+        if (
+            isState
+            && (facts.IsKeyed || facts.HasComparer || ofCopy.IsKeyed)
+            && CompareComparers(value, facts, copy, ofCopy) is { } lost
+        )
             return lost;
 
         var items = ItemsOf(value);
