@@ -50,7 +50,10 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
 
         await kinds.Deleted.FinishInterruptedAsync().WaitAsync(stop).ConfigureAwait(false);
         foreach (var kind in await _owned.IncompleteKindsAsync().ConfigureAwait(false))
-            _failures.Add($"Entities of the kind {kind} whose keys could not be rebuilt were not searched.");
+            _failures.Add(
+                $"Entities of the kind {kind} whose keys are not rebuilt were not searched. "
+                    + "Make sure that a node hosts the kind, and run 'actorcluster check'."
+            );
         List<string> remains = [.. _failures, .. _kept];
         if (remains.Count > RemainsNamedMax)
             remains = [.. remains.Take(RemainsNamedMax), "Further entities or effects are left."];

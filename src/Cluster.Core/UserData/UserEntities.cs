@@ -114,18 +114,16 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
         return await _journal.Reader.ReadAsync(any, _ => true).ConfigureAwait(false) is not [];
     }
 
-    /// <summary>
-    /// Returns the kinds that have entities whose owner is unknown, because a rebuild could not read them.
-    /// </summary>
+    /// <summary>Returns the <see cref="KeyTable.KindsWithUnknownOwners"/>.</summary>
     public Task<List<string>> IncompleteKindsAsync() =>
-        KindsWithOwnersAsync($"{new KeyTable(_journal.Store).UnreadableCount} > 0");
+        _journal.Reader.ReadAsync(new KeyTable(_journal.Store).KindsWithUnknownOwners, row => row.GetString(0));
 
-    private Task<List<string>> KindsWithOwnersAsync(string condition) =>
+    private Task<List<string>> KindsWithOwnersAsync() =>
         _journal.Reader.ReadAsync(
             new(
                 $"""
                 SELECT kind FROM {_journal.Store.Table(KeyTable.Indexes)}
-                WHERE {condition} AND version LIKE '%{EntityKind.WithOwners}'
+                WHERE version LIKE '%{EntityKind.WithOwners}'
                 """
             ),
             row => row.GetString(0)
@@ -140,7 +138,7 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     )
     {
         await kinds.RequireOwnerKeysAsync(_key, cancel).ConfigureAwait(false);
-        var withOwners = await KindsWithOwnersAsync("TRUE").ConfigureAwait(false);
+        var withOwners = await KindsWithOwnersAsync().ConfigureAwait(false);
         var sql = $"""
             SELECT kind, id FROM {_journal.Store.Table(KeyTable.Keys)}
             WHERE name = @key AND (kind, id) > (@kind, @id)

@@ -18,7 +18,7 @@ public abstract class AgentNodes : IAsyncLifetime
         Database = server is null ? null : $"{server.ConnectionString};Search Path={PostgresServer.NewSchema()}";
         Net = new TestNet(output)
         {
-            With = akka => With(akka.WithEntities("agent", Rules).WithJob<Shout>("shout")),
+            With = akka => With((HasAgents ? akka.WithEntities("agent", Rules) : akka).WithJob<Shout>("shout")),
             Services = (_, services) => Services(services),
             Settings = (_, options) =>
             {
@@ -31,6 +31,8 @@ public abstract class AgentNodes : IAsyncLifetime
     protected string? Database { get; set; }
 
     protected IEntityRules<Agent, Say, Say> Rules { get; set; } = new Agents();
+
+    protected bool HasAgents { get; set; } = true;
 
     protected Action<AkkaConfigurationBuilder> With { get; set; } = _ => { };
 

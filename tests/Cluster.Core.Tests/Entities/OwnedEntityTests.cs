@@ -204,6 +204,24 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
         Assert.Equal("", (await users.EraseAsync("joe")).Remains);
     }
 
+    [Theory]
+    [InlineData("DELETE FROM ac_entity_index")]
+    [InlineData("UPDATE ac_entity_index SET target = position + 1")]
+    public async Task An_erasure_reports_a_kind_whose_nodes_stopped_before_its_rebuild_ended(string interruption)
+    {
+        await StartAsync();
+        await SendAsync("a", new("tea") { Owner = "eve" });
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        await Node.StopAsync();
+        Store.Execute($"DELETE FROM ac_entity_key; {interruption}");
+        HasAgents = false;
+        await StartAsync();
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("eve");
+
+        Assert.Contains("kind agent whose keys are not rebuilt", erasure.Remains, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_names_in_an_effects_stored_form_are_no_users()
     {

@@ -88,6 +88,7 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
     /// </summary>
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {
+        await db.RunAllAsync([new KeyTable(node.Store).RecordOwners(kind)]).ConfigureAwait(false);
         var position = node.Store.Sql.Position;
         await db.RunAsync(
                 $"""

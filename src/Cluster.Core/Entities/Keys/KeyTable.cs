@@ -5,7 +5,8 @@ namespace ActorCluster.Entities;
 /// <summary>The tables by which entities are found.</summary>
 /// <remarks>
 /// <c>ac_entity_key</c> has a row for each key of each entity. <c>ac_entity_keyed</c> has the event as of which an
-/// entity's keys were written. <c>ac_entity_index</c> belongs to <see cref="KeyIndex"/>.
+/// entity's keys were written, and lists under the empty kind those kinds whose newest host names owners.
+/// <c>ac_entity_index</c> belongs to <see cref="KeyIndex"/>.
 /// </remarks>
 internal sealed class KeyTable(StoreAddress store)
 {
@@ -26,6 +27,19 @@ internal sealed class KeyTable(StoreAddress store)
     /// </summary>
     public string UnreadableCount =>
         $"(SELECT count(*) FROM {_keys} u WHERE u.name = '{UnreadableKey}' AND u.kind = {Indexes}.kind)";
+
+    /// <summary>
+    /// The query for the kinds with entities of unknown owners: their rebuild has not ended, or could not read them.
+    /// </summary>
+    public StoreStatement KindsWithUnknownOwners =>
+        new(
+            $"""
+            SELECT kind FROM {store.Table(Indexes)}
+            WHERE version LIKE '%{EntityKind.WithOwners}' AND (position < target OR {UnreadableCount} > 0)
+            UNION SELECT id FROM {_keyed} k
+            WHERE k.kind = '' AND NOT EXISTS (SELECT 1 FROM {store.Table(Indexes)} i WHERE i.kind = k.id)
+            """
+        );
 
     public static IReadOnlyList<string> Statements(StoreAddress store)
     {
@@ -59,6 +73,15 @@ internal sealed class KeyTable(StoreAddress store)
             $"INSERT INTO {_keys}(name, kind, id) VALUES(@user, '', @id) ON CONFLICT DO NOTHING",
             ("user", user),
             ("id", entity)
+        );
+
+    /// <summary>Returns the statement that records whether a kind has owners, for when none of its nodes runs.</summary>
+    public StoreStatement RecordOwners(EntityKind kind) =>
+        new(
+            kind.HasOwners
+                ? $"INSERT INTO {_keyed}(kind, id, seq) VALUES('', @kind, 0) ON CONFLICT DO NOTHING"
+                : $"DELETE FROM {_keyed} WHERE kind = '' AND id = @kind",
+            ("kind", kind.Name)
         );
 
     public StoreStatement FindKept(string entity, string user) =>
