@@ -191,7 +191,7 @@ internal sealed class TypeFacts
         && !type.IsAssignableTo(typeof(ITuple))
         && type.Name != typeof(KeyValuePair<,>).Name;
 
-    /// <summary>Includes inherited fields, except those in which the framework's collections keep their items.</summary>
+    /// <summary>Includes inherited fields, except those of the framework's collections.</summary>
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
         type is null || (IsOfTheFramework(type) && HasItems(type)) || IsUnnamed(type)
             ? []

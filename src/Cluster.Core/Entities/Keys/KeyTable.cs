@@ -75,7 +75,7 @@ internal sealed class KeyTable(StoreAddress store)
             ("id", entity)
         );
 
-    /// <summary>Returns the statement that records whether a kind has owners, for when none of its nodes runs.</summary>
+    /// <summary>Returns the statement that records whether a kind has owners, which outlasts its nodes.</summary>
     public StoreStatement RecordOwners(EntityKind kind) =>
         new(
             kind.HasOwners
