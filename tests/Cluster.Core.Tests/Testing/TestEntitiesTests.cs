@@ -106,6 +106,34 @@ public sealed class TestEntitiesTests
     }
 
     [Fact]
+    public async Task An_entity_at_its_size_limit_can_be_erased()
+    {
+        var agents = _kit.Add("agent", new PartingAgents());
+        for (var size = 16_384; size > 0; )
+        {
+            var filling = new Say(new string('x', size)) { Owner = "eve" };
+            if (await Record.ExceptionAsync(() => agents.SendAsync("a", filling)) is EntityException)
+                size /= 2;
+        }
+
+        _kit.Erase("eve");
+
+        Assert.True((await agents.GetAsync("a")).IsDeleted);
+    }
+
+    [Fact]
+    public void A_JsonElement_without_a_value_is_named_as_the_cause() =>
+        Assert.Contains(
+            "declare it as nullable",
+            Assert
+                .Throws<ClusterStartException>(() =>
+                    _kit.Add("doc", new Rules<JsonElement, Say>(default, (state, _) => state))
+                )
+                .Message,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public async Task An_erasure_that_fails_for_one_entity_deletes_the_others()
     {
         var agents = _kit.Add("agent", new Agents { Poison = "no" });
@@ -301,5 +329,10 @@ public sealed class TestEntitiesTests
     private sealed class Misdeclared : Agents, IEntityRules<Agent, Say, Say>
     {
         public static int StateVersion => 2;
+    }
+
+    private sealed class PartingAgents : Agents, IEntityRules<Agent, Say, Say>
+    {
+        public new Say? OnErasure(Agent state) => new("goodbye");
     }
 }

@@ -87,7 +87,14 @@ internal static class JsonRoundTrip
         }
         catch (Exception cause)
         {
-            throw new InvalidDataException($"The {noun} {type.Name} cannot be serialized: {cause.Message}", cause);
+            var hint =
+                cause.Message == new InvalidOperationException().Message
+                    ? " A JsonElement without a value causes that; declare it as nullable."
+                    : "";
+            throw new InvalidDataException(
+                $"The {noun} {type.Name} cannot be serialized: {cause.Message}{hint}",
+                cause
+            );
         }
 
         return json.Length <= bytesMax

@@ -156,6 +156,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             : null;
     }
 
+    /// <summary>The state after an erasure's command is discarded, so no limit applies to it.</summary>
+    private static bool KeepsState(JsonCall? call) => call is not { Command.IsDeletion: true };
+
     private TState StateForRules() => Head == 0 ? kind.Initial.New() : _state.ForRules();
 
     /// <summary>Decides on a command and applies its events. An exception becomes an error in the result.</summary>
@@ -195,7 +198,11 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         ) ?? throw new InvalidDataException("Decide returned null.");
         return decision.Events.Count == 0
             ? new JsonTurn(new JsonResult(Head) { Rejection = decision.Rejection }, [])
-            : Accept(Transition<TState>.Of(kind, StateForRules(), decision.Events, context), call, nowUnixMs);
+            : Accept(
+                Transition<TState>.Of(kind, StateForRules(), decision.Events, context, KeepsState(call)),
+                call,
+                nowUnixMs
+            );
     }
 
     private Decision<TEvent> DecideFirst(TCommand command, CommandContext context) =>
@@ -203,8 +210,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     private JsonTurn Accept(Transition<TState> next, JsonCall? call, long nowUnixMs)
     {
-        var timer = kind.TimerOf(next.State);
-        var keys = kind.HasKeys ? kind.KeysOf(kind.States.Lend(next.State)) : null;
+        var timer = KeepsState(call) ? kind.TimerOf(next.State) : null;
+        var keys = kind.HasKeys && KeepsState(call) ? kind.KeysOf(kind.States.Lend(next.State)) : null;
         var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
         rows[^1] = _known.Mark(rows[^1], call);
         if (!next.IsExact)
@@ -212,7 +219,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         rows[^1] = _timer.Mark(rows[^1], timer, isFiring: call is null);
 
         // Nothing fails from here on, so a command changes all of the memory or none of it.
-        var changedKeys = _keys?.SequenceEqual(keys!) == true ? null : keys;
+        var changedKeys = keys is null || _keys?.SequenceEqual(keys) == true ? null : keys;
         _state.Set(next.State, next.StateJson);
         _timer.Value = timer;
         _keys = keys;

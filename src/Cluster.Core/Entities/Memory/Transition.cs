@@ -3,7 +3,7 @@ namespace ActorCluster.Entities;
 /// <summary>All that the events of one command lead to. Building it checks that all of it can be stored.</summary>
 /// <param name="Events">The serialized events.</param>
 /// <param name="State">The state after them.</param>
-/// <param name="StateJson">That state's JSON.</param>
+/// <param name="StateJson">That state's JSON; empty if the entity is deleted in the same commit.</param>
 /// <param name="Effects">The effects of all events, in order.</param>
 internal readonly record struct Transition<TState>(
     NamedJson[] Events,
@@ -24,7 +24,8 @@ internal readonly record struct Transition<TState>(
         EntityKind<TState, TCommand, TEvent> kind,
         TState state,
         IReadOnlyList<TEvent> events,
-        CommandContext context
+        CommandContext context,
+        bool keepsState
     )
         where TCommand : class
         where TEvent : class
@@ -58,7 +59,9 @@ internal readonly record struct Transition<TState>(
                 );
         }
 
-        var (json, copy, isExact) = kind.States.WriteAndVerify(state, isChangedInPlace);
+        var (json, copy, isExact) = keepsState
+            ? kind.States.WriteAndVerify(state, isChangedInPlace)
+            : ([], state, true);
         if (effects is { Count: > 0 } && kind.HasOwners && kind.Rules.OwnerOf(kind.States.Lend(copy)) is { } owner)
             effects = effects.ConvertAll(effect => effect with { Body = effect.Body with { Owner = owner } });
         return new(written, copy, json, (IReadOnlyList<NewEffect>?)effects ?? []) { IsExact = isExact };
