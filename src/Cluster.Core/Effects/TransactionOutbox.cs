@@ -45,6 +45,9 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
                     + "tables of the same PostgreSQL database or SQLite file.",
                 nameof(transaction)
             );
+        // An insert may move rows to other pages, and their old copies must not outlast an erasure.
+        if (!node.Store.IsPostgres)
+            await StoreSession.On(connection, transaction).RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
         foreach (var effect in written)
         {
             await using var command = connection.CreateCommand();

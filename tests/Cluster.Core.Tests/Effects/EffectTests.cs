@@ -14,7 +14,32 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Effects;
 
-public sealed class SqliteEffectTests(ITestOutputHelper output) : EffectTests(output, null);
+public sealed class SqliteEffectTests(ITestOutputHelper output) : EffectTests(output, null)
+{
+    [Fact]
+    public async Task A_transaction_leaves_no_copy_of_its_effects_in_the_file()
+    {
+        await StartAsync();
+        await using var own = Store.Open();
+        await using var connection = new SqliteConnection($"Data Source={own.DataSource};Pooling=False");
+        connection.Open();
+        await using var transaction = connection.BeginTransaction();
+        var secret = Effect.Send("agent", "b", new Say("nothing") { From = "a secret" });
+        var stuck = Effect.Send("unknown", "c", new Say(""));
+
+        await Node.Get<IEffects>()
+            .AddAsync(transaction, [.. Enumerable.Repeat(secret, 20), .. Enumerable.Repeat(stuck, 60)]);
+        transaction.Commit();
+        await TestCluster.UntilAsync("the secrets are handed over", () => Count("ac_effect") == 60);
+        await Node.StopAsync();
+        Store.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+
+        using var file = new StreamReader(
+            File.Open(own.DataSource, FileMode.Open, FileAccess.Read, FileShare.ReadWrite)
+        );
+        Assert.DoesNotContain("a secret", await file.ReadToEndAsync(), StringComparison.Ordinal);
+    }
+}
 
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresEffectTests(ITestOutputHelper output, PostgresWriterTests.Server server)

@@ -1,5 +1,6 @@
 using System.Runtime.ExceptionServices;
 using ActorCluster.Background;
+using ActorCluster.Common;
 using ActorCluster.Persistence;
 using Microsoft.Extensions.Logging;
 
@@ -29,6 +30,7 @@ internal sealed partial class TimerPoller(
 
     /// <summary>The wake-ups in progress, by persistence id. A slow one does not delay the others.</summary>
     private readonly Dictionary<string, Task> _waking = new(StringComparer.Ordinal);
+    private readonly LogPace _logPace = new();
 
     /// <summary>
     /// The error of the last attempt to reschedule a row; null for none. The row stays due, so its entity is woken
@@ -116,7 +118,8 @@ internal sealed partial class TimerPoller(
         }
 
         Volatile.Write(ref _warnsUntilMs, NowUnixMs + (RetryFailedAfterMs * 3 / 2));
-        TimerFailed(log, EntityKind.Describe(key), reason);
+        if (_logPace.IsDue())
+            TimerFailed(log, EntityKind.Describe(key), reason);
         return NowUnixMs + RetryFailedAfterMs;
     }
 }
