@@ -114,9 +114,31 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
         return await _journal.Reader.ReadAsync(any, _ => true).ConfigureAwait(false) is not [];
     }
 
-    /// <summary>Returns the <see cref="KeyTable.KindsWithUnknownOwners"/>.</summary>
-    public Task<List<string>> IncompleteKindsAsync() =>
-        _journal.Reader.ReadAsync(new KeyTable(_journal.Store).KindsWithUnknownOwners, row => row.GetString(0));
+    /// <summary>Returns the <see cref="KeyTable.KindsWithUnknownOwners"/> that have any entity.</summary>
+    public async Task<List<string>> IncompleteKindsAsync()
+    {
+        var query = new KeyTable(_journal.Store).KindsWithUnknownOwners;
+        var found = await _journal.Reader.ReadAsync(query, row => row.GetString(0)).ConfigureAwait(false);
+        return await found
+            .ToAsyncEnumerable()
+            .Where((kind, _) => HasEntitiesAsync(kind))
+            .ToListAsync()
+            .ConfigureAwait(false);
+    }
+
+    private async ValueTask<bool> HasEntitiesAsync(string kind)
+    {
+        var id = $"persistence_id{_journal.Store.Sql.Bytewise}";
+        var any = new StoreStatement(
+            $"""
+            SELECT 1 FROM {_journal.Store.Table(JournalSchema.Journal)}
+            WHERE {id} > @start AND {id} < @end AND sequence_number = 1 AND NOT deleted LIMIT 1
+            """,
+            ("start", EntityKind.PersistenceIdAt($"{kind}/")),
+            ("end", EntityKind.PersistenceIdAt($"{kind}0")) // '0' follows '/'.
+        );
+        return await _journal.Reader.ReadAsync(any, _ => true).ConfigureAwait(false) is not [];
+    }
 
     private Task<List<string>> KindsWithOwnersAsync() =>
         _journal.Reader.ReadAsync(

@@ -130,6 +130,16 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_new_property_of_a_struct_is_a_change_unless_it_gets_its_default()
+    {
+        AssertChange<Box<Deposit>, Box<Line>>(new(new(1)), "'value.count' was not stored");
+        AssertChange<Box<Deposit>, Box<InitializedLine?>>(new(new(1)), "'value.count' was not stored");
+        AssertChange<Box<(int, int)>, Box<(int, int, int)>>(new((1, 2)), "'value.item3' was not stored");
+        AssertChange<Box<Deposit>, Box<ConstructedLine>>(new(new(1)), null);
+        AssertChange<Box<Deposit>, Box<ZeroLine>>(new(new(1)), null);
+    }
+
+    [Fact]
     public void A_computed_property_may_have_a_type_that_cannot_be_read() => AssertChange<Billed, Billed>(new(7), null);
 
     [Fact]
@@ -245,6 +255,18 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
         where T : class => new(0, (count, _) => count + 1);
 
     private sealed record Deposit(int Amount);
+
+    private readonly record struct Line(int Amount, int Count = 1);
+
+    private readonly record struct ZeroLine(int Amount, string? Note, int Fee = 0, Guid Order = default);
+
+    [method: JsonConstructor]
+    private readonly record struct ConstructedLine(int Amount, int Count = 1);
+
+    private readonly record struct InitializedLine(int Amount)
+    {
+        public int Count { get; init; } = 1;
+    }
 
     private sealed record Patch(
         int Amount,

@@ -223,6 +223,19 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
     }
 
     [Fact]
+    public async Task A_withdrawn_kind_without_entities_leaves_erasures_complete()
+    {
+        await StartAsync();
+        await Node.Rooms.JoinAsync("lobby", "eve");
+        await Node.StopAsync();
+        Store.Execute("DELETE FROM ac_entity_index");
+        HasAgents = false;
+        await StartAsync();
+
+        Assert.Empty((await Node.Get<IUserData>().EraseAsync("eve")).Remains);
+    }
+
+    [Fact]
     public async Task The_names_in_an_effects_stored_form_are_no_users()
     {
         await StartAsync();

@@ -177,7 +177,7 @@ internal class JsonCodec
             return UnorderedJson.AreSame(own.Json, stored.Json)
                 && (own.Notes?.ToHashSet() ?? []).SetEquals(stored.Notes?.AsEnumerable() ?? []);
         }
-        catch (InvalidDataException)
+        catch (Exception cause) when (cause is InvalidDataException or InvalidOperationException)
         {
             return false; // The caller reports the change.
         }

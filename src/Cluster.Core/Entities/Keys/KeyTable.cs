@@ -29,7 +29,7 @@ internal sealed class KeyTable(StoreAddress store)
         $"(SELECT count(*) FROM {_keys} u WHERE u.name = '{UnreadableKey}' AND u.kind = {Indexes}.kind)";
 
     /// <summary>
-    /// The query for the kinds with entities of unknown owners: their rebuild has not ended, or could not read them.
+    /// The query for the kinds whose owners may be unknown: their rebuild has not ended, or could not read an entity.
     /// </summary>
     public StoreStatement KindsWithUnknownOwners =>
         new(

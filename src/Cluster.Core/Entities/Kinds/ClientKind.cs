@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -102,18 +103,24 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
             AllowOutOfOrderMetadataProperties = true,
             RespectNullableAnnotations = true,
             RespectRequiredConstructorParameters = true,
-            TypeInfoResolver = json.TypeInfoResolver!.WithAddedModifier(AllowMissingNullables),
+            TypeInfoResolver = json.TypeInfoResolver!.WithAddedModifier(SetRequired),
         };
         strict.MakeReadOnly();
         return strict;
     }
 
-    private static void AllowMissingNullables(JsonTypeInfo type)
+    private static void SetRequired(JsonTypeInfo type)
     {
+        var ofStruct = SkippedConstructor.Of(type);
         foreach (var property in type.Properties)
         {
-            if (property.AssociatedParameter is { IsNullable: true, IsMemberInitializer: false })
+            if (property is { Get: null, Set: null })
                 property.IsRequired = false;
+            else if (property.AssociatedParameter is { IsNullable: true, IsMemberInitializer: false })
+                property.IsRequired =
+                    property.AttributeProvider?.IsDefined(typeof(JsonRequiredAttribute), true) == true;
+            else if (ofStruct?.Needs(property) == true)
+                property.IsRequired = true;
         }
     }
 }

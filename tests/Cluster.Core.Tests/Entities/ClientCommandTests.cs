@@ -1,0 +1,35 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace ActorCluster.Tests.Entities;
+
+public sealed class ClientCommandTests
+{
+    [Theory]
+    [InlineData("""{"note":null,"price":{"amount":5,"count":1}}""", null)]
+    [InlineData("""{"price":{"amount":5,"count":1},"old":0}""", "'note'")]
+    [InlineData("""{"note":null,"price":{"amout":5,"count":1},"old":0}""", "'amount'")]
+    [InlineData("""{"note":null,"price":{"amount":5},"old":0}""", "'count'")]
+    [InlineData("""{"note":null,"seat":{"row":3},"old":0}""", "'item1'")]
+    public void A_command_needs_each_value_that_would_otherwise_be_made_up(string json, string? missing)
+    {
+        var kind = new MemoryRun<int, Book>(new(0, (state, _) => state)).Kind.ForClients();
+
+        var failure = Record.Exception(() => kind.ReadCommand(new("command", Encoding.UTF8.GetBytes(json))));
+
+        if (missing is null)
+            Assert.Null(failure);
+        else
+            Assert.Contains(missing, Assert.IsType<JsonException>(failure).Message, StringComparison.Ordinal);
+    }
+
+    private sealed record Book(
+        [property: JsonRequired] string? Note,
+        [property: JsonIgnore] int Old,
+        Price? Price,
+        (int Row, int Place)? Seat
+    );
+
+    private readonly record struct Price(decimal Amount, string? Currency, int Fee = 0, int Count = 1);
+}
