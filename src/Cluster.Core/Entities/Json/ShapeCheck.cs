@@ -52,6 +52,8 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
 
     protected override void OnMissing(TypedObject owner, JsonPropertyInfo property, string path)
     {
+        if (_change is null && SkippedConstructor.Of(owner.Type)?.Misreads(owner.Json, property) == true)
+            _change = $"the property '{path}' was not stored; in a struct, it needs a default and [JsonConstructor]";
         if (
             _change is null
             && NeedsAValue(property)
@@ -60,8 +62,6 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
             _change = $"the property '{path}' was not stored, and has no default";
         if (_change is null && PropertyDefaults.IsInitializerSkipped(owner, property))
             _change = $"the property '{path}' was not stored, and generated code skips its initializer";
-        if (_change is null && SkippedConstructor.Of(owner.Type)?.Misreads(owner.Json, property) == true)
-            _change = $"the property '{path}' was not stored; in a struct, it needs a default and [JsonConstructor]";
     }
 
     /// <summary>A value can have several names, by an alias or as a combination of flags.</summary>
