@@ -82,6 +82,8 @@ assert.deepEqual(found.flatMap(page => page.found).map(entry => entry.item.seq),
 assert.equal((await ok(ann.GET('/search', { params: { query: { text: '1b' } } }))).found[0].private, path.name);
 
 const events = await ok(bob.GET('/{kind}/{name}/events', { params: { path, header: { 'Last-Event-ID': '9' } }, parseAs: 'stream' }));
+// Node.js cancels an unread body once it collects its response.
+const eventText = new Response(events).text();
 await ok(bob.PUT('/presence', { body: { show: 'busy', text: 'in a call' } }));
 const isBusy = async () => (await ok(ann.GET('/presence', { params: { query: { users: ['bob', 'kim'] } } }))).people[0].show === 'busy';
 for (const until = Date.now() + 10_000; !await isBusy();) assert.ok(Date.now() < until, 'Bob is not shown as busy.');
@@ -90,7 +92,7 @@ await ok(ann.DELETE('/{kind}/{name}/pins/{seq}', { params: message }));
 await ok(ann.DELETE('/{kind}/{name}/messages/{seq}', { params: message }));
 await ok(ann.PUT('/{kind}/{name}/read', { params, body: { seq: 12 } }));
 await ok(bob.DELETE('/{kind}/{name}/members/me', { params }));
-const kinds = [...(await new Response(events).text()).matchAll(/"kind":"(\w+)"/g)].map(match => match[1]);
+const kinds = [...(await eventText).matchAll(/"kind":"(\w+)"/g)].map(match => match[1]);
 assert.deepEqual(kinds, ['reacted', 'pinned', 'deleted', 'left']);
 
 const standup = { path: /** @type {const} */ ({ kind: 'conferences', name: 'standup' }) };

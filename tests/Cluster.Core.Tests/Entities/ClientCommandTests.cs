@@ -24,6 +24,19 @@ public sealed class ClientCommandTests
             Assert.Contains(missing, Assert.IsType<JsonException>(failure).Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_number_with_a_huge_exponent_is_kept_as_JSON()
+    {
+        var run = new MemoryRun<Free, Free>(new(new(JsonElement.Parse("0")), (_, free) => free));
+
+        var read = run.Kind.ForClients().ReadCommand(new("command", """{"data":[ 1e99999999999 ]}"""u8.ToArray()));
+
+        Assert.Null(run.Send((Free)read!.Value.Command).Error);
+        Assert.Equal("[1e99999999999]", run.StateOf(run.Replayed()).Data.GetRawText());
+    }
+
+    private sealed record Free(JsonElement Data);
+
     private sealed record Book(
         [property: JsonRequired] string? Note,
         [property: JsonIgnore] int Old,

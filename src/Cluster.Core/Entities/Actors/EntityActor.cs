@@ -156,7 +156,7 @@ internal abstract class EntityActor : PersistentActor
                     break;
             }
         }
-        catch (InvalidDataException cause)
+        catch (Exception cause) when (cause is InvalidDataException || HasFailedToEndReplay(message))
         {
             // The actor keeps running to report the error. If it stopped here, each call would start another recovery.
             _state = EntityState.Unreadable;
@@ -342,6 +342,10 @@ internal abstract class EntityActor : PersistentActor
                 break;
         }
     }
+
+    /// <summary>An exception from there would restart the actor for ever, without a pause.</summary>
+    private bool HasFailedToEndReplay(object message) =>
+        message is RecoveryCompleted && _state == EntityState.Recovering;
 
     private void CompleteRecovery()
     {

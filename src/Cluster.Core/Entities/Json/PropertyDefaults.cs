@@ -15,7 +15,7 @@ internal static class PropertyDefaults
     private static readonly ConditionalWeakTable<JsonPropertyInfo, Known> s_known = [];
 
     public static bool IsDefault(TypedObject owner, JsonPropertyInfo property, JsonElement value) =>
-        Of(owner, property) is { } byDefault && JsonElement.DeepEquals(byDefault, value);
+        Of(owner, property) is { } byDefault && JsonEquality.AreEqual(byDefault, value);
 
     /// <summary>Returns whether a property may have a default other than null.</summary>
     public static bool MayBeNotable(JsonTypeInfo owner, JsonPropertyInfo property) =>

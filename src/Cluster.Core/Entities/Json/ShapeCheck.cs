@@ -81,6 +81,6 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
 
     private bool WasDefault(JsonElement value, string path) =>
         notes?.GetValueOrDefault(ShapeNotes.DefaultKey(path)) is { } noted
-            ? noted.Length > 0 && JsonElement.DeepEquals(JsonElement.Parse(noted), value)
+            ? noted.Length > 0 && JsonEquality.AreEqual(JsonElement.Parse(noted), value)
             : value.ValueKind == JsonValueKind.Null;
 }

@@ -64,7 +64,7 @@ internal sealed class ShapeNotes : ShapeVisitor
                 _notes[DefaultKey(path)] = "";
             else if (
                 hasRoom
-                && JsonElement.DeepEquals(byDefault, value)
+                && JsonEquality.AreEqual(byDefault, value)
                 && byDefault.GetRawText() is { Length: <= DefaultCharactersMax } text
             )
                 _notes[DefaultKey(path)] = text;

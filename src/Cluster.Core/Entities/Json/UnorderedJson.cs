@@ -9,7 +9,7 @@ namespace ActorCluster.Entities;
 internal static class UnorderedJson
 {
     public static bool AreSame(JsonElement one, JsonElement other) =>
-        JsonElement.DeepEquals(one, other) || Sorted(one) == Sorted(other);
+        JsonEquality.AreEqual(one, other) || Sorted(one) == Sorted(other);
 
     public static bool AreSame(byte[] one, byte[] other) =>
         AreSame(JsonElement.Parse(one, JsonRow.ReadOptions), JsonElement.Parse(other, JsonRow.ReadOptions));

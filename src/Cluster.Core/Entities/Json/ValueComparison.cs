@@ -71,7 +71,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         value switch
         {
             JsonElement json => json.ValueKind == ((JsonElement)copy).ValueKind
-                && (json.ValueKind == JsonValueKind.Undefined || JsonElement.DeepEquals(json, (JsonElement)copy)),
+                && (json.ValueKind == JsonValueKind.Undefined || JsonEquality.AreEqual(json, (JsonElement)copy)),
             DateTimeOffset time => time.EqualsExact((DateTimeOffset)copy),
             _ => value.Equals(copy),
         };

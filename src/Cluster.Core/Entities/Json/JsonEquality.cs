@@ -1,0 +1,19 @@
+using System.Text.Json;
+
+namespace ActorCluster.Entities;
+
+/// <summary>Like <see cref="JsonElement.DeepEquals"/>, which throws for a number with a huge exponent.</summary>
+internal static class JsonEquality
+{
+    public static bool AreEqual(JsonElement one, JsonElement other)
+    {
+        try
+        {
+            return JsonElement.DeepEquals(one, other);
+        }
+        catch (ArgumentOutOfRangeException)
+        {
+            return one.GetRawText() == other.GetRawText();
+        }
+    }
+}
