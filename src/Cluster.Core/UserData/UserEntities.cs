@@ -118,12 +118,17 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     public async Task<List<string>> IncompleteKindsAsync()
     {
         var query = new KeyTable(_journal.Store).KindsWithUnknownOwners;
-        var found = await _journal.Reader.ReadAsync(query, row => row.GetString(0)).ConfigureAwait(false);
-        return await found
-            .ToAsyncEnumerable()
-            .Where((kind, _) => HasEntitiesAsync(kind))
-            .ToListAsync()
+        var found = await _journal
+            .Reader.ReadAsync(query, row => (row.GetString(0), row.GetInt64(1)))
             .ConfigureAwait(false);
+        List<string> incomplete = [];
+        foreach (var (kind, unreadable) in found)
+        {
+            if (unreadable > 0 || await HasEntitiesAsync(kind).ConfigureAwait(false))
+                incomplete.Add(kind);
+        }
+
+        return incomplete;
     }
 
     private async ValueTask<bool> HasEntitiesAsync(string kind)

@@ -30,13 +30,14 @@ internal sealed class KeyTable(StoreAddress store)
 
     /// <summary>
     /// The query for the kinds whose owners may be unknown: their rebuild has not ended, or could not read an entity.
+    /// Its second column counts the unreadable entities.
     /// </summary>
     public StoreStatement KindsWithUnknownOwners =>
         new(
             $"""
-            SELECT kind FROM {store.Table(Indexes)}
+            SELECT kind, {UnreadableCount} FROM {store.Table(Indexes)}
             WHERE version LIKE '%{EntityKind.WithOwners}' AND (position < target OR {UnreadableCount} > 0)
-            UNION SELECT id FROM {_keyed} k
+            UNION SELECT id, 0 FROM {_keyed} k
             WHERE k.kind = '' AND NOT EXISTS (SELECT 1 FROM {store.Table(Indexes)} i WHERE i.kind = k.id)
             """
         );
