@@ -120,7 +120,11 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// Whether this node has lost both the database and a member, so that the others may have downed it without its
     /// knowledge.
     /// </summary>
-    public bool IsStranded => HasLostStore && !_snapshot.Members.All(IsReachable);
+    public bool IsStranded => HasLostStore && !PossibleMembers.All(IsReachable);
+
+    /// <summary>Includes the nodes that were joining when the table was last read, as they may be up by now.</summary>
+    private IEnumerable<Incarnation> PossibleMembers =>
+        _snapshot.Incarnations.Where(row => row.State != IncarnationState.Down);
 
     private bool HasLostStore =>
         _joined.Task.IsCompleted && Stopwatch.GetElapsedTime(ReadAt) >= _times.UnresponsiveAfter;
@@ -165,7 +169,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         if (
             HasLostStore
             && !_isLeaving
-            && _snapshot.Members.FirstOrDefault(row => row.Address == quarantiningNode.ToString()) is { } member
+            && PossibleMembers.FirstOrDefault(row => row.Address == quarantiningNode.ToString()) is { } member
         )
             End(
                 new NodeEnd(

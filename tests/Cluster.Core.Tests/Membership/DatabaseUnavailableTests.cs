@@ -51,6 +51,27 @@ public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_node_that_loses_the_database_while_another_joins_learns_from_it_that_it_is_down()
+    {
+        await using var net = new TestNet(output);
+        var nodes = await net.StartInOrderAsync("ann", "bob");
+        var (ann, bob) = (nodes[0], nodes[1]);
+        var store = new TestStore(bob.Node.Store);
+        var membership = ann.Node.Membership!;
+        store.Execute("UPDATE ac_life SET state = 'Starting' WHERE name = 'bob'");
+        await TestNet.UntilAsync("ann takes bob for joining", () => membership.Snapshot.Members.Count() == 1);
+        ann.CutStore();
+        await TestNet.UntilAsync("ann has lost the database", () => membership.StoreError is not null);
+        store.Execute("UPDATE ac_life SET state = 'In' WHERE name = 'bob'");
+
+        await ann.CutAsync(bob);
+        await bob.ServesWithAsync();
+        await ann.HealAsync();
+
+        await TestNet.UntilAsync("ann restarts", () => ann.Lives, found => found == 2, Patience);
+    }
+
+    [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
     public async Task Where_everybody_loses_the_store_nobody_goes()
     {
