@@ -140,6 +140,16 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_zero_that_the_options_leave_out_of_a_struct_is_no_change()
+    {
+        var json = new EntityOptions().Json;
+        json.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault;
+        var events = new JsonCodec<Box<Line>>(EntityKind.Complete(json), "event");
+
+        Assert.Null(events.FindChange(new("event", """{"value":{"count":2},"removed":null}"""u8.ToArray())));
+    }
+
+    [Fact]
     public void A_computed_property_may_have_a_type_that_cannot_be_read() => AssertChange<Billed, Billed>(new(7), null);
 
     [Fact]

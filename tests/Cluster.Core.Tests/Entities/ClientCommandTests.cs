@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
 namespace ActorCluster.Tests.Entities;
@@ -34,6 +35,18 @@ public sealed class ClientCommandTests
         Assert.Null(run.Send((Free)read!.Value.Command).Error);
         Assert.Equal("[1e99999999999]", run.StateOf(run.Replayed()).Data.GetRawText());
     }
+
+    [Fact]
+    public void A_number_with_a_huge_exponent_is_kept_in_a_JSON_node()
+    {
+        var run = new MemoryRun<Tree, Tree>(new(new(null), (_, tree) => tree));
+
+        Assert.Null(run.Send(new Tree(JsonNode.Parse("[1e99999999999]"))).Error);
+
+        Assert.Equal("[1e99999999999]", run.StateOf(run.Replayed()).Data!.ToJsonString());
+    }
+
+    private sealed record Tree(JsonNode? Data);
 
     private sealed record Free(JsonElement Data);
 

@@ -188,6 +188,42 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
     }
 
     [Fact]
+    public async Task A_skip_outlasts_the_deletion_of_an_entity_at_which_a_stopped_handler_waits()
+    {
+        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        var handler = new ReadModel();
+        Clock = clock;
+        Services = services => services.AddSingleton(handler);
+        var withHandler = With = akka => akka.WithEntityFeedHandler<ReadModel, Say>("model", "agent");
+        await StartAsync();
+        await SendAsync("a", new("bad"));
+        await SendAsync("c", new("bad"));
+        await TestCluster.UntilAsync("both are stuck", () => Count("ac_feed_stuck") == 2);
+        Store.Execute("UPDATE ac_feed_stuck SET request = 'skip' WHERE room LIKE '%/c'");
+        await TestCluster.UntilAsync("c is skipped", () => Count("ac_feed_stuck WHERE request = 'skipped'") == 1);
+        await Node.StopAsync();
+
+        With = _ => { };
+        await StartAsync();
+        await SendAsync("c", new("next"));
+        await Entities.DeleteAsync("a");
+        await PassTimeUntilNoneAsync($"ac_entity_timer WHERE due = {Store.Execute("SELECT due FROM ac_entity_timer")}");
+        await Node.StopAsync();
+        With = withHandler;
+        await StartAsync();
+
+        await TestCluster.UntilAsync("both go on", () => handler.Seen.Count == 2);
+        Assert.Equal(["a deleted", "c 2 next"], handler.Seen.Order());
+        await PassTimeUntilNoneAsync("ac_journal WHERE persistence_id = 'entity/agent/a' AND deleted");
+
+        Task PassTimeUntilNoneAsync(string rows) => TestCluster.UntilAsync($"there is no row in {rows}", () =>
+            {
+                clock.Advance(TimeSpan.FromHours(2));
+                return Count(rows) == 0;
+            });
+    }
+
+    [Fact]
     public async Task A_feed_handler_that_is_no_service_is_disposed_after_each_call()
     {
         var model = new ReadModel();

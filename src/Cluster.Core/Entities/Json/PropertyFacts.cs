@@ -52,7 +52,7 @@ internal static class PropertyFacts
             IsAlwaysWritten(property) && IsRead(type, property) && !owner.TryGetProperty(property.Name, out _)
         );
 
-    private static bool IsAlwaysWritten(JsonPropertyInfo property) =>
+    public static bool IsAlwaysWritten(JsonPropertyInfo property) =>
         property is { Get: not null, ShouldSerialize: null }
         && property.Options.DefaultIgnoreCondition switch
         {

@@ -38,7 +38,7 @@ internal sealed class SkippedConstructor(JsonTypeInfo type, ConstructorInfo cons
     /// <summary>Returns whether a property that an object lacks is not what the constructor would give.</summary>
     public bool Misreads(JsonElement owner, JsonPropertyInfo property)
     {
-        if (property is not { Get: { } get, Set: not null })
+        if (property is not { Get: { } get, Set: not null } || !PropertyFacts.IsAlwaysWritten(property))
             return false;
         if (Needs(property))
             return true;

@@ -125,7 +125,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (value is JsonNode node)
         {
             IsExact = false; // The copy compares keys as the serializer does, and converts values differently.
-            return JsonNode.DeepEquals(node, copy as JsonNode) ? null : NotStored;
+            return JsonEquality.AreEqual(node, copy as JsonNode) ? null : NotStored;
         }
 
         var facts = TypeFacts.Of(value.GetType());

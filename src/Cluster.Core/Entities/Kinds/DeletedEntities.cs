@@ -1,5 +1,6 @@
 using ActorCluster.Background;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Entities;
@@ -16,6 +17,7 @@ internal sealed class DeletedEntities(JournalStore journal, TimeProvider clock)
     private const int RowsPerCommit = 2_000;
     private const int EntitiesPerStep = 50;
     private const int EmptyRowsKeptMs = 600_000;
+    private const int WaitForFeedsMs = 86_400_000;
 
     private readonly StoreReader _reader = new(journal.Address, connectionsMax: 1);
     private readonly TimerTable _timers = new(journal.Address);
@@ -68,6 +70,12 @@ internal sealed class DeletedEntities(JournalStore journal, TimeProvider clock)
     private async Task PurgeAsync(string id, long tombstone)
     {
         await EmptyTheRestAsync(id, tombstone).ConfigureAwait(false);
+        if (await IsAwaitedByAFeedAsync(id, tombstone).ConfigureAwait(false))
+        {
+            await WriteAsync([_timers.Reschedule(id, tombstone, NowUnixMs + WaitForFeedsMs)], 1).ConfigureAwait(false);
+            return;
+        }
+
         for (var first = 1L; first < tombstone; first += RowsPerCommit)
         {
             var before = Math.Min(first + RowsPerCommit, tombstone);
@@ -80,6 +88,21 @@ internal sealed class DeletedEntities(JournalStore journal, TimeProvider clock)
         }
 
         await WriteAsync([_timers.Reschedule(id, tombstone, due: 0)], 1).ConfigureAwait(false);
+    }
+
+    /// <summary>A feed handler's progress refers to the rows that it waits at, and is lost with them.</summary>
+    private async Task<bool> IsAwaitedByAFeedAsync(string id, long tombstone)
+    {
+        var query = new StoreStatement(
+            $"""
+            SELECT 1 FROM {_journal}
+            WHERE persistence_id = @id AND sequence_number = @last
+                AND NOT ({RoomSchema.IsProcessedByFeeds(journal.Address)})
+            """,
+            ("id", id),
+            ("last", tombstone - 1)
+        );
+        return await _reader.ReadAsync(query, _ => true).ConfigureAwait(false) is not [];
     }
 
     /// <summary>The last condition protects the entity if a failover of the database has undone its deletion.</summary>
