@@ -10,7 +10,7 @@ namespace ActorCluster.Feed;
 /// </summary>
 internal sealed class FeedCursor(StoreConnection connection, string name)
 {
-    private readonly string _cursors = connection.Store.Table(RoomSchema.FeedCursors);
+    private readonly string _cursors = connection.Store.Table(FeedCursorTable.Name);
     private readonly string _journal = connection.Store.Table(JournalSchema.Journal);
 
     /// <summary>Creates the cursor, unless one with that name exists.</summary>
@@ -19,7 +19,7 @@ internal sealed class FeedCursor(StoreConnection connection, string name)
         var start = fromBeginning ? "0" : JournalPositions.Newest(store, RoomJournal.ProbePrefix);
         return db.RunAsync(
             $"""
-            INSERT INTO {store.Table(RoomSchema.FeedCursors)}(name, position, seen_at)
+            INSERT INTO {store.Table(FeedCursorTable.Name)}(name, position, seen_at)
             VALUES(@name, coalesce(({start}), 0), {store.Sql.NowMs})
             ON CONFLICT (name) DO NOTHING
             """,

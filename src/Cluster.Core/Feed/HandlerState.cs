@@ -1,5 +1,4 @@
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
@@ -21,9 +20,9 @@ internal sealed record HandlerState(string Name, long IncarnationId, DateTimeOff
             SELECT f.name, coalesce(c.life, 0),
                 (SELECT created FROM {store.Table(JournalSchema.Journal)}
                  WHERE ordering > f.position ORDER BY ordering LIMIT 1)
-            FROM {store.Table(RoomSchema.FeedCursors)} f
+            FROM {store.Table(FeedCursorTable.Name)} f
             LEFT JOIN {store.Table("ac_controller")} c ON c.name = '{FeedFeature.ControllerPrefix}' || f.name
-            WHERE {RoomSchema.IsFeedInUse(store)}
+            WHERE {FeedCursorTable.IsInUse(store)}
             ORDER BY f.name
             """
         );

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using ActorCluster.Rooms;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
@@ -32,7 +32,7 @@ internal sealed class StuckEventTable(StoreAddress store)
     private const string Columns = "position, id, room, seq, since, attempts, cause";
 
     private readonly string _table = store.Table("ac_feed_stuck");
-    private readonly string _cursors = store.Table(RoomSchema.FeedCursors);
+    private readonly string _cursors = store.Table(FeedCursorTable.Name);
 
     public string Statement =>
             // "name" is the handler's name, and "request" a StuckRequest. The other columns are those of StuckEvent;
@@ -58,7 +58,7 @@ internal sealed class StuckEventTable(StoreAddress store)
     private string IsStuck =>
         $"""
             request <> '{StuckRequest.Skipped}' AND {_table}.position > (
-                SELECT c.position FROM {_cursors} c WHERE c.name = {_table}.name AND {RoomSchema.IsFeedInUse(store)})
+                SELECT c.position FROM {_cursors} c WHERE c.name = {_table}.name AND {FeedCursorTable.IsInUse(store)})
             """;
 
     /// <summary>
@@ -70,7 +70,7 @@ internal sealed class StuckEventTable(StoreAddress store)
                 $"""
                 DELETE FROM {_table}
                 WHERE (name = @name AND request = '{StuckRequest.Skipped}')
-                    OR name NOT IN (SELECT name FROM {_cursors} WHERE name = @name OR {RoomSchema.IsFeedInUse(store)})
+                    OR name NOT IN (SELECT name FROM {_cursors} WHERE name = @name OR {FeedCursorTable.IsInUse(store)})
                 """,
                 ("name", name)
             )

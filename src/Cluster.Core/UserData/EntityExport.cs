@@ -25,7 +25,10 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
                 json.WriteStartObject();
                 json.WriteString("kind", kind);
                 if (await owned.WasKeptAsync($"{kind}/{id}").ConfigureAwait(false))
-                    json.WriteString("withheld", "It was kept when an earlier user of this id was erased.");
+                    json.WriteString(
+                        "withheld",
+                        "An erasure of this id has left it, and the id may have another user now."
+                    );
                 else
                     await WriteEntityAsync(json, kind, id, newest, cancel).ConfigureAwait(false);
                 json.WriteEndObject();

@@ -3,6 +3,7 @@ using ActorCluster.Background;
 using ActorCluster.Controller;
 using ActorCluster.Feed;
 using ActorCluster.Membership;
+using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
@@ -53,7 +54,7 @@ public abstract class FeedControllerTests : IAsyncLifetime
 
     private string Journal => _store.Address.Table("ac_journal");
 
-    private string Cursors => _store.Address.Table(RoomSchema.FeedCursors);
+    private string Cursors => _store.Address.Table(FeedCursorTable.Name);
 
     public Task InitializeAsync() => new FeedCursor(_line, Name).LoadAsync();
 

@@ -1,4 +1,5 @@
 using ActorCluster.Feed;
+using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Storage;
@@ -28,11 +29,11 @@ public sealed class FeedReaderTests
         for (var seq = 1; seq <= 5; seq++)
             store.Execute(Insert(store, "room/old", seq));
         store.Execute(
-            $"INSERT INTO {RoomSchema.FeedCursors} VALUES('slow', 2, {store.Address.Sql.NowMs}), ('quick', 5, {store.Address.Sql.NowMs})"
+            $"INSERT INTO {FeedCursorTable.Name} VALUES('slow', 2, {store.Address.Sql.NowMs}), ('quick', 5, {store.Address.Sql.NowMs})"
         );
 
         Assert.Equal((2, 2), await DeletableAsync());
-        store.Execute($"UPDATE {RoomSchema.FeedCursors} SET seen_at = seen_at - 8 * 86400000 WHERE name = 'slow'");
+        store.Execute($"UPDATE {FeedCursorTable.Name} SET seen_at = seen_at - 8 * 86400000 WHERE name = 'slow'");
         Assert.Equal((5, 5), await DeletableAsync());
 
         async Task<(long, long)> DeletableAsync() =>

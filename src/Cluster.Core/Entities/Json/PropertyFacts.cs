@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -35,6 +36,10 @@ internal static class PropertyFacts
         && TypeFacts
             .Of(owner.Type)
             .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase));
+
+    public static bool HasOwnGetter(JsonPropertyInfo property) =>
+        property.AttributeProvider is PropertyInfo { GetMethod: { } getter }
+        && !getter.IsDefined(typeof(CompilerGeneratedAttribute));
 
     public static bool NeedsAValue(JsonPropertyInfo property) =>
         IsAlwaysWritten(property)

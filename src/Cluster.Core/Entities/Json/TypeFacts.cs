@@ -31,7 +31,7 @@ internal sealed class TypeFacts
         IsKeyed = IsSetOrDictionary(type);
         Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
         Internals = IsOpaque ? InternalsOf(type) : null;
-        HasOwnProperties = Fields.Any(member => member.Name != "Count" && type.GetMember(member.Name).Length > 0);
+        HasOwnProperties = IsCollection && Fields.Any(member => IsBesideItems(type, member.Field, member.Name));
         IsImmutable = type.Namespace == "System.Collections.Immutable" && type.Name != "Builder";
         IsMutable = IsCollection
             ? type.Namespace == "System.Collections.Generic"
@@ -76,7 +76,7 @@ internal sealed class TypeFacts
     /// <summary>The fields that hold the application's data, each with the name that it has in the source.</summary>
     public (FieldInfo Field, string Name)[] Fields { get; }
 
-    /// <summary>Whether any of <see cref="Fields"/> is a public member, apart from a collection's count.</summary>
+    /// <summary>Whether a collection holds data apart from its items.</summary>
     public bool HasOwnProperties { get; }
 
     /// <summary>
@@ -155,6 +155,24 @@ internal sealed class TypeFacts
         || info.Properties.Any(property => property is { CustomConverter: not null, PropertyType.IsSealed: false });
 
     private static bool HasItems(Type type) => type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable));
+
+    /// <summary>
+    /// If a base class of the framework holds the items, each field counts. Otherwise only those that the type shows
+    /// do, because the others cannot be told from the storage of its items.
+    /// </summary>
+    private static bool IsBesideItems(Type collection, FieldInfo field, string name)
+    {
+        const BindingFlags Shown = BindingFlags.Instance | BindingFlags.Public | BindingFlags.IgnoreCase;
+        if (InheritsItems(collection) || (name != "Count" && collection.GetMember(name).Length > 0))
+            return true;
+        return !HasItems(field.FieldType)
+            && collection
+                .GetMember(name.TrimStart('_'), MemberTypes.Property, Shown)
+                .Any(member => member.Name is not ("Count" or "Length" or "Capacity" or "Head" or "Comparer"));
+    }
+
+    private static bool InheritsItems(Type? type) =>
+        type is not null && ((IsOfTheFramework(type) && HasItems(type)) || InheritsItems(type.BaseType));
 
     private static bool HasValueEquality(Type type) =>
         type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);

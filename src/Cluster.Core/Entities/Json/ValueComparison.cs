@@ -33,6 +33,10 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         " is also referred to by another member, but reads back as an object of its own. "
         + "Keep it in one place, and refer to it by an id.";
 
+    private const string Reordered = " reads back with other items, or in another order.";
+
+    /// <summary>The number of values that were accepted because JSON changes them by design.</summary>
+    private int _conversions;
     private HashSet<object>? _visited;
     private Dictionary<object, object>? _copies;
 
@@ -82,7 +86,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
 
     private static string ItemDifference(object? item, List<object?> copies) =>
         item is null || copies.Contains(item)
-            ? " reads back with other items, or in another order."
+            ? Reordered
             : $" has a {item.GetType().Name} that does not read back. Use another type or a JsonConverter.";
 
     /// <summary>The serializer does not list members that are not public, even with an attribute.</summary>
@@ -119,7 +123,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (allowsConversions && isWritten && copy is JsonElement untyped && value is not (null or JsonElement))
             return CompareUntyped(value, untyped, depth);
         if (allowsConversions && isWritten && IsConverted(value, copy))
-            return null;
+            return AcceptConversion();
         if (value is null || copy is null)
             return NotStored;
         if (value is JsonNode node)
@@ -153,6 +157,12 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
                 : $" is a {value.GetType().Name}, whose content JSON does not store. Use a list or a plain value.";
         return (facts.IsCollection ? CompareItems(value, copy, facts, isWritten, depth) : null)
             ?? (isSameType ? CompareFields(value, copy, facts, isWritten, depth) : null);
+    }
+
+    private string? AcceptConversion()
+    {
+        _conversions++;
+        return null;
     }
 
     private bool IsFirstReference(object value, object copy)
@@ -202,23 +212,38 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         foreach (var (field, name) in facts.Fields)
         {
             var property = allowsConversions ? PropertyOf(value.GetType(), name) : null;
-            if (
-                allowsConversions
-                && (
-                    property is { Get: null, Set: null } or { Get: not null, CustomConverter: not null }
-                    || IsIgnored(field, name)
-                )
-            )
+            if (allowsConversions && (property is { Get: null, Set: null } || IsIgnored(field, name)))
                 continue;
-            var isFieldWritten = isWritten && property?.Get is not null;
-            if (
-                CompareAs(field.FieldType, field.GetValue(value), field.GetValue(copy), isFieldWritten, depth + 1) is
-                { } difference
-            )
+            var conversions = _conversions;
+            var difference = CompareField(field, isWritten && property?.Get is not null ? property : null);
+            if (difference is null && _conversions > conversions && !Stores(property!, field, value, copy))
+                difference = CompareField(field, written: null);
+            if (difference is not null)
                 return $".{name}{difference}";
         }
 
         return null;
+
+        string? CompareField(FieldInfo field, JsonPropertyInfo? written) =>
+            written?.CustomConverter is not null
+                ? AcceptConversion()
+                : CompareAs(
+                    field.FieldType,
+                    field.GetValue(value),
+                    field.GetValue(copy),
+                    written is not null,
+                    depth + 1
+                );
+    }
+
+    /// <summary>Returns whether a property takes a field into the JSON unchanged, so that it may be converted.</summary>
+    private bool Stores(JsonPropertyInfo property, FieldInfo field, object owner, object copy)
+    {
+        var strict = new ValueComparison(options, isState: false, allowsConversions: false);
+        var isChangedByGetter =
+            PropertyFacts.HasOwnGetter(property)
+            && strict.Compare(field.GetValue(owner), property.Get!(owner), isWritten: false, depth: 0) is not null;
+        return !isChangedByGetter && JsonOrder.IsKept(property, owner, copy);
     }
 
     private string? CompareItems(object value, object copy, TypeFacts facts, bool isWritten, int depth)
@@ -238,7 +263,10 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         if (items.Count != copies.Count)
             return NotStored;
         var itemType = copy.GetType().GetElementType() ?? copy.GetType().GenericTypeArguments.FirstOrDefault();
+        var conversions = _conversions;
         var difference = InOrder(items, copies);
+        if (difference is null && _conversions > conversions && !ofCopy.IsKeyed)
+            return JsonOrder.IsKept(copy.GetType(), items, copies, options) ? null : Reordered;
         if (difference is null || !ofCopy.IsKeyed || difference.EndsWith(Shared, StringComparison.Ordinal))
             return difference;
         _visited?.Clear();
@@ -274,6 +302,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     /// <summary>Checks the value of an <c>object</c> as if it were declared with its own type.</summary>
     private string? CompareUntyped(object value, JsonElement json, int depth)
     {
+        _conversions++;
         object? copy;
         try
         {

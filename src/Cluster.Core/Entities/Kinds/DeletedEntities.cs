@@ -1,6 +1,5 @@
 using ActorCluster.Background;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Entities;
@@ -97,7 +96,7 @@ internal sealed class DeletedEntities(JournalStore journal, TimeProvider clock)
             $"""
             SELECT 1 FROM {_journal}
             WHERE persistence_id = @id AND sequence_number = @last
-                AND NOT ({RoomSchema.IsProcessedByFeeds(journal.Address)})
+                AND NOT ({FeedCursorTable.HaveProcessed(journal.Address)})
             """,
             ("id", id),
             ("last", tombstone - 1)

@@ -66,7 +66,7 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
             $"""
             SELECT coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = @id), 0),
                 (SELECT sequence_number - 1 FROM {_journal}
-                    WHERE persistence_id = @id AND (created >= @oldest OR NOT ({RoomSchema.IsProcessedByFeeds(store)}))
+                    WHERE persistence_id = @id AND (created >= @oldest OR NOT ({FeedCursorTable.HaveProcessed(store)}))
                     ORDER BY sequence_number LIMIT 1),
                 coalesce(max(sequence_number), 0), coalesce(max(created), 0)
             FROM {_snapshots} WHERE persistence_id = @id

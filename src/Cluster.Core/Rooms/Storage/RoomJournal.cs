@@ -63,7 +63,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             """;
         _agesSql = $"""
             SELECT sequence_number, created FROM {table}
-            WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsProcessedByFeeds(store)}
+            WHERE persistence_id = @id AND sequence_number <= @upTo AND {FeedCursorTable.HaveProcessed(store)}
             ORDER BY sequence_number LIMIT @limit
             """;
     }

@@ -1,3 +1,4 @@
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
@@ -36,28 +37,6 @@ internal static class RoomSchema
     /// </summary>
     public const string Hidden = "ac_hidden";
 
-    /// <summary>
-    /// One row for each feed handler, which receives the committed events of all rooms. The row holds the journal
-    /// position (<c>ordering</c>) up to which the handler has handled all events. <c>seen_at</c> is when the handler
-    /// was last known to run, in Unix milliseconds.
-    /// </summary>
-    public const string FeedCursors = "ac_feed_cursor";
-
-    /// <summary>A feed handler that has not run for this long no longer delays the retention.</summary>
-    public static readonly TimeSpan FeedAbandonedAfter = TimeSpan.FromDays(7);
-
-    /// <summary>Returns the SQL condition that a row of <see cref="FeedCursors"/> is not abandoned.</summary>
-    public static string IsFeedInUse(StoreAddress store) =>
-        $"seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}";
-
-    /// <summary>Returns the SQL condition that all active feed handlers have processed a row of the journal.</summary>
-    public static string IsProcessedByFeeds(StoreAddress store) =>
-        $"""
-            ordering <= coalesce(
-                (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE {IsFeedInUse(store)}),
-                {long.MaxValue})
-            """;
-
     /// <summary>The second migration: custom data, display names and feed cursors.</summary>
     public static IReadOnlyList<string> ForApplications(StoreAddress store) =>
         [
@@ -70,7 +49,7 @@ internal static class RoomSchema
                     user_name TEXT PRIMARY KEY, display_name TEXT NOT NULL)
                 """,
             $"""
-                CREATE TABLE IF NOT EXISTS {store.Table(FeedCursors)}(
+                CREATE TABLE IF NOT EXISTS {store.Table(FeedCursorTable.Name)}(
                     name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)
                 """,
         ];

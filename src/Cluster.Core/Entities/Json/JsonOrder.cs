@@ -1,0 +1,44 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+
+namespace ActorCluster.Entities;
+
+/// <summary>
+/// Checks the order of converted values. They can be compared only by their JSON, and <see cref="UnorderedJson"/> does
+/// not show that they have changed places.
+/// </summary>
+internal static class JsonOrder
+{
+    /// <summary>Returns whether each item of a collection has its copy at the same index.</summary>
+    public static bool IsKept(Type collection, List<object?> items, List<object?> copies, JsonSerializerOptions options)
+    {
+        var sequence = Array.Find(collection.GetInterfaces(), face => face.Name == typeof(IEnumerable<>).Name);
+        if (
+            items.Count < 2
+            || !options.TryGetTypeInfo(sequence?.GenericTypeArguments[0] ?? typeof(object), out var type)
+        )
+            return true;
+        var read = copies.ConvertAll(copy => JsonSerializer.SerializeToElement(copy, type));
+        var texts = read.Select(copy => copy.GetRawText()).ToHashSet(StringComparer.Ordinal);
+        return items
+            .Select(item => JsonSerializer.SerializeToElement(item, type))
+            .Zip(read, IsInPlace)
+            .All(isSo => isSo);
+
+        bool IsInPlace(JsonElement item, JsonElement copy) =>
+            JsonEquality.AreEqual(item, copy)
+            || (!texts.Contains(item.GetRawText()) && UnorderedJson.AreSame(item, copy));
+    }
+
+    /// <summary>Returns whether a property is always restored, or has the same JSON in an object and its copy.</summary>
+    public static bool IsKept(JsonPropertyInfo property, object owner, object copy)
+    {
+        var type = property.Options.GetTypeInfo(owner.GetType());
+        return (property.ShouldSerialize is null && PropertyFacts.IsRead(type, property))
+            || (
+                JsonSerializer.SerializeToElement(owner, type).TryGetProperty(property.Name, out var written)
+                && JsonSerializer.SerializeToElement(copy, type).TryGetProperty(property.Name, out var read)
+                && JsonEquality.AreEqual(written, read)
+            );
+    }
+}
