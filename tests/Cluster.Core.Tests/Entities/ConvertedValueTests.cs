@@ -44,6 +44,15 @@ public sealed class ConvertedValueTests
         Assert.Null(ErrorOf<IEnumerable<int>>(new Numbers([1])));
     }
 
+    [Fact]
+    public void A_field_is_checked_although_a_member_with_a_similar_name_is_ignored()
+    {
+        AssertFails(Till.With(paid: new Card(5, "4242")), "._paid is a Card");
+        AssertFails(new Till { Due = new Card(5, "4242") }, "._due is a Card");
+        AssertFails(Till.With(count: 1), "._count");
+        Assert.Null(ErrorOf(Till.With(paid: new Payment(5))));
+    }
+
     private static void AssertFails<T>(T value, string cause) =>
         Assert.Contains(cause, ErrorOf(value), StringComparison.Ordinal);
 
@@ -84,6 +93,37 @@ public sealed class ConvertedValueTests
         public Board Turned() => new() { Origin = new(Origin.Column, Origin.Row) };
 
         public Board On(DayOfWeek day) => new() { _shift = _shift with { Day = day } };
+    }
+
+    private record Payment(int Amount);
+
+    private sealed record Card(int Amount, string Digits) : Payment(Amount);
+
+    private sealed class Till
+    {
+        [JsonInclude]
+        private Payment? _paid;
+
+        [JsonIgnore]
+        private Payment? _due;
+
+        private int _count;
+
+        [JsonIgnore]
+        public Payment? Paid => _paid;
+
+        public Payment? Due
+        {
+            get => _due;
+            set => _due = value;
+        }
+
+        [JsonIgnore]
+        public int Count { get; set; }
+
+        public static Till With(Payment? paid = null, int count = 0) => new() { _paid = paid, _count = count };
+
+        public override string ToString() => $"{_count} {_due}";
     }
 
     private sealed class DerivedPage(int all) : List<int>

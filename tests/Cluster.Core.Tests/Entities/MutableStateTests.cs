@@ -52,6 +52,36 @@ public sealed class MutableStateTests
     }
 
     [Fact]
+    public void EffectsOf_does_not_change_the_state_through_its_event()
+    {
+        var run = new MemoryRun<IReadOnlyList<int>, Plan>(new([], (state, _) => state))
+        {
+            Kind = new("thing", new SortedPosts(), new EntityOptions().Json),
+        };
+
+        Assert.Null(run.Send(new Plan([2, 1])).Error);
+
+        Assert.All([run.Running, run.Replayed()], memory => Assert.Equal([2, 1], run.StateOf(memory)));
+    }
+
+    [Fact]
+    public void A_timer_has_fired_although_Decide_changes_its_command()
+    {
+        var run = new MemoryRun<int, Plan>(
+            new(0, (count, _) => count + 1)
+            {
+                Timer = count => count > 0 ? new(DateTimeOffset.UnixEpoch.AddDays(1), new Plan([2, 1])) : null,
+                Reject = (_, plan) => plan.Turns.Remove(2) ? null : "NoTurn",
+            }
+        );
+        run.Send(new Plan([2]));
+
+        Assert.Single(run.Running.Fire(MemoryRun<int, Plan>.Now).Events);
+
+        Assert.Equal(0, run.Running.TimerDue);
+    }
+
+    [Fact]
     public void A_constant_that_one_event_returns_is_not_changed_by_the_next()
     {
         var kind = KindOf(new Carts());
@@ -181,6 +211,23 @@ public sealed class MutableStateTests
 
         [JsonIgnore]
         public List<Item> Pending { get; } = [];
+    }
+
+    private sealed record Plan(List<int> Turns);
+
+    private sealed class SortedPosts : IEntityRules<IReadOnlyList<int>, Plan, Plan>
+    {
+        public IReadOnlyList<int> Initial => [];
+
+        public Decision<Plan> Decide(IReadOnlyList<int> state, Plan command, CommandContext context) => command;
+
+        public IReadOnlyList<int> Apply(IReadOnlyList<int> state, Plan happened) => happened.Turns;
+
+        public IEnumerable<Effect> EffectsOf(IReadOnlyList<int> state, Plan happened, CommandContext context)
+        {
+            happened.Turns.Sort();
+            return [Effect.Post("news", string.Join(' ', happened.Turns))];
+        }
     }
 
     private sealed class Carts : IEntityRules<Cart, Fill, Item>

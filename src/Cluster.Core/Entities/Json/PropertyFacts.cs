@@ -35,7 +35,9 @@ internal static class PropertyFacts
         property.AttributeProvider is MemberInfo member
         && TypeFacts
             .Of(owner.Type)
-            .Fields.Any(field => field.Name.TrimStart('_').Equals(member.Name, StringComparison.OrdinalIgnoreCase));
+            .Fields.Any(field =>
+                field.Name.TrimStart('_').Equals(member.Name.TrimStart('_'), StringComparison.OrdinalIgnoreCase)
+            );
 
     public static bool HasOwnGetter(JsonPropertyInfo property) =>
         property.AttributeProvider is PropertyInfo { GetMethod: { } getter }

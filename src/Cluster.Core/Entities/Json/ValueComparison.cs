@@ -25,9 +25,9 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     private const int CycleDepth = 16;
 
     private const string NotStored =
-        " is not stored, or not read. Make it a public property with a getter and a setter or a constructor parameter, "
-        + "or mark a cache with [JsonIgnore]. If it is such a property, let its getter return the value unchanged, "
-        + "or use another type or a JsonConverter.";
+        " reads back with another value. If JSON cannot hold its type or value, use another one or a JsonConverter. "
+        + "Otherwise make it a public property with a setter or a constructor parameter, and a getter that returns "
+        + "the value unchanged. Mark a cache with [JsonIgnore].";
 
     private const string Shared =
         " is also referred to by another member, but reads back as an object of its own. "
@@ -53,7 +53,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     public static bool MayBeConverted(JsonTypeInfo type) =>
         IsOwn(type.Converter)
         || type.Properties.Any(property => property.CustomConverter is { } converter && IsOwn(converter))
-        || TypeFacts.Of(type.Type).Fields.Any(member => IsIgnored(member.Field, member.Name));
+        || TypeFacts.Of(type.Type).Fields.Any(member => FieldStorage.IsMarkedAsIgnored(member.Field, member.Name));
 
     /// <summary>Returns the path of the first member that differs, followed by the reason; null if none does.</summary>
     public string? FindDifference(object value, object copy)
@@ -88,14 +88,6 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         item is null || copies.Contains(item)
             ? Reordered
             : $" has a {item.GetType().Name} that does not read back. Use another type or a JsonConverter.";
-
-    /// <summary>The serializer does not list members that are not public, even with an attribute.</summary>
-    private static bool IsIgnored(FieldInfo field, string name) =>
-        field
-            .DeclaringType!.GetMember(name, TypeFacts.Declared)
-            .Any(member =>
-                member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always }
-            );
 
     /// <summary>A node is parsed only when it is first used, which would be too late for an error.</summary>
     private static bool IsReadable(JsonNode? node)
@@ -211,8 +203,10 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
     {
         foreach (var (field, name) in facts.Fields)
         {
-            var property = allowsConversions ? PropertyOf(value.GetType(), name) : null;
-            if (allowsConversions && (property is { Get: null, Set: null } || IsIgnored(field, name)))
+            var (property, isIgnored) = allowsConversions
+                ? FieldStorage.Of(value.GetType(), field, name, options)
+                : default;
+            if (isIgnored)
                 continue;
             var conversions = _conversions;
             var difference = CompareField(field, isWritten && property?.Get is not null ? property : null);
@@ -340,13 +334,4 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
                 && Encoding.UTF8.GetString(Encoding.UTF8.GetBytes($"{value}")) == copy?.ToString()
             );
     }
-
-    private JsonPropertyInfo? PropertyOf(Type type, string member) =>
-        options.TryGetTypeInfo(type, out var info)
-            ? info.Properties.FirstOrDefault(property =>
-                member
-                    .TrimStart('_')
-                    .Equals((property.AttributeProvider as MemberInfo)?.Name, StringComparison.OrdinalIgnoreCase)
-            )
-            : null;
 }

@@ -127,7 +127,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public IReadOnlyList<string> KeysOf(TState state)
     {
         var keys = Guarded("KeysOf", () =>
-            (Rules.KeysOf(state) ?? []).Distinct().Take(EntityLimits.KeysPerEntityMax + 1).ToList()
+            (Rules.KeysOf(States.Lend(state)) ?? []).Distinct().Take(EntityLimits.KeysPerEntityMax + 1).ToList()
         );
         if (keys.Count > EntityLimits.KeysPerEntityMax)
             throw new InvalidDataException(
@@ -135,7 +135,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
             );
         if (keys.Select(EntityLimits.KeyError).FirstOrDefault(found => found is not null) is { } error)
             throw new InvalidDataException($"KeysOf returned an invalid key. {error}");
-        if (Guarded("OwnerOf", () => Rules.OwnerOf(state)) is { Length: > 0 } owner)
+        if (HasOwners && Guarded("OwnerOf", () => Rules.OwnerOf(States.Lend(state))) is { Length: > 0 } owner)
             keys.Add(
                 EntityLimits.IsName(owner)
                     ? KeyTable.OwnerKey(owner)

@@ -168,8 +168,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         try
         {
+            // The timer is derived anew, because Decide could change the held command, by which it counts as fired.
             if (call is null)
-                return Decide(_timer.Value!.Command, call, nowUnixMs);
+                return Decide((kind.TimerOf(_state.Value) ?? _timer.Value!).Command, call, nowUnixMs);
             if (call.Command.IsDeletion)
                 return Delete(call, nowUnixMs);
             var command = kind.Commands.Read(call.Command)
@@ -211,7 +212,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     private JsonTurn Accept(Transition<TState> next, JsonCall? call, long nowUnixMs)
     {
         var timer = KeepsState(call) ? kind.TimerOf(next.State) : null;
-        var keys = kind.HasKeys && KeepsState(call) ? kind.KeysOf(kind.States.Lend(next.State)) : null;
+        var keys = kind.HasKeys && KeepsState(call) ? kind.KeysOf(next.State) : null;
         var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
         rows[^1] = _known.Mark(rows[^1], call);
         if (!next.IsExact)

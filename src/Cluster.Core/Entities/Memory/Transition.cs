@@ -51,7 +51,7 @@ internal readonly record struct Transition<TState>(
                 kind.Effects.Write(
                     kind.Rules.EffectsOf(
                         kind.States.Lend(state),
-                        kind.States.MayBeMutable ? kind.Events.Read(written[i])! : readBack,
+                        kind.Events.Read(written[i])!, // The state may share a part with the copy that Apply got.
                         context
                     ) ?? [],
                     kind.OutcomeBuild,
