@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
@@ -65,6 +66,24 @@ public sealed class TimerTests(ITestOutputHelper output)
                 Timer = count => count > 0 ? new(at, new Tick(0)) : null,
                 Reject = (_, tick) => tick.Round == 0 ? rejection : null,
             };
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(5)]
+    public void A_timer_fires_once_although_the_sets_of_its_command_change_their_order(int sets)
+    {
+        var guests = Enumerable.Range(0, 15).Select(number => new[] { number });
+        var tables = Enumerable.Range(0, sets).Select(table => guests.Skip(table).ToImmutableHashSet());
+        var run = new MemoryRun<int, Seating>(
+            new(0, (count, _) => count + 1) { Timer = count => count > 0 ? new(s_past, new([.. tables])) : null }
+        );
+        run.Send(new Seating([]));
+
+        Assert.Single(run.Running.Fire(1_700_000_000_001).Events);
+        run.Send(new Seating([]));
+
+        Assert.All([run.Running, run.Replayed()], memory => Assert.Equal(0, memory.TimerDue));
     }
 
     [Fact]
@@ -197,4 +216,6 @@ public sealed class TimerTests(ITestOutputHelper output)
     {
         internal int Round { get; init; }
     }
+
+    private sealed record Seating(ImmutableHashSet<ImmutableHashSet<int[]>> Tables);
 }

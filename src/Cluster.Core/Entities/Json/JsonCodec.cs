@@ -141,14 +141,29 @@ internal class JsonCodec
     }
 
     /// <summary>
-    /// Returns whether two values have the same type, JSON and fields. <c>Equals</c> would compare classes and lists by
-    /// reference.
+    /// Returns whether two values have the same type and content, whatever the order in their sets and dictionaries.
+    /// <c>Equals</c> would compare classes and lists by reference.
     /// </summary>
-    public bool AreSame(object one, object other) =>
-        one.GetType() == other.GetType()
-        && JsonSerializer.Serialize(one, one.GetType(), _options)
-            == JsonSerializer.Serialize(other, other.GetType(), _options)
-        && new ValueComparison(_options, isState: false, allowsConversions: true).FindDifference(one, other) is null;
+    public bool AreSame(object one, object other)
+    {
+        return one.GetType() == other.GetType()
+            && (
+                HaveSameFields(allowsConversions: false) || (HaveSameJson() && HaveSameFields(allowsConversions: true))
+            );
+
+        bool HaveSameFields(bool allowsConversions) =>
+            new ValueComparison(_options, isState: false, allowsConversions).FindDifference(one, other) is null;
+
+        // The hash covers the order in lists, and the comparison rules out its collisions.
+        bool HaveSameJson()
+        {
+            var type = _options.GetTypeInfo(one.GetType());
+            var first = JsonSerializer.SerializeToUtf8Bytes(one, type);
+            var second = JsonSerializer.SerializeToUtf8Bytes(other, type);
+            return UnorderedJson.AreSame(first, second)
+                && _meaning.Of(new("", first), user: null, type) == _meaning.Of(new("", second), user: null, type);
+        }
+    }
 
     /// <summary>Deserializes a value. Returns null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>

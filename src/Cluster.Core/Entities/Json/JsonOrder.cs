@@ -4,8 +4,8 @@ using System.Text.Json.Serialization.Metadata;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Checks the order of converted values. They can be compared only by their JSON, and <see cref="UnorderedJson"/> does
-/// not show that they have changed places.
+/// Orders values by their JSON, and checks the order of converted ones. Those can be compared only by their JSON, and
+/// <see cref="UnorderedJson"/> does not show that they have changed places.
 /// </summary>
 internal static class JsonOrder
 {
@@ -40,5 +40,23 @@ internal static class JsonOrder
                 && JsonSerializer.SerializeToElement(copy, type).TryGetProperty(property.Name, out var read)
                 && JsonEquality.AreEqual(written, read)
             );
+    }
+
+    /// <summary>Brings the items of a set, or the pairs of a dictionary by their keys, into a fixed order.</summary>
+    public static List<object?> Sort(List<object?> items, JsonSerializerOptions options) =>
+        [.. items.OrderBy(item => SortKeyOf(item, options), StringComparer.Ordinal)];
+
+    /// <summary>An item may hold a set itself, so the order within it only breaks ties.</summary>
+    private static string? SortKeyOf(object? item, JsonSerializerOptions options)
+    {
+        if (item is null or string)
+            return (string?)item;
+        var type = item.GetType();
+        if (type.Name == typeof(KeyValuePair<,>).Name)
+            return SortKeyOf(type.GetProperty("Key")!.GetValue(item), options);
+        if (!options.TryGetTypeInfo(type, out var info))
+            return item.ToString();
+        var json = JsonSerializer.SerializeToElement(item, info);
+        return UnorderedJson.Sorted(json) + json.GetRawText();
     }
 }

@@ -14,7 +14,8 @@ internal static class UnorderedJson
     public static bool AreSame(byte[] one, byte[] other) =>
         AreSame(JsonElement.Parse(one, JsonRow.ReadOptions), JsonElement.Parse(other, JsonRow.ReadOptions));
 
-    private static string Sorted(JsonElement value)
+    /// <summary>Returns a text that is the same for values which differ only in order.</summary>
+    public static string Sorted(JsonElement value)
     {
         var parts = value.ValueKind switch
         {

@@ -266,7 +266,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         _visited?.Clear();
         _copies?.Clear();
         IsExact = false;
-        return InOrder(SortedByJson(items), SortedByJson(copies));
+        return InOrder(JsonOrder.Sort(items, options), JsonOrder.Sort(copies, options));
 
         string? InOrder(List<object?> left, List<object?> right)
         {
@@ -278,19 +278,6 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
 
             return null;
         }
-    }
-
-    /// <summary>Brings the items of a set, or the pairs of a dictionary by their keys, into a fixed order.</summary>
-    private List<object?> SortedByJson(List<object?> items) => [.. items.OrderBy(SortKeyOf, StringComparer.Ordinal)];
-
-    private string? SortKeyOf(object? item)
-    {
-        if (item is null or string)
-            return (string?)item;
-        var type = item.GetType();
-        if (type.Name == typeof(KeyValuePair<,>).Name)
-            return SortKeyOf(type.GetProperty("Key")!.GetValue(item));
-        return options.TryGetTypeInfo(type, out var info) ? JsonSerializer.Serialize(item, info) : item.ToString();
     }
 
     /// <summary>Checks the value of an <c>object</c> as if it were declared with its own type.</summary>
