@@ -1,3 +1,4 @@
+using ActorCluster.Backups;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Storage;
@@ -14,7 +15,7 @@ internal sealed class SqliteStoreChecks(StoreSession db, StoreAddress store) : S
     public override Task<List<Finding>> CheckSequenceAsync() => Task.FromResult<List<Finding>>([]);
 
     protected override async Task<List<Finding>> ReadAllAsync() =>
-        await Db.ScalarAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is string damage and not "ok"
+        await SqliteCustomTables.FindDamageAsync(Db).ConfigureAwait(false) is { } damage
             ? [Finding.ForDamage(OneLine.Sanitize(damage))]
             : [];
 }

@@ -38,13 +38,23 @@ internal sealed class BulkConnection : IDisposable
     public async Task<string> ReadTextAsync(string sql, params (string Name, object? Value)[] values) =>
         (await Db.ReadAsync(row => row.GetString(0), sql, values).ConfigureAwait(false))[0];
 
-    /// <summary>Counts the rows of each table.</summary>
+    /// <summary>Counts the rows of each table that can be read without the application.</summary>
     public async Task<SortedDictionary<string, long>> CountRowsAsync()
     {
         var rows = new SortedDictionary<string, long>(StringComparer.Ordinal);
         foreach (var table in await TablesAsync().ConfigureAwait(false))
-            rows[table] = await Db.CountAsync($"SELECT count(*) FROM {Address.Table(Quoted(table))}")
-                .ConfigureAwait(false);
+        {
+            try
+            {
+                rows[table] = await Db.CountAsync($"SELECT count(*) FROM {Address.Table(Quoted(table))}")
+                    .ConfigureAwait(false);
+            }
+            catch (SqliteException cause) when (SqliteCustomTables.IsUnreadable(table, cause))
+            {
+                // The hash of the backup's file still covers the table.
+            }
+        }
+
         return rows;
     }
 

@@ -21,7 +21,10 @@ internal sealed class SqliteBackupMethod : BackupMethod
     {
         try
         {
-            await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
+            if (await SqliteCustomTables.FindAsync(source.Db).ConfigureAwait(false) is { Count: > 0 })
+                await CopyPagesAsync(source, file).ConfigureAwait(false);
+            else
+                await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
         }
         catch (SqliteException cause) when (cause.SqliteErrorCode == SqliteFull)
         {
@@ -37,7 +40,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
     public override async Task VerifyAsync(Backup backup, CancellationToken cancel)
     {
         using var copy = await BulkConnection.OpenFileAsync(backup.DatabaseCopyPath).ConfigureAwait(false);
-        if (await copy.ReadTextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage)
+        if (await SqliteCustomTables.FindDamageAsync(copy.Db).ConfigureAwait(false) is { } damage)
             throw new BackupException($"{backup.DatabaseCopyPath} is damaged: {damage}");
         await copy.VerifyRowCountsAsync(backup.Manifest.Rows).ConfigureAwait(false);
     }
@@ -119,6 +122,16 @@ internal sealed class SqliteBackupMethod : BackupMethod
             if (File.Exists(temporary))
                 Disk.DeleteFile(temporary);
         }
+    }
+
+    /// <summary>Unlike <c>VACUUM</c>, this rebuilds no index, but it also copies the free pages.</summary>
+    private static async Task CopyPagesAsync(BulkConnection source, string file)
+    {
+        await File.WriteAllBytesAsync(file, []).ConfigureAwait(false);
+        using var copy = await BulkConnection.OpenFileAsync(file, writes: true).ConfigureAwait(false);
+        ((SqliteConnection)source.Db.Connection).BackupDatabase((SqliteConnection)copy.Db.Connection);
+        // The copy has taken over the source's WAL mode, in which each reader would leave files beside it.
+        await copy.Db.RunAsync("PRAGMA journal_mode = DELETE").ConfigureAwait(false);
     }
 
     /// <summary>

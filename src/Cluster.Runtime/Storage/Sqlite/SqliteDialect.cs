@@ -31,6 +31,7 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string CountNamed => "SELECT count(*) FROM sqlite_master WHERE name = @name";
 
+    /// <remarks>A virtual table has no root page, and its module may be one that only the application has.</remarks>
     public override string UniqueKeyColumns =>
         """
             SELECT t.name, i.name, coalesce(c.name, '')
@@ -39,7 +40,7 @@ internal sealed class SqliteDialect : SqlDialect
             UNION ALL
             SELECT t.name, '', c.name
             FROM sqlite_master t, pragma_table_info(t.name) c
-            WHERE t.type = 'table' AND c.pk > 0
+            WHERE t.type = 'table' AND t.rootpage > 0 AND c.pk > 0
             """;
 
     public override string Table(string schema, string name) => name;

@@ -1,0 +1,72 @@
+using System.Text.RegularExpressions;
+using ActorCluster.Storage;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Backups;
+
+/// <summary>
+/// The application's tables that may need a collation, function or module which only its own connections have. It may
+/// also have replaced a built-in one, so other connections must neither rebuild nor judge the order of their indexes.
+/// </summary>
+internal static partial class SqliteCustomTables
+{
+    /// <summary>The result code <c>SQLITE_ERROR</c>. Damage and failures of the disk have other codes.</summary>
+    private const int CannotCompile = 1;
+
+    public static async Task<HashSet<string>> FindAsync(StoreSession db)
+    {
+        var definitions = await db.ReadAsync(
+                row => (Table: row.GetString(0), Sql: row.GetString(1)),
+                "SELECT tbl_name, sql FROM sqlite_master WHERE type IN ('table', 'index') AND sql IS NOT NULL"
+            )
+            .ConfigureAwait(false);
+        return definitions
+            .Where(one => !SqliteToPostgres.IsClusterTable(one.Table) && CollationOrExpression().IsMatch(one.Sql))
+            .Select(one => one.Table)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+    }
+
+    /// <summary>Returns whether a statement has failed because only the application can read its table.</summary>
+    public static bool IsUnreadable(string table, SqliteException cause) =>
+        cause.SqliteErrorCode == CannotCompile && !SqliteToPostgres.IsClusterTable(table);
+
+    /// <summary>Checks the whole database, but only the pages of custom tables. Returns null if it is sound.</summary>
+    public static async Task<string?> FindDamageAsync(StoreSession db)
+    {
+        var custom = await FindAsync(db).ConfigureAwait(false);
+        if (custom.Count == 0)
+            return await CheckAsync("integrity_check(1)").ConfigureAwait(false);
+        var tables = await db.ReadAsync(
+                row => (Name: row.GetString(0), IsAnIndex: row.GetBoolean(1)),
+                "SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND type <> 'view'"
+            )
+            .ConfigureAwait(false);
+        foreach (var (name, _) in tables.Where(table => !(table.IsAnIndex && custom.Contains(table.Name))))
+        {
+            var check = custom.Contains(name) ? "quick_check" : "integrity_check";
+            try
+            {
+                if (await CheckAsync($"{check}({BulkConnection.Quoted(name)})").ConfigureAwait(false) is { } damage)
+                    return damage;
+            }
+            catch (SqliteException cause) when (IsUnreadable(name, cause))
+            {
+                // Only the application can check this table.
+            }
+        }
+
+        return null;
+
+        async Task<string?> CheckAsync(string pragma) =>
+            await db.ScalarAsync($"PRAGMA {pragma}").ConfigureAwait(false) is string damage and not "ok"
+                ? damage
+                : null;
+    }
+
+    /// <summary>A needless match only makes a backup larger, and a check less thorough.</summary>
+    [GeneratedRegex(
+        @"\b(COLLATE|CHECK|AS|VIRTUAL|LIKE|GLOB|REGEXP|MATCH)\b|^CREATE (UNIQUE )?INDEX [^(]*\([^(]*\(",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex CollationOrExpression();
+}
