@@ -87,6 +87,22 @@ public sealed class TimerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Timers_of_one_time_both_fire_if_Equals_overlooks_their_difference()
+    {
+        var run = new MemoryRun<int, Visit>(
+            new(0, (round, _) => round + 1)
+            {
+                Timer = round => round > 0 ? new(s_past, new(new Uri($"https://example.org/#{round}"))) : null,
+            }
+        );
+        run.Send(new Visit(null));
+
+        Assert.Single(run.Running.Fire(1_700_000_000_001).Events);
+
+        Assert.Equal(1_700_000_000_000, run.Running.TimerDue);
+    }
+
+    [Fact]
     public void Timers_of_one_time_both_fire_if_their_commands_differ_only_outside_JSON()
     {
         var rules = new Rules<int, Alarm>(0, (round, _) => round + 1)
@@ -216,6 +232,8 @@ public sealed class TimerTests(ITestOutputHelper output)
     {
         internal int Round { get; init; }
     }
+
+    private sealed record Visit(Uri? Page);
 
     private sealed record Seating(ImmutableHashSet<ImmutableHashSet<int[]>> Tables);
 }

@@ -146,23 +146,17 @@ internal class JsonCodec
     /// </summary>
     public bool AreSame(object one, object other)
     {
-        return one.GetType() == other.GetType()
-            && (
-                HaveSameFields(allowsConversions: false) || (HaveSameJson() && HaveSameFields(allowsConversions: true))
-            );
+        if (one.GetType() != other.GetType())
+            return false;
+        var type = _options.GetTypeInfo(one.GetType());
+        var first = JsonSerializer.SerializeToUtf8Bytes(one, type);
+        var second = JsonSerializer.SerializeToUtf8Bytes(other, type);
+        // Unlike the comparison of the JSON, the hash covers the order within converted values.
+        var allowsConversions = HashOf(first) == HashOf(second);
+        return UnorderedJson.AreSame(first, second)
+            && new ValueComparison(_options, isState: false, allowsConversions).FindDifference(one, other) is null;
 
-        bool HaveSameFields(bool allowsConversions) =>
-            new ValueComparison(_options, isState: false, allowsConversions).FindDifference(one, other) is null;
-
-        // The hash covers the order in lists, and the comparison rules out its collisions.
-        bool HaveSameJson()
-        {
-            var type = _options.GetTypeInfo(one.GetType());
-            var first = JsonSerializer.SerializeToUtf8Bytes(one, type);
-            var second = JsonSerializer.SerializeToUtf8Bytes(other, type);
-            return UnorderedJson.AreSame(first, second)
-                && _meaning.Of(new("", first), user: null, type) == _meaning.Of(new("", second), user: null, type);
-        }
+        uint HashOf(byte[] json) => _meaning.Of(new("", json), user: null, type);
     }
 
     /// <summary>Deserializes a value. Returns null if no type has that name.</summary>

@@ -30,7 +30,7 @@ internal static class JsonOrder
             || (!texts.Contains(item.GetRawText()) && UnorderedJson.AreSame(item, copy));
     }
 
-    /// <summary>Returns whether a property is always restored, or has the same JSON in an object and its copy.</summary>
+    /// <summary>Returns whether a property is always restored, or else has the same JSON in the copy.</summary>
     public static bool IsKept(JsonPropertyInfo property, object owner, object copy)
     {
         var type = property.Options.GetTypeInfo(owner.GetType());

@@ -230,7 +230,7 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
                 );
     }
 
-    /// <summary>Returns whether a property takes a field into the JSON unchanged, so that it may be converted.</summary>
+    /// <summary>Returns whether a property hands a field to the serializer unchanged, and gets it back.</summary>
     private bool Stores(JsonPropertyInfo property, FieldInfo field, object owner, object copy)
     {
         var strict = new ValueComparison(options, isState: false, allowsConversions: false);
