@@ -39,6 +39,21 @@ public sealed class ChangedStateTests
     }
 
     [Fact]
+    public void A_snapshot_is_ignored_once_a_property_has_another_type_with_the_same_JSON()
+    {
+        Assert.False(IsKept<int, long>());
+        Assert.False(IsKept<float, double>());
+        Assert.False(IsKept<ImmutableHashSet<int>, ImmutableList<int>>());
+        Assert.False(IsKept<Dictionary<int, int>, Dictionary<long, int>>());
+        Assert.False(IsKept<Dated<int?>, Dated<decimal?>>());
+        Assert.True(IsKept<Word, Renamed>());
+
+        static bool IsKept<TBefore, TAfter>() =>
+            After<TAfter[]>([], (state, _) => state)
+                .Running.TryRestore(After<TBefore[]>([], (state, _) => state, "a").Running.Save(1)!, 1);
+    }
+
+    [Fact]
     public void A_replaced_set_gets_the_comparer_of_the_initial_state()
     {
         var initial = ImmutableHashSet.Create<string>(StringComparer.OrdinalIgnoreCase);
@@ -77,6 +92,10 @@ public sealed class ChangedStateTests
     }
 
     private sealed record Word(string Text);
+
+    private sealed record Renamed(string Text);
+
+    private sealed record Dated<T>(T Value, DateTimeOffset At = default);
 
     private sealed record Cached(string Seen)
     {

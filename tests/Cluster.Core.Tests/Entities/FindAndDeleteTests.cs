@@ -165,6 +165,22 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
     }
 
     [Fact]
+    public async Task A_stream_that_begins_during_an_outage_still_finds_that_its_entity_is_deleted()
+    {
+        await StartAsync();
+        await SendAsync("a", new("one"));
+        await Entities.DeleteAsync("a");
+        Node.CutStore();
+        await TestCluster.UntilAsync("the node knows", () => Node.Node.Membership!.StoreError is not null);
+
+        var events = Entities.ListenAsync("a", after: 2).ToListAsync().AsTask();
+        await Assert.ThrowsAsync<EntityException>(() => Entities.GetAsync("a"));
+        Node.HealStore();
+
+        Assert.Empty(await events.WaitAsync(TimeSpan.FromSeconds(20)));
+    }
+
+    [Fact]
     public async Task A_feed_handler_gets_its_kinds_events_and_deletions_and_a_failure_holds_up_one_entity()
     {
         var handler = new ReadModel();

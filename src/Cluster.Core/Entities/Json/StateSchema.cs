@@ -10,14 +10,35 @@ internal static class StateSchema
 {
     public static string HashOf(JsonTypeInfo state) => Hash(SchemaOf(state));
 
-    /// <summary>Returns a hash of the members of the state's enums, which its schema lacks; empty for none.</summary>
-    public static string EnumSuffixOf(JsonTypeInfo state)
+    /// <summary>
+    /// Returns a hash of what the schema lacks: the members of enums, and which of the types with the same JSON a
+    /// property has, such as <c>int</c> or <c>long</c>. The application may rename its own types.
+    /// </summary>
+    public static string HashOfTypes(JsonTypeInfo state)
     {
-        var members = JsonShape
-            .TypesIn(state)
-            .Where(part => part.Type.IsEnum)
-            .SelectMany(part => Enum.GetNames(part.Type).Select(name => $"{name}={Enum.Parse(part.Type, name):D}"));
-        return string.Join(',', members) is { Length: > 0 } all ? $":{Hash(all)}" : "";
+        var parts = JsonShape.TypesIn(state);
+        return Hash(
+            string.Join(';', parts.Select(part => $"{NameOf(part.Type)}({string.Join(',', MembersOf(part))})"))
+        );
+
+        IEnumerable<string> MembersOf(JsonTypeInfo part) =>
+            part
+                .Properties.Where(property => property.Get is not null)
+                .Select(property => $"{property.Name}:{NameOf(property.PropertyType)}")
+                .Concat(part.PolymorphismOptions?.DerivedTypes.Select(derived => $"{derived.TypeDiscriminator}") ?? []);
+
+        string NameOf(Type type) =>
+            type switch
+            {
+                { IsEnum: true } => string.Join(
+                    '|',
+                    Enum.GetNames(type).Select(name => $"{name}={Enum.Parse(type, name):D}")
+                ),
+                { IsArray: true } => $"{NameOf(type.GetElementType()!)}[]",
+                _ when TypeFacts.IsInSystem(type) =>
+                    $"{type.Name}<{string.Join(',', type.GenericTypeArguments.Select(NameOf))}>",
+                _ => $"#{parts.FindIndex(part => part.Type == type)}",
+            };
     }
 
     private static string Hash(string text) =>

@@ -92,6 +92,8 @@ internal sealed class TypeFacts
 
     public static TypeFacts Of(Type type) => s_known.GetOrAdd(type, static type => new TypeFacts(type));
 
+    public static bool IsInSystem(Type type) => $"{type.Namespace}.".StartsWith("System.", StringComparison.Ordinal);
+
     /// <summary>Returns whether a rule may be able to change a value of this type in place.</summary>
     public static bool MayBeMutable(Type type, JsonSerializerOptions options) => MayBeMutable(type, options, []);
 
@@ -205,9 +207,7 @@ internal sealed class TypeFacts
 
     /// <summary>Tuples and pairs do not count, because their fields are the application's values.</summary>
     private static bool IsOfTheFramework(Type type) =>
-        $"{type.Namespace}.".StartsWith("System.", StringComparison.Ordinal)
-        && !type.IsAssignableTo(typeof(ITuple))
-        && type.Name != typeof(KeyValuePair<,>).Name;
+        IsInSystem(type) && !type.IsAssignableTo(typeof(ITuple)) && type.Name != typeof(KeyValuePair<,>).Name;
 
     /// <summary>Includes inherited fields, except those of the framework's collections.</summary>
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>

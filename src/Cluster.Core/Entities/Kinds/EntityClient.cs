@@ -184,12 +184,14 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     {
         try
         {
-            var bounds = await kinds.Fanouts.BoundsAsync(key).WaitAsync(cancel).ConfigureAwait(false);
+            var bounds = await FanoutReader<JsonItem>
+                .RetryAsync(() => kinds.Fanouts.BoundsAsync(key), cancel)
+                .ConfigureAwait(false);
             return bounds.IsDeleted ? bounds.Head - 1 : Math.Min(after, bounds.Head);
         }
         catch (CallFailedException failure)
         {
-            return failure.IsRetryable ? after : throw Failure(key, failure, isCommand: false);
+            throw Failure(key, failure, isCommand: false);
         }
     }
 

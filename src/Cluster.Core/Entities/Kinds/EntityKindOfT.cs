@@ -44,7 +44,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         var state = _json.GetTypeInfo(typeof(TState));
         _schemaVersion = $"{rules.StateVersion}:{StateSchema.HashOf(state)}";
         var initial = new CommandMeaning { CountsDefaults = true }.Of(new("", States.InitialJson), user: null, state);
-        StateVersion = $"{_schemaVersion}{StateSchema.EnumSuffixOf(state)}:{initial:x8}";
+        StateVersion = $"{_schemaVersion}:{StateSchema.HashOfTypes(state)}:{initial:x8}";
     }
 
     public IEntityRules<TState, TCommand, TEvent> Rules { get; }
@@ -70,7 +70,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     /// <summary>
     /// The version that is stored with snapshots: the rules' own version and hashes of the state's JSON schema, its
-    /// enums and the initial state. After a change to any of them, a snapshot would differ from a replay.
+    /// types and the initial state. After a change to any of them, a snapshot would differ from a replay.
     /// </summary>
     public string StateVersion { get; }
 

@@ -121,7 +121,8 @@ internal sealed class FanoutReader<TItem>(EntityFanouts<TItem> fanouts, string k
         return await fanouts.FindLastCommonEventAsync(key, cursor, _lastEventUnixMs, bounds).ConfigureAwait(false);
     }
 
-    private static async Task<long> RetryAsync(Func<Task<long>> ask, CancellationToken cancel)
+    /// <summary>Repeats a query for as long as it fails transiently.</summary>
+    public static async Task<T> RetryAsync<T>(Func<Task<T>> ask, CancellationToken cancel)
     {
         for (; ; await Task.Delay(AskAgainAfterMs, cancel).ConfigureAwait(false))
         {
