@@ -78,11 +78,15 @@ internal sealed class EffectHandover(
         catch (InvalidDataException)
         {
             if (await IsDeletedAsync(effect.Receiver).ConfigureAwait(false))
-                return new(JsonResult.Deleted);
+                return outcome;
             throw;
         }
 
-        return answer is { } command ? await SendAsync(effect, command, user: null).ConfigureAwait(false) : outcome;
+        if (answer is not { } command)
+            return outcome;
+        var reply = await SendAsync(effect, command, user: null).ConfigureAwait(false);
+        // A deleted sender drops the outcome, so the log must tell what the receiver has said.
+        return reply?.Rejection == JsonResult.Deleted ? outcome : reply;
     }
 
     private async Task<StoredOutcome?> SendAsync(WaitingEffect effect, NamedJson command, string? user)

@@ -53,6 +53,16 @@ public sealed class ConvertedValueTests
         Assert.Null(ErrorOf(Till.With(paid: new Payment(5))));
     }
 
+    [Fact]
+    public void A_JSON_null_fails_where_it_would_read_back_as_no_value()
+    {
+        var cleared = JsonElement.Parse("null");
+
+        AssertFails<JsonElement?>(cleared, "JSON null");
+        AssertFails(new Dictionary<string, JsonElement?> { ["phone"] = cleared }, "JSON null");
+        Assert.Null(ErrorOf(cleared) ?? ErrorOf<JsonElement?>(null));
+    }
+
     private static void AssertFails<T>(T value, string cause) =>
         Assert.Contains(cause, ErrorOf(value), StringComparison.Ordinal);
 

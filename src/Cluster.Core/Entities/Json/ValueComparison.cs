@@ -165,9 +165,14 @@ internal sealed class ValueComparison(JsonSerializerOptions options, bool isStat
         return _copies.TryAdd(value, copy) || ReferenceEquals(_copies[value], copy);
     }
 
-    /// <summary>Rules can add items through these interfaces, so the copy must treat them as the value would.</summary>
+    /// <summary>
+    /// Also checks what depends on the declared type. Rules can add items through some interfaces, so the copy must
+    /// treat them as the value would.
+    /// </summary>
     private string? CompareAs(Type? declared, object? value, object? copy, bool isWritten, int depth)
     {
+        if (value is JsonElement { ValueKind: JsonValueKind.Null } && copy is null && declared == typeof(JsonElement?))
+            return " holds a JSON null, which reads back as no value. Keep that difference in a member of its own.";
         if (
             !isState
             || value is not IEnumerable
