@@ -39,6 +39,7 @@ public sealed class PagesTests(ITestOutputHelper log)
     public Task Small_tiles_and_weak_connections_get_small_pictures() => PassesAsync("simulcast", "loses packets");
 
     [Fact]
+    [Trait("Duration", "long")]
     public Task A_branch_sees_the_head_office_through_relays() =>
         PassesAsync("zones --short", "the next sender is seen");
 

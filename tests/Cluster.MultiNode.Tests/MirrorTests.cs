@@ -11,6 +11,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class MirrorTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public Task The_standby_takes_over_although_it_lags_and_the_repaired_server_catches_up() =>
         RunAsync("standby-lags");
 
