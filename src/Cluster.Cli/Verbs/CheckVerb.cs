@@ -68,10 +68,12 @@ internal static class CheckVerb
     {
         var checks = StoreChecks.For(store.Db, store.Address);
         var events = 0L;
-        if (await checks.CheckIntegrityAsync().ConfigureAwait(false) is { Count: > 0 } damage)
-            return (damage, 0, false);
+        var integrity = await checks.CheckIntegrityAsync().ConfigureAwait(false);
+        if (integrity.Exists(finding => finding.IsFault))
+            return (integrity, 0, false);
         List<Finding> findings =
         [
+            .. integrity,
             .. await checks.CheckKeysAsync().ConfigureAwait(false),
             .. await checks.CheckServerAsync().ConfigureAwait(false),
             .. await store.FindingsAsync().ConfigureAwait(false),

@@ -15,7 +15,15 @@ internal sealed class SqliteStoreChecks(StoreSession db, StoreAddress store) : S
     public override Task<List<Finding>> CheckSequenceAsync() => Task.FromResult<List<Finding>>([]);
 
     protected override async Task<List<Finding>> ReadAllAsync() =>
-        await SqliteCustomTables.FindDamageAsync(Db).ConfigureAwait(false) is { } damage
-            ? [Finding.ForDamage(OneLine.Sanitize(damage))]
-            : [];
+        await SqliteCustomTables.FindDamageAsync(Db).ConfigureAwait(false) switch
+        {
+            ({ } damage, _) => [Finding.ForDamage(OneLine.Sanitize(damage))],
+            var (_, skipped) => [.. skipped.Take(Finding.ReportedMax).Select(NotChecked)],
+        };
+
+    private static Finding NotChecked(string table) =>
+        Finding.ForSettings(
+            $"The table {OneLine.Sanitize(table)} was not checked, because it may need a collation, function or module "
+                + "of your application. Run PRAGMA integrity_check on the application's connection."
+        );
 }

@@ -44,6 +44,23 @@ public sealed class CustomTableTests(ITestOutputHelper output)
         }
     }
 
+    [Fact]
+    public async Task The_check_names_the_tables_that_it_skips()
+    {
+        await using var net = new TestNet(output);
+        await net.StartInOrderAsync("ann");
+
+        Assert.DoesNotContain("was not checked", await WarningsAsync(s_definitions[0]));
+        Assert.Contains("The table people was not checked", await WarningsAsync(s_definitions[1]));
+        Assert.Contains("The table people was not checked", await WarningsAsync(s_definitions[5]));
+
+        async Task<string> WarningsAsync(string definition)
+        {
+            CreateTable(net.Store, definition);
+            return $"{(await ToolTests.JsonAsync("check", "--store", $"sqlite:{net.Store}"))["warnings"]}";
+        }
+    }
+
     [Theory]
     [InlineData("ac_journal")]
     [InlineData("people")]

@@ -412,6 +412,20 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
     }
 
     [Fact]
+    public async Task The_log_has_the_receivers_reason_if_the_sender_is_deleted()
+    {
+        var rules = new AskingAgents { Poison = "no" };
+        Rules = rules;
+        await StartAsync();
+        await SendAsync("a", new("", "agent b no"));
+        await Entities.DeleteAsync("a");
+
+        rules.Poison = "fixed";
+
+        await Net.NotedAsync("or the command for its outcome, was rejected: No");
+    }
+
+    [Fact]
     public async Task An_outcome_that_cannot_be_read_is_dropped_once_its_entity_is_deleted()
     {
         Rules = new AskingAgents();

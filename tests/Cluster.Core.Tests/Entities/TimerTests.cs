@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
@@ -186,6 +187,28 @@ public sealed class TimerTests(ITestOutputHelper output)
         );
         Assert.InRange((await clocks.SendAsync("c", new Tick(0))).Seq, 1_000, 6_000);
         Assert.Equal(0, (await clocks.GetAsync("c")).State);
+    }
+
+    [Fact]
+    public async Task Many_failing_timers_do_not_flood_the_log()
+    {
+        const int Timers = 50;
+        var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round == 1 ? 1 : throw new FormatException("broken"))
+        {
+            Timer = round => round == 1 ? new(s_past, new Tick(2)) : null,
+        };
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("clock", rules) };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        var store = new TestStore(node.Node.Store);
+        var clock = Stopwatch.StartNew();
+
+        for (var i = 0; i < Timers; i++)
+            await node.Get<IEntities<int, Tick, Tick>>().SendAsync($"c{i}", new Tick(1));
+
+        var postponed = $"SELECT count(*) FROM ac_entity_timer WHERE due > {s_past.ToUnixTimeMilliseconds()}";
+        await TestCluster.UntilAsync("all have failed", () => (long)store.Execute(postponed)!, n => n == Timers);
+        var logged = net.Notes.Count(note => note.Contains("retried in a minute", StringComparison.Ordinal));
+        Assert.InRange(logged, 1, 1 + (int)(clock.Elapsed.TotalSeconds / 10));
     }
 
     [Fact]

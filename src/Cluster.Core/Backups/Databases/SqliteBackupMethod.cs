@@ -40,7 +40,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
     public override async Task VerifyAsync(Backup backup, CancellationToken cancel)
     {
         using var copy = await BulkConnection.OpenFileAsync(backup.DatabaseCopyPath).ConfigureAwait(false);
-        if (await SqliteCustomTables.FindDamageAsync(copy.Db).ConfigureAwait(false) is { } damage)
+        if (await SqliteCustomTables.FindDamageAsync(copy.Db).ConfigureAwait(false) is ({ } damage, _))
             throw new BackupException($"{backup.DatabaseCopyPath} is damaged: {damage}");
         await copy.VerifyRowCountsAsync(backup.Manifest.Rows).ConfigureAwait(false);
     }

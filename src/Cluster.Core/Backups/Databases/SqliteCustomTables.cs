@@ -30,32 +30,40 @@ internal static partial class SqliteCustomTables
     public static bool IsUnreadable(string table, SqliteException cause) =>
         cause.SqliteErrorCode == CannotCompile && !SqliteToPostgres.IsClusterTable(table);
 
-    /// <summary>Checks the whole database, but only the pages of custom tables. Returns null if it is sound.</summary>
-    public static async Task<string?> FindDamageAsync(StoreSession db)
+    /// <summary>
+    /// Checks the whole database, but only the pages of custom tables. Returns the damage, which is null if there is
+    /// none, and the tables that only the application can check.
+    /// </summary>
+    public static async Task<(string? Damage, List<string> Skipped)> FindDamageAsync(StoreSession db)
     {
         var custom = await FindAsync(db).ConfigureAwait(false);
         if (custom.Count == 0)
-            return await CheckAsync("integrity_check(1)").ConfigureAwait(false);
+            return (await CheckAsync("integrity_check(1)").ConfigureAwait(false), []);
         var tables = await db.ReadAsync(
                 row => (Name: row.GetString(0), IsAnIndex: row.GetBoolean(1)),
                 "SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND type <> 'view'"
             )
             .ConfigureAwait(false);
-        foreach (var (name, _) in tables.Where(table => !(table.IsAnIndex && custom.Contains(table.Name))))
+        var skipped = tables
+            .Where(table => table.IsAnIndex)
+            .Select(table => table.Name)
+            .Where(custom.Contains)
+            .ToList();
+        foreach (var name in tables.Select(table => table.Name).Except(skipped).ToList())
         {
             var check = custom.Contains(name) ? "quick_check" : "integrity_check";
             try
             {
                 if (await CheckAsync($"{check}({BulkConnection.Quoted(name)})").ConfigureAwait(false) is { } damage)
-                    return damage;
+                    return (damage, skipped);
             }
             catch (SqliteException cause) when (IsUnreadable(name, cause))
             {
-                // Only the application can check this table.
+                skipped.Add(name);
             }
         }
 
-        return null;
+        return (null, skipped);
 
         async Task<string?> CheckAsync(string pragma) =>
             await db.ScalarAsync($"PRAGMA {pragma}").ConfigureAwait(false) is string damage and not "ok"
