@@ -114,9 +114,12 @@ internal static class UserVerb
                 continue;
             }
 
-            var deleted = $"{erasure["messages"]}" is var count and not "0"
-                ? $"{count} messages were deleted."
-                : "The user had no messages.";
+            var deleted = $"{erasure["messages"]}" switch
+            {
+                "0" => "The user had no messages.",
+                "1" => "1 message was deleted.",
+                var count => $"{count} messages were deleted.",
+            };
             var isComplete = !$"{erasure["remains"]}".Contains(EntityEraser.Incomplete, StringComparison.Ordinal);
             var verdict = isComplete ? "is erased" : "is erased only in part";
             return new JsonObject

@@ -38,6 +38,10 @@ internal sealed class EntityStreams(GatewaySession session)
 
     private readonly Lock _lock = session.Lock;
     private readonly Dictionary<long, EntitySubscription> _streams = [];
+    private int _rechecks;
+
+    /// <summary>The number of rechecks that have begun. Each outdates the policy's earlier decisions.</summary>
+    public int Rechecks => Volatile.Read(ref _rechecks);
 
     /// <summary>
     /// Sends the reply, starts the stream and returns null, or returns a rejection for the caller to send.
@@ -109,6 +113,7 @@ internal sealed class EntityStreams(GatewaySession session)
         List<EntitySubscription> streams;
         lock (_lock)
         {
+            _rechecks++;
             streams = [.. _streams.Values];
             foreach (var stream in streams)
                 stream.Rechecks = Task.WhenAll(stream.Rechecks, done.Task);

@@ -82,6 +82,29 @@ public sealed class ChangedStateTests
         Assert.Equal(["Ann", "ann"], run.StateOf(run.Running).Keys);
     }
 
+    [Fact]
+    public void A_state_that_a_new_build_makes_too_large_is_reported_and_can_shrink()
+    {
+        var run = After("", (_, word) => new string('x', word.Text.Length * EntityLimits.StateBytesMax), "a");
+
+        Assert.NotNull(run.Running.Query(withState: true).Error);
+        Assert.Contains("too large", Assert.Single(run.Kind.Changes.Warnings), StringComparison.Ordinal);
+        Assert.Null(run.Send(new Word("")).Error);
+        Assert.Equal("", run.StateOf(run.Running));
+    }
+
+    [Fact]
+    public void An_event_that_a_new_property_makes_too_large_still_reaches_clients()
+    {
+        var former = new MemoryRun<int, Word>(new(0, (count, _) => count + 1));
+        former.Send(new Word(new string('x', EntityLimits.CommandOrEventBytesMax - 20)));
+        var current = new MemoryRun<int, Annotated>(new(0, (count, _) => count + 1));
+
+        var sent = current.Kind.ForClients().UpgradeEvent(former.Journal[0].Content);
+
+        Assert.True(sent.Json.Length > EntityLimits.CommandOrEventBytesMax);
+    }
+
     private static MemoryRun<T, Word> After<T>(T initial, Func<T, Word, T> apply, params string[] words)
         where T : notnull
     {
@@ -92,6 +115,8 @@ public sealed class ChangedStateTests
     }
 
     private sealed record Word(string Text);
+
+    private sealed record Annotated(string Text, string? Annotation = null);
 
     private sealed record Renamed(string Text);
 

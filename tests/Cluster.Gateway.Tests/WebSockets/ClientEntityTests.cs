@@ -265,6 +265,23 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     }
 
     [Fact]
+    public async Task A_read_that_is_under_way_shows_nothing_from_after_a_recheck_that_denies_it()
+    {
+        await using var client = await RawClient.GreetAsync(server.Node.Url, _user);
+        server.Policy.Rules[_user] = async _ =>
+        {
+            server.Policy.Rules[_user] = _ => Task.FromResult(false);
+            await server.Node.Get<IClientSessions>().RecheckUserAsync(_user);
+            await server.Tallies.SendAsync(_id, new TallyCommand.Add(1));
+            return true;
+        };
+
+        var answer = await client.AskAsync(1, $"\"cmd\":\"{EntityFields.State}\",{Address}");
+
+        Assert.Equal("NotAllowed", (string?)answer["code"]);
+    }
+
+    [Fact]
     public async Task A_stream_goes_on_after_a_recheck_that_allows_it()
     {
         await using var client = await FollowingAsync();

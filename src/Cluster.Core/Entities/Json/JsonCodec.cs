@@ -87,13 +87,10 @@ internal class JsonCodec
         return (new NamedJson(name, json) { Notes = notes }, readBack);
     }
 
-    /// <summary>Serializes a value that is only shown, and never read back.</summary>
+    /// <summary>Serializes a value that is only shown. It is not stored, so no size limit applies.</summary>
     /// <exception cref="InvalidDataException">The value has no name, or cannot be serialized.</exception>
     public NamedJson WriteUnverified(object value) =>
-        new(
-            NameOf(value),
-            JsonRoundTrip.Write(value, value.GetType(), _options, _noun, EntityLimits.CommandOrEventBytesMax)
-        );
+        new(NameOf(value), JsonRoundTrip.Write(value, value.GetType(), _options, _noun));
 
     /// <inheritdoc cref="ShapeCheck.FindChange" />
     public string? FindChange(NamedJson stored) =>

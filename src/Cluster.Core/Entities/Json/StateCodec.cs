@@ -39,7 +39,7 @@ internal sealed class StateCodec<TState>
     /// <summary>What the initial state loses in JSON; null for nothing.</summary>
     public string? InitialLoss { get; }
 
-    public TState Copy(TState state) => Read(JsonRoundTrip.Write(state, typeof(TState), _options, Noun));
+    public TState Copy(TState state) => Read(WriteAnySize(state));
 
     /// <summary>
     /// Returns whether the next event needs a copy of a state, in a command and in a replay alike. JSON may change the
@@ -54,7 +54,7 @@ internal sealed class StateCodec<TState>
     {
         try
         {
-            var json = JsonRoundTrip.Write(state, typeof(TState), _options, Noun);
+            var json = WriteAnySize(state);
             var copy = Read(json);
             return Compare(state, copy, isChangedInPlace).Loss is { } loss ? (state, null, loss) : (copy, json, null);
         }
@@ -82,6 +82,9 @@ internal sealed class StateCodec<TState>
     /// <exception cref="InvalidDataException">The state cannot be serialized, or is too large.</exception>
     public byte[] Write(TState state) =>
         JsonRoundTrip.Write(state, typeof(TState), _options, Noun, EntityLimits.StateBytesMax);
+
+    /// <exception cref="InvalidDataException">The state cannot be serialized.</exception>
+    public byte[] WriteAnySize(TState state) => JsonRoundTrip.Write(state, typeof(TState), _options, Noun);
 
     /// <summary>Returns a state's JSON, and the equal copy that deserializing it gives.</summary>
     /// <inheritdoc cref="JsonRoundTrip.WriteAndVerify" path="/exception" />

@@ -5,12 +5,13 @@ namespace ActorCluster.Entities;
 
 /// <summary>
 /// Reports the stored events of a kind that no longer fit their types, once for each name of an event, and the first
-/// replay that gives a state which JSON cannot hold. Thread-safe.
+/// replay that gives a state which JSON cannot hold, or which is too large. Thread-safe.
 /// </summary>
 internal sealed partial class ChangedEvents(string kind)
 {
     private readonly ConcurrentDictionary<string, string> _changes = new(StringComparer.Ordinal);
     private string? _lossWarning;
+    private string? _sizeWarning;
 
     public ILogger? Log { get; set; }
 
@@ -21,7 +22,7 @@ internal sealed partial class ChangedEvents(string kind)
                 $"Stored events '{change.Key}' of the kind {kind} no longer fit their type, and may give wrong states: "
                 + $"{change.Value}. Restore the stored names and numbers, and raise StateVersion."
             )
-            .Append(_lossWarning)
+            .Concat([_lossWarning, _sizeWarning])
             .OfType<string>();
 
     /// <param name="name">The event's name.</param>
@@ -41,6 +42,15 @@ internal sealed partial class ChangedEvents(string kind)
             + "wrong, and commands fail. The log names the member (event 2373).";
         if (Interlocked.Exchange(ref _lossWarning, warning) is null && Log is { } log)
             StateLoses(log, kind, id, loss);
+    }
+
+    public void ReportSize(string id, int bytes)
+    {
+        var warning =
+            $"Stored events of the kind {kind} give a state that is too large in this build, so its reads fail. "
+            + "The log names an entity (event 2373).";
+        if (Interlocked.Exchange(ref _sizeWarning, warning) is null && Log is { } log)
+            StateLoses(log, kind, id, $"It has {bytes} bytes of JSON; the limit is {EntityLimits.StateBytesMax}.");
     }
 
     [LoggerMessage(

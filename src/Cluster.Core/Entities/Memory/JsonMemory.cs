@@ -117,6 +117,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         if (_state.FindLoss() is { } loss)
             kind.ReportLoss(id, loss);
+        if (_state.Bytes > EntityLimits.StateBytesMax)
+            kind.Changes.ReportSize(id, _state.Bytes);
         if (Head > 0 && !_isDeleted)
             _timer.Value = kind.TimerOf(_state.Value);
         _timer.ResetIfChanged();

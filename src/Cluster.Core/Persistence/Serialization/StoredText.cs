@@ -22,6 +22,8 @@ internal static class StoredText
         var isStorable =
             !text.Contains('\0', StringComparison.Ordinal)
             && Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) == text;
-        return isStorable ? null : "is not valid text; encode bytes, for example as Base64.";
+        return isStorable
+            ? null
+            : "is not valid text: it has a NUL or half a surrogate pair. Encode bytes, for example as Base64.";
     }
 }

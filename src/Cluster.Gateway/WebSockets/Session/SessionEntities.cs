@@ -95,7 +95,8 @@ internal sealed class SessionEntities(GatewaySession session)
 
     private async Task<Rejection?> GetStateAsync(long id, ExposedKind kind, string entity)
     {
-        if (await kind.AuthorizeWatchAsync(session.Caller, entity).ConfigureAwait(false) is { } denied)
+        var rechecks = Streams.Rechecks;
+        if (await AuthorizeAsync().ConfigureAwait(false) is { } denied)
             return denied;
         var key = kind.KeyOf(entity);
 
@@ -108,6 +109,8 @@ internal sealed class SessionEntities(GatewaySession session)
                 var result = await kind
                     .Calls.AskAsync<JsonResult>(new JsonQuery(key, kind.Calls.NextNumber(), WithState: true))
                     .ConfigureAwait(false);
+                if (Streams.Rechecks != rechecks && await AuthorizeAsync().ConfigureAwait(false) is { } revoked)
+                    return ServerFrames.Error(id, revoked);
                 if (result.IsDeleted)
                     return ServerFrames.Error(id, EntityStreams.Deleted);
                 return result.Error is { } error
@@ -116,5 +119,7 @@ internal sealed class SessionEntities(GatewaySession session)
             })
             .ConfigureAwait(false);
         return null;
+
+        Task<Rejection?> AuthorizeAsync() => kind.AuthorizeWatchAsync(session.Caller, entity);
     }
 }
