@@ -63,8 +63,8 @@ public sealed record ClusterClientOptions
     public TimeSpan SilenceLimit { get; init; } = TimeSpan.FromSeconds(45);
 
     /// <summary>
-    /// The maximum number of commands in flight, 1 to 128; the server may ask for fewer. Further commands wait in call
-    /// order.
+    /// The maximum number of commands in flight, 1 to 128; the server may ask for fewer. A sixteenth is kept for
+    /// streams and token renewals. Further commands wait, in call order for each room and each entity.
     /// </summary>
     public int UnansweredMax { get; init; } = 128;
 

@@ -242,17 +242,56 @@ const cases = {
     const { client, socket } = await start({}, { limits: { unanswered: 1 } });
     const lot = client.entity('auction', 'lot-7');
     const stop = new AbortController();
-    const streams = [0, 5].map(after => lot.follow(after, () => {}, { signal: stop.signal }));
+    const streams = [0, 5, 9].map(after => lot.follow(after, () => {}, { signal: stop.signal }));
     socket.answer({ code: 'Unavailable', retry: true });
     stop.abort();
     await Promise.all([...streams, pass(100)]);
+    socket.answer({ code: 'BadCommand' });
     socket.answer({});
-    assert.deepEqual(socket.sent.slice(1).map(frame => frame.cmd), ['follow', 'unfollow']);
+    assert.deepEqual(socket.sent.slice(1).map(frame => frame.after ?? frame.cmd), [0, 5, 'unfollow']);
+  },
+
+  async 'failing entities and streams leave places for other calls'() {
+    const { client, socket } = await start({}, {});
+    const fail = (count, call) => {
+      const before = socket.sent.length;
+      for (let i = 0; i < count; i++) {
+        call(i);
+        socket.answer({ code: 'Unavailable', retry: true });
+      }
+      return socket.sent.length - before;
+    };
+    assert.equal(fail(200, () => client.entity('auction', 'bad').get()), 8);
+    assert.equal(fail(200, i => client.entity('auction', `lot-${i}`).send('bid')), 88);
+    assert.equal(fail(200, i => client.say(`room-${i}`, 'hi')), 24);
+    assert.equal(fail(100, i => client.entity('auction', `lot-${i}`).follow(0, () => {})), 100);
+  },
+
+  async 'a failed stream is opened again'() {
+    const { client, socket } = await start({}, {});
+    const seen = [];
+    client.entity('auction', 'lot-7').follow(0, event => seen.push(event.seq));
+    socket.answer({ code: 'Unavailable', retry: true });
+    await pass(100);
+    socket.answer({ after: 0 });
+    socket.tell({ op: 'event', id: 2, seq: 1, at: 1, name: 'opened', data: {} });
+    assert.deepEqual(seen, [1]);
+  },
+
+  async 'calls that wait for their entity keep their order across a reconnect'() {
+    const { client, socket } = await start({}, {});
+    const amounts = [...Array(200).keys()];
+    for (const amount of amounts) client.entity('auction', 'lot-7').send('bid', { amount });
+    socket.onclose({});
+    await pass(100);
+    sockets[1].greet({});
+    for (const amount of amounts) sockets[1].tell({ op: 'ok', id: amount + 1 });
+    assert.deepEqual(sockets[1].sent.slice(1).map(frame => frame.data.amount), amounts);
   },
 
   async 'a command for an entity is rejected if JSON would drop one of its values'() {
     const { client } = await start({}, {});
-    for (const value of [new Map([[1, 2]]), new Set([1]), NaN, Infinity]) {
+    for (const value of [new Map([[1, 2]]), new Set([1]), NaN, Infinity, new Date('x'), new URLSearchParams('a=1'), /a/]) {
       const sending = client.entity('auction', 'lot-7').send('bid', { value });
       await assert.rejects(Promise.race([sending, pass(0)]), { code: 'BadCommand', message: /'value'/ });
     }

@@ -121,6 +121,9 @@ public sealed class BalancerTests
         );
         foreach (var inside in new[] { "/Cluster/Status", "/health/ready", "/CAMServer/healthcheck" })
             Assert.Equal(HttpStatusCode.Forbidden, (await browser.GetAsync(inside)).StatusCode);
+        using var withLongToken = new HttpRequestMessage(HttpMethod.Get, "/account/me");
+        withLongToken.Headers.Add("Sec-WebSocket-Protocol", new string('x', 20_000 * 4 / 3));
+        Assert.Equal(HttpStatusCode.OK, (await browser.SendAsync(withLongToken)).StatusCode);
         using var made = await browser.PostAsync(
             "/account/register",
             new StringContent(

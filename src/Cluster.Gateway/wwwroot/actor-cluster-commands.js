@@ -1,6 +1,7 @@
 // A client's commands from their submission to their answer (docs/client-protocol.md): ids, order, repeats. Like the rest of
 // `actor-cluster-session.js`, to which it belongs, it knows no clock, no socket and no page.
 
+import { HeldEntityCalls } from './actor-cluster-held-calls.js';
 import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 
 /** These take effect once and in order; all others are simply asked again. */
@@ -16,13 +17,14 @@ const ROOMLESS = new Set([
 const TRANSIENT = new Set(['fill', 'renew', 'follow', 'unfollow']);
 const isOrdered = command => ORDERED.has(command.kind);
 const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (room === '' && ['search', 'focus'].includes(kind));
-const entityOf = ({ kind, fields }) => (kind === 'entityCommand' ? `${String(fields.kind).toLowerCase()}/${fields.entity}` : null);
+const entityOf = ({ kind, fields }) =>
+  (kind === 'entityCommand' || kind === 'entityState' ? `${String(fields.kind).toLowerCase()}/${fields.entity}` : null);
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
 
 /** What op, id and prev add to a command's frame at most. */
 const HEAD_BYTES_MAX = 80;
-/** An entity remembers 256 commands of a client, and rejects the retry of an older one. */
-const OVERTAKERS_MAX = 255;
+/** One of this many places is kept for the session's own commands, such as token renewals. */
+const PLACES_PER_RESERVED = 16;
 const FILL_LIMIT = 500;
 const PING_AFTER_TICKS = 5;
 
@@ -35,7 +37,10 @@ export class CommandWindow {
   constructor({ unansweredMax = 128, waitingMax = 1000 }) {
     Object.assign(this, { unansweredMax, waitingMax, serverMax: Infinity, frameBytesMax: 65536 });
     Object.assign(this, { isOpen: false, connection: 0, lastId: 0, quietTicks: 0, unanswered: [], waiting: [], fills: [], lanes: new Map() });
+    this.held = new HeldEntityCalls(this);
   }
+
+  get size() { return Math.min(this.unansweredMax, this.serverMax); }
 
   /** Welcomed: what is unanswered goes out again, then what waits. */
   open({ unanswered, frameBytes } = {}, effects) {
@@ -52,6 +57,7 @@ export class CommandWindow {
     this.connection++;
     this.lanes.clear();
     this.fills = [];
+    this.waiting = [...this.held.takeAll(), ...this.waiting];
     this.unanswered = this.unanswered.filter(c => !TRANSIENT.has(c.kind));
   }
 
@@ -71,7 +77,7 @@ export class CommandWindow {
   }
 
   submit(command, effects) {
-    Object.assign(command, { id: 0, sent: false, refusals: 0, overtakers: 0 });
+    Object.assign(command, { id: 0, sent: false, refusals: 0, overtakers: 0, entity: entityOf(command) });
     const fault = copyData(command) ?? this.faultOf(command);
     if (fault) {
       effects.push({ complete: command, answer: fault });
@@ -89,7 +95,8 @@ export class CommandWindow {
       return { code: 'BadRoomName', message: `The command '${kind}' has ${JSON.stringify(room)} for its room; name one.` };
     const isBad = value => value === undefined || value === null || (typeof value === 'number' && !(Number.isSafeInteger(value) && value >= 0));
     const bad = Object.keys(fields).find(name => name !== 'data' && isBad(fields[name]));
-    if (bad) return { code: 'BadCommand', message: `The command '${kind}' has ${fields[bad]} for '${bad}'; give a text, or a whole number from 0.` };
+    const wanted = typeof fields[bad] === 'number' ? 'a whole number from 0' : 'a text, or a whole number from 0';
+    if (bad) return { code: 'BadCommand', message: `The command '${kind}' has ${fields[bad]} for '${bad}'; give ${wanted}.` };
     const frame = frameOf(command);
     if (Object.values({ ...frame, data: '' }).flat().some(value => /\p{Surrogate}/u.test(value)))
       return { code: 'BadCommand', message: `The command '${kind}' holds half of a surrogate pair, which is no text; repair it with toWellFormed(), or cut texts between characters.` };
@@ -113,6 +120,10 @@ export class CommandWindow {
 
   /** Go-back-N: after a refusal nothing is sent to the room until the pause is over, then this and all later ones. A read is retried alone. */
   retryLater(command, afterMs, effects) {
+    if (command.kind === 'follow') { // It gives up its place, so that failing streams hold up nothing else.
+      this.settle(command);
+      command.id = 0;
+    }
     if (!isOrdered(command)) {
       this.setTimer(retryPauseMs(++command.refusals, afterMs), { read: command }, effects);
       return;
@@ -132,11 +143,10 @@ export class CommandWindow {
   setTimer(afterMs, target, effects) { effects.push({ timer: { ...target, connection: this.connection }, afterMs }); }
 
   due({ lane, read }, effects) {
-    if (read?.isAbandoned && this.unanswered.includes(read)) {
-      this.settle(read);
+    if (read?.kind === 'follow') {
+      this.fills.push(read);
       this.advance(effects);
-    }
-    if (read && this.unanswered.includes(read)) this.sendNow(read, effects);
+    } else if (read && this.unanswered.includes(read)) this.sendNow(read, effects);
     if (!lane) return;
     lane.waiting = false;
     for (const command of this.unanswered)
@@ -169,19 +179,27 @@ export class CommandWindow {
 
   /** Moves commands into the window of unanswered ones while there is a place, and sends them. */
   advance(effects) {
-    while (this.isOpen && this.unanswered.length < Math.min(this.unansweredMax, this.serverMax)) {
-      const queue = this.fills.length > 0 ? this.fills : this.waiting;
-      if (queue.length === 0) return;
-      const entity = entityOf(queue[0]);
-      const overtaken = entity ? this.unanswered.filter(c => entityOf(c) === entity) : [];
-      if (overtaken.some(c => c.overtakers >= OVERTAKERS_MAX)) return;
-      for (const earlier of overtaken) earlier.overtakers++;
-      const command = queue.shift();
+    while (this.isOpen && this.unanswered.length < this.size) {
+      const command = this.takeNext();
+      if (!command) return;
       if (command.isAbandoned) continue;
+      this.held.countOvertaker(command);
       command.id = ++this.lastId;
       this.unanswered.push(command);
       if (!isOrdered(command) || !this.lanes.get(command.room)?.waiting) this.sendNow(command, effects);
     }
+  }
+
+  takeNext() {
+    if (this.fills.length > 0) return this.fills.shift();
+    if (this.unanswered.length >= this.size - Math.floor(this.size / PLACES_PER_RESERVED)) return undefined;
+    const call = this.held.take();
+    if (call) return call;
+    while (this.waiting.length > 0) {
+      const next = this.waiting.shift();
+      if (!this.held.tryHold(next)) return next;
+    }
+    return undefined;
   }
 
   /** `prev` is the newest id before this one that is unanswered and acts on the same room. */
@@ -194,14 +212,21 @@ export class CommandWindow {
   }
 }
 
+/** Whether JSON loses a value. `written` is the result of its toJSON. Built-in objects, such as a Map, hide their content. */
+function isDropped(value, written) {
+  if (typeof written === 'number') return !Number.isFinite(written);
+  if (written === null) return value instanceof Date;
+  return typeof written === 'object' && !/ (Object|Array|Number|String|Boolean)]$/.test(Object.prototype.toString.call(written))
+    && Object.keys(written).length === 0;
+}
+
 /** Replaces `data` by a copy, so that a retry sends the same value whatever the caller does to theirs. Returns why it cannot, or null. */
 function copyData({ kind, fields }) {
   if (fields.data === undefined) return null;
-  const check = (key, value) => {
+  const check = function (key, value) {
     if ([key, value].some(text => typeof text === 'string' && /\p{Surrogate}/u.test(text)))
       throw new Error('it holds half of a surrogate pair.');
-    const isDropped = value instanceof Map || value instanceof Set || (typeof value === 'number' && !Number.isFinite(value));
-    if (isDropped && kind === 'entityCommand') throw new Error(`'${key}' is ${value}, which JSON cannot hold.`);
+    if (kind === 'entityCommand' && isDropped(this[key], value)) throw new Error(`'${key}' is ${this[key]}, which JSON cannot hold.`);
     return value;
   };
   try {

@@ -23,8 +23,9 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
         SubmitAndWaitAsync(
             new PendingCommand(kind, room, ClientFrames.Body(kind, room, fields))
             {
-                Entity =
-                    kind == CommandKind.EntityCommand ? $"{fields.Kind?.ToLowerInvariant()}/{fields.Entity}" : null,
+                Entity = kind is CommandKind.EntityCommand or CommandKind.EntityState
+                    ? $"{fields.Kind?.ToLowerInvariant()}/{fields.Entity}"
+                    : null,
             },
             cancel
         );

@@ -11,8 +11,8 @@ namespace ActorCluster.Client;
 /// </remarks>
 internal sealed class CommandWindow(int unansweredMax)
 {
-    /// <summary>An entity remembers 256 commands of a client, and rejects the retry of an older one.</summary>
-    private const int OvertakersMax = 255;
+    /// <summary>One of this many places is kept for the session's own commands, such as token renewals.</summary>
+    private const int PlacesPerReserved = 16;
     private const int GapFillPageSize = 500;
     private const int PingAfterTicks = 5;
     private static readonly byte[] PingBody = ClientFrames.Body(CommandKind.Ping, "", default);
@@ -34,6 +34,10 @@ internal sealed class CommandWindow(int unansweredMax)
 
     /// <summary>The number of the current connection. Timers of earlier connections are ignored.</summary>
     public int Connection { get; private set; }
+
+    private int Size => Math.Min(unansweredMax, _serverUnansweredMax);
+
+    private HeldEntityCalls Held => field ??= new(_unanswered);
 
     /// <summary>
     /// Opens the window after a <c>welcome</c> frame: resends the unanswered commands, and then sends the queued ones.
@@ -60,6 +64,7 @@ internal sealed class CommandWindow(int unansweredMax)
         Connection++;
         _lanes.Clear();
         _priorityQueue.Clear();
+        _waiting = new Queue<PendingCommand>(Held.TakeAll().Concat(_waiting));
         _unanswered.RemoveAll(c =>
             c.Kind is CommandKind.Fill or CommandKind.Renew or CommandKind.Follow or CommandKind.Unfollow
         );
@@ -167,12 +172,15 @@ internal sealed class CommandWindow(int unansweredMax)
 
     /// <summary>
     /// Schedules a retry after a retryable rejection. An ordered command pauses its room, and is then resent together
-    /// with all later commands to that room. An unordered command is retried alone.
+    /// with all later commands to that room. An unordered command is retried alone. A <c>follow</c> gives up its place
+    /// meanwhile, so that failing streams hold up nothing else.
     /// </summary>
     public void RetryLater(PendingCommand command, int afterMs, List<ClientEffect> effects)
     {
         if (!command.IsOrdered)
         {
+            if (command.Kind == CommandKind.Follow && _unanswered.Remove(command))
+                command.Id = 0;
             SetTimer(RetryPause.After(++command.Rejections, afterMs), command, effects);
             return;
         }
@@ -206,10 +214,9 @@ internal sealed class CommandWindow(int unansweredMax)
     /// </summary>
     public void Resend(PendingCommand command, List<ClientEffect> effects)
     {
-        if (
-            command is { IsAbandoned: true, Kind: CommandKind.Follow or CommandKind.EntityState }
-            && _unanswered.Remove(command)
-        )
+        if (command.Kind == CommandKind.Follow)
+            _priorityQueue.Enqueue(command);
+        else if (command is { IsAbandoned: true, Kind: CommandKind.EntityState } && _unanswered.Remove(command))
             Advance(effects);
         else if (_unanswered.Contains(command))
             SendNow(command, effects);
@@ -246,16 +253,11 @@ internal sealed class CommandWindow(int unansweredMax)
     /// </summary>
     public void Advance(List<ClientEffect> effects)
     {
-        while (
-            _isOpen
-            && _unanswered.Count < Math.Min(unansweredMax, _serverUnansweredMax)
-            && (_priorityQueue.TryDequeue(out var command) || (!MustNextWait() && _waiting.TryDequeue(out command)))
-        )
+        while (_isOpen && _unanswered.Count < Size && TakeNext() is { } command)
         {
             if (command.IsAbandoned)
                 continue;
-            foreach (var earlier in UnansweredOf(command.Entity))
-                earlier.Overtakers++;
+            Held.CountOvertaker(command);
             command.Id = ++_lastId;
             _unanswered.Add(command);
             if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane) || !lane.IsBackingOff)
@@ -263,11 +265,19 @@ internal sealed class CommandWindow(int unansweredMax)
         }
     }
 
-    private bool MustNextWait() =>
-        _waiting.TryPeek(out var next) && UnansweredOf(next.Entity).Any(earlier => earlier.Overtakers >= OvertakersMax);
-
-    private IEnumerable<PendingCommand> UnansweredOf(string? entity) =>
-        entity is null ? [] : _unanswered.Where(command => command.Entity == entity);
+    private PendingCommand? TakeNext()
+    {
+        if (_priorityQueue.TryDequeue(out var own))
+            return own;
+        if (_unanswered.Count >= Size - (Size / PlacesPerReserved))
+            return null;
+        if (Held.Take(Size) is { } call)
+            return call;
+        while (_waiting.TryDequeue(out var next))
+            if (!Held.TryHold(next, Size))
+                return next;
+        return null;
+    }
 
     private void SendNow(PendingCommand command, List<ClientEffect> effects)
     {

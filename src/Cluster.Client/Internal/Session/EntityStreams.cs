@@ -60,7 +60,7 @@ internal sealed class EntityStreams(CommandWindow commands)
         if (!_streams.Remove(stream) || stream.Command is not { } follow || !commands.IsOpen)
             return;
         follow.IsAbandoned = true;
-        if (follow.WasSent)
+        if (follow.Id > 0)
             EnqueueUnfollow(follow.Id);
         commands.Advance(effects);
     }

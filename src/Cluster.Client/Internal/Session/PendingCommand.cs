@@ -85,7 +85,7 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     /// <summary>The room's address, or empty if the command needs no room.</summary>
     public string Room { get; } = room;
 
-    /// <summary>The kind and id of the entity that the command changes; null for other commands.</summary>
+    /// <summary>The kind and id of the entity that the command reads or changes; null for other commands.</summary>
     public string? Entity { get; init; }
 
     /// <summary>How many later commands were sent to that entity while this one was unanswered.</summary>
