@@ -18,7 +18,8 @@ build() {
 
 run_tests() { # project, filter; without a filter, the first tier
   local log=$logs/$1 p f s threads=()
-  [ -n "${2:-}" ] || threads=(xUnit.MaxParallelThreads=3x) # The first tier's nodes mostly wait for their timers.
+  # Nodes inside the tests' own process mostly wait for their timers.
+  if [ -z "${2:-}" ] || [[ $1 == Core && $2 != Duration=long ]]; then threads=(xUnit.MaxParallelThreads=3x); fi
   say "Cluster.$1.Tests"
   dotnet test "tests/Cluster.$1.Tests" -c Release --no-build --nologo --logger "console;verbosity=normal" ${2:+--filter "$2"} \
     -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) ${threads[@]+"${threads[@]}"} 2>&1 | tr -d '\r' >"$log"
