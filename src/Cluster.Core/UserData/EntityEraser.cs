@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using ActorCluster.Common;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
@@ -8,12 +7,12 @@ using ActorCluster.Storage;
 namespace ActorCluster.UserData;
 
 /// <summary>
-/// Deletes one user's entities. An effect that is under way may give the user another entity, so it waits for such
-/// effects, and searches again until it finds nothing to delete.
+/// Deletes one user's entities. An effect that is under way may give the user another entity, or release one that
+/// its rules keep. So it waits for such effects, and searches again until it finds nothing new.
 /// </summary>
 internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
 {
-    public const int SearchesMax = 10;
+    public const int SearchesMax = 20;
     public const string Endless = "The user keeps getting new entities. Erase again.";
 
     /// <summary>
@@ -28,14 +27,17 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
     private static readonly TimeSpan s_effectCheckEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
-    private readonly ConcurrentBag<string> _deleted = [];
     private readonly UserEntities _owned = new(kinds, user);
+
+    /// <summary>The entities that any search has found, deleted or not.</summary>
+    private readonly HashSet<string> _found = new(StringComparer.Ordinal);
 
     /// <summary>What the last search has left through an error or a waiting effect.</summary>
     private readonly List<string> _failures = [];
 
     /// <summary>The entities that their rules have kept in the last search.</summary>
     private readonly List<string> _kept = [];
+    private volatile bool _hasDeleted;
 
     /// <summary>Returns a description of what is left, with the failures first; empty for nothing.</summary>
     public async Task<string> EraseAsync(CancellationToken stop)
@@ -65,14 +67,15 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
     private static void Note(List<string> list, IEnumerable<string?> left) =>
         list.AddRange([.. left.OfType<string>().Except(list).Take(RemainsNamedMax + 1 - list.Count)]);
 
-    /// <summary>Makes one search. Returns whether it has deleted any entity.</summary>
+    /// <summary>Makes one search. Returns whether it has deleted an entity, or found a new one.</summary>
     private async Task<bool> EraseFoundAsync(CancellationToken stop)
     {
-        var deletedBefore = _deleted.Count;
+        var foundBefore = _found.Count;
+        _hasDeleted = false;
         _failures.Clear();
         _kept.Clear();
         Note(_failures, await WaitingEffectsAsync(_owned.EffectNamesThem(), stop).ConfigureAwait(false));
-        foreach (var some in _deleted.Chunk(EntitiesPerQuery))
+        foreach (var some in _found.Chunk(EntitiesPerQuery))
         {
             Note(_failures, await WaitingEffectsAsync(Involves(some), stop).ConfigureAwait(false));
             await MarkWaitingEffectsAsync(some, stop).ConfigureAwait(false);
@@ -80,16 +83,17 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
 
         await foreach (var page in _owned.PagesAsync(stop).ConfigureAwait(false))
         {
+            var entities = page.ConvertAll(entity => $"{entity.Kind}/{entity.Id}");
+            _found.UnionWith(entities);
             // After a crash, nothing else would connect the user with the effects of entities that are deleted by then.
-            await MarkWaitingEffectsAsync(page.Select(entity => $"{entity.Kind}/{entity.Id}"), stop)
-                .ConfigureAwait(false);
+            await MarkWaitingEffectsAsync(entities, stop).ConfigureAwait(false);
             var results = await Task.WhenAll(page.Select(entity => EraseAsync(entity.Kind, entity.Id, stop)))
                 .ConfigureAwait(false);
             foreach (var (left, isFailure) in results)
                 Note(isFailure ? _failures : _kept, [left]);
         }
 
-        return _deleted.Count > deletedBefore;
+        return _hasDeleted || _found.Count > foundBefore;
     }
 
     private async Task<(string? Left, bool IsFailure)> EraseAsync(string kind, string id, CancellationToken stop)
@@ -120,7 +124,7 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
             return (failure.Message, true);
         }
 
-        _deleted.Add($"{kind}/{id}");
+        _hasDeleted = true;
         return (null, false);
     }
 

@@ -29,11 +29,12 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
     public StoreStatement EffectNamesThem()
     {
         var sql = _journal.Store.Sql;
-        List<byte[]> spellings =
-        [
-            Quoted(JavaScriptEncoder.UnsafeRelaxedJsonEscaping),
-            Quoted(JavaScriptEncoder.Default),
-        ];
+        JavaScriptEncoder[] usual = [JavaScriptEncoder.UnsafeRelaxedJsonEscaping, JavaScriptEncoder.Default];
+        var spellings = usual
+            .Concat(kinds.Kinds.Select(kind => kind.Commands.Encoder))
+            .Select(Quoted)
+            .DistinctBy(Convert.ToHexString)
+            .ToList();
         if (user.All(char.IsAsciiDigit))
             spellings.AddRange(s_aroundNumbers.Select(ends => Encoding.UTF8.GetBytes($"{ends[0]}{user}{ends[1]}")));
         if (Guid.TryParse(user, out var guid))

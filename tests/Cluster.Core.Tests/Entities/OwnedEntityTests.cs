@@ -1,6 +1,9 @@
 using System.IO.Compression;
+using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
+using System.Text.Unicode;
 using ActorCluster.Entities;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Effects;
 using ActorCluster.Tests.Persistence;
@@ -91,6 +94,40 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
         Assert.StartsWith("An effect from agent/other to agent/diary", again.Remains, StringComparison.Ordinal);
         var body = (byte[])Store.Execute("SELECT body FROM ac_effect")!;
         Assert.Equal("command", EffectBody.Read(body).Command?.Name);
+    }
+
+    [Fact]
+    public async Task An_erasure_names_a_stuck_effect_for_an_entity_that_its_rules_keep()
+    {
+        await StartAsync();
+        await SendAsync("bill", new("invoice") { Owner = "kim" });
+        await SendAsync("other", new("", "agent bill poison"));
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("kim");
+
+        Assert.StartsWith("An effect from agent/other to agent/bill", erasure.Remains, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_erasure_names_an_id_in_another_encoding_and_the_outcome_of_an_entity_that_was_deleted_before()
+    {
+        const string User = "zoë.o'neil";
+        var options = new EntityOptions();
+        options.Json.Encoder = JavaScriptEncoder.Create(UnicodeRanges.All);
+        HasAgents = false;
+        With = akka => akka.WithEntities("agent", new AskingAgents(), options);
+        await StartAsync();
+        await SendAsync("diary", new("") { Owner = User });
+        await SendAsync("other", new("", "agent diary riddle", $"agent gift poison {User}"));
+        await HearsAsync("diary", "riddle");
+        await Entities.DeleteAsync("diary");
+
+        var remains = (await Node.Get<IUserData>().EraseAsync(User)).Remains;
+
+        Assert.Multiple(
+            () => Assert.Contains("from agent/other to agent/gift", remains, StringComparison.Ordinal),
+            () => Assert.Contains("from agent/diary to agent/other", remains, StringComparison.Ordinal)
+        );
     }
 
     [Fact]

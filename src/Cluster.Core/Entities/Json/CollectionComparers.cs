@@ -14,6 +14,9 @@ internal sealed class CollectionComparers
 
     private CollectionComparers(object? comparer) => _comparer = comparer;
 
+    public IEnumerable<object> All =>
+        _members.SelectMany(member => member.Below.All).Prepend(_comparer).OfType<object>();
+
     /// <summary>Finds the comparers in a value and its members. Returns null if it has only default ones.</summary>
     public static CollectionComparers? In(object value) => In(value, []);
 
@@ -69,7 +72,7 @@ internal sealed class CollectionComparers
     /// Returns the collection unchanged if its type takes no such comparer, or if the comparer would merge keys, which
     /// a snapshot of release 0.3.0 may hold. <see cref="ValueComparison"/> reports a comparer that is thus lost.
     /// </summary>
-    private static object WithComparer(object collection, object comparer)
+    public static object WithComparer(object collection, object comparer)
     {
         var type = collection.GetType();
         try

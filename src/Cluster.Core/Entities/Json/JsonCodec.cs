@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Common;
 
@@ -37,6 +38,7 @@ internal class JsonCodec
     private readonly FrozenSet<Type> _withNotes;
     private readonly FrozenDictionary<string, Type> _types;
     private readonly FrozenDictionary<Type, string> _names;
+    private readonly FrozenDictionary<string, ValueReader> _readers;
 
     /// <param name="baseType">The base type.</param>
     /// <param name="options">The application's serializer options.</param>
@@ -71,8 +73,14 @@ internal class JsonCodec
                     StringComparer.Ordinal
                 );
         _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
+        _readers = _types.ToFrozenDictionary(
+            named => named.Key,
+            named => new ValueReader(named.Value, options, noun, [])
+        );
         _withNotes = _names.Keys.Where(type => ShapeNotes.MayExistFor(options.GetTypeInfo(type))).ToFrozenSet();
     }
+
+    public JavaScriptEncoder Encoder => _options.Encoder ?? JavaScriptEncoder.Default;
 
     /// <summary>Serializes a value, and also returns the copy that deserializing it gives.</summary>
     /// <exception cref="InvalidDataException">
@@ -81,7 +89,7 @@ internal class JsonCodec
     public (NamedJson Written, object ReadBack) Write(object value)
     {
         var name = NameOf(value);
-        var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun);
+        var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun, _readers[name]);
         var type = value.GetType();
         var notes = _withNotes.Contains(type) ? ShapeNotes.Of(json, _options.GetTypeInfo(type)) : null;
         return (new NamedJson(name, json) { Notes = notes }, readBack);
@@ -159,7 +167,7 @@ internal class JsonCodec
     /// <summary>Deserializes a value. Returns null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
     public object? Read(NamedJson named) =>
-        _types.TryGetValue(named.Name, out var type) ? JsonRoundTrip.Read(named.Json, type, _options, _noun) : null;
+        _readers.TryGetValue(named.Name, out var reader) ? reader.Read(named.Json) : null;
 
     private string? CheckShape(NamedJson stored, Type type)
     {

@@ -17,12 +17,13 @@ internal static class JsonRoundTrip
     public static (byte[] Json, object ReadBack) WriteAndVerify(
         object value,
         JsonSerializerOptions options,
-        string noun
+        string noun,
+        ValueReader reader
     )
     {
         var type = value.GetType();
         var json = Write(value, type, options, noun, EntityLimits.CommandOrEventBytesMax);
-        var readBack = Read(json, type, options, noun);
+        var readBack = reader.Read(json);
         return Compare(value, readBack, type, options, noun).Loss is { } loss
             ? throw new InvalidDataException(loss)
             : (json, readBack);

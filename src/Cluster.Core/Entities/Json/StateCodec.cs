@@ -16,6 +16,7 @@ internal sealed class StateCodec<TState>
 
     private readonly JsonSerializerOptions _options;
     private readonly CollectionComparers? _comparers;
+    private readonly ValueReader _reader;
     private readonly TState _initial;
     private readonly bool _mayBeConverted;
 
@@ -25,6 +26,7 @@ internal sealed class StateCodec<TState>
         _options = options;
         _comparers = CollectionComparers.In(initial);
         InitialJson = Write(initial);
+        _reader = new(typeof(TState), options, Noun, [.. _comparers?.All ?? []]);
         _initial = initial;
         InitialLoss = Compare(initial, Read(InitialJson)).Loss;
         MayBeMutable = TypeFacts.MayBeMutable(typeof(TState), options);
@@ -102,12 +104,12 @@ internal sealed class StateCodec<TState>
     /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
     public TState Read(byte[] json)
     {
-        var state = JsonRoundTrip.Read(json, typeof(TState), _options, Noun);
+        var state = _reader.Read(json);
         return (TState)(_comparers?.Restore(state) ?? state);
     }
 
     /// <summary>Reads a state without its comparers, as a running entity of release 0.3.0 had it.</summary>
-    public TState ReadPlain(byte[] json) => (TState)JsonRoundTrip.Read(json, typeof(TState), _options, Noun);
+    public TState ReadPlain(byte[] json) => (TState)_reader.Read(json);
 
     /// <summary>Compares all fields, including those that JSON ignores. Returns null if they are equal.</summary>
     public string? FindAnyDifference(TState state, TState other) =>

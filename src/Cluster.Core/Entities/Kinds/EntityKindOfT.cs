@@ -81,6 +81,8 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public override IClientKind ForClients() => new ClientKind<TState, TCommand, TEvent>(this, _json);
 
+    public string? OwnerOf(TState state) => HasOwners ? Rules.OwnerOf(States.Lend(state)) : null;
+
     /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
     public TState ReadState(byte[] json) => States.Read(json);
 

@@ -19,8 +19,12 @@ internal readonly record struct JsonTurn(JsonResult Result, IReadOnlyList<JsonEv
     /// <summary>All keys of the entity, if they may have changed; otherwise null.</summary>
     public IReadOnlyList<string>? Keys { get; init; }
 
+    /// <summary>The entity's owner, if the turn becomes an outcome; otherwise null.</summary>
+    public string? Owner { get; init; }
+
     /// <summary>The turn as the outcome of the effect that brought its command.</summary>
-    public StoredOutcome Outcome => new(Result.Rejection, [.. Events.Select(stored => stored.Content)]);
+    public StoredOutcome Outcome =>
+        new(Result.Rejection, [.. Events.Select(stored => stored.Content)]) { Owner = Owner };
 
     public static JsonTurn Failed(long head, string reason) =>
         new(new JsonResult(head) { Error = EntityLimits.Shortened(reason) }, []);

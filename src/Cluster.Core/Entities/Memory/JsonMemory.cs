@@ -215,6 +215,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         var timer = KeepsState(call) ? kind.TimerOf(next.State) : null;
         var keys = kind.HasKeys && KeepsState(call) ? kind.KeysOf(next.State) : null;
+        var owner = call?.Claim is { WantsOutcome: true } ? kind.OwnerOf(next.State) : null;
         var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
         rows[^1] = _known.Mark(rows[^1], call);
         if (!next.IsExact)
@@ -234,6 +235,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                 ? (_chains ??= new(Head - rows.Length)).Number(next.Effects, call?.Claim?.Chain)
                 : [],
             Keys = changedKeys,
+            Owner = owner,
         };
     }
 

@@ -56,6 +56,9 @@ internal sealed record StoredOutcome(
 {
     public static readonly StoredOutcome Skipped = new("Skipped");
 
+    /// <summary>The owner of the entity with these events, whose erasure looks for them; null for none.</summary>
+    public string? Owner { get; init; }
+
     public static StoredOutcome Read(byte[] bytes) =>
         JsonSerializer.Deserialize(bytes, EffectJson.Stored.StoredOutcome)!;
 

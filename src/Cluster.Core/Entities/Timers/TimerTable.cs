@@ -45,12 +45,14 @@ internal sealed class TimerTable(StoreAddress store)
 
     /// <summary>
     /// Returns the statement that adds a timer's row, or moves its due time earlier. It changes nothing if an event
-    /// after <paramref name="seq"/> has written the row.
+    /// after <paramref name="seq"/> has written the row. A row that is right is not locked, because that could
+    /// deadlock with the commits of timers that fire.
     /// </summary>
     public StoreStatement Ensure(string id, string kind, long seq, long due) =>
         new(
             $"""
-            INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
+            INSERT INTO {_table}(persistence_id, kind, due, seq) SELECT @id, @kind, @due, @seq
+            WHERE NOT EXISTS (SELECT 1 FROM {_table} WHERE persistence_id = @id AND (due <= @due OR seq > @seq))
             ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due
             WHERE {Name}.seq <= excluded.seq AND {Name}.due > excluded.due
             """,
