@@ -3,6 +3,7 @@ using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
@@ -46,6 +47,25 @@ public sealed class PostgresEffectTests(ITestOutputHelper output, PostgresWriter
     : EffectTests(output, server.Postgres),
         IClassFixture<PostgresWriterTests.Server>
 {
+    [Fact]
+    public async Task The_repair_of_a_timer_locks_its_row_only_to_change_it()
+    {
+        await StartAsync();
+
+        await RepairAsync(due: 9);
+        await RepairAsync(due: 9);
+        Assert.Equal(1, Count("ac_entity_timer WHERE due = 9 AND xmax = 0")); // A lock leaves its transaction in xmax.
+
+        await RepairAsync(due: 8);
+        Assert.Equal(1, Count("ac_entity_timer WHERE due = 8"));
+
+        Task RepairAsync(long due)
+        {
+            var repair = new TimerTable(Store.Address).Ensure("entity/clock/c", "clock", seq: 1, due);
+            return Node.Get<EntityKindsFeature>().Journal.WriteAsync(new StatementWork(repair, CancellationToken.None));
+        }
+    }
+
     [Fact]
     public async Task Serializable_transactions_do_not_conflict_over_their_effects()
     {

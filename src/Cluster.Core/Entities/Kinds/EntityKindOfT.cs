@@ -137,7 +137,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
             );
         if (keys.Select(EntityLimits.KeyError).FirstOrDefault(found => found is not null) is { } error)
             throw new InvalidDataException($"KeysOf returned an invalid key. {error}");
-        if (HasOwners && Guarded("OwnerOf", () => Rules.OwnerOf(States.Lend(state))) is { Length: > 0 } owner)
+        if (Guarded("OwnerOf", () => OwnerOf(state)) is { Length: > 0 } owner)
             keys.Add(
                 EntityLimits.IsName(owner)
                     ? KeyTable.OwnerKey(owner)
