@@ -36,7 +36,7 @@ internal sealed class EffectHandover(
         {
             EffectAddress.Jobs => QueueJobAsync(effect),
             EffectAddress.Rooms => PostAsync(effect),
-            _ => SendAsync(effect, effect.Body.Command!.Value, effect.Body.User),
+            _ => SendAsync(effect, effect.Body.CommandFor(KindOf(effect.Receiver).Commands), effect.Body.User),
         };
     }
 

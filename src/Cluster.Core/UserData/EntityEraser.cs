@@ -54,7 +54,7 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         foreach (var kind in await _owned.IncompleteKindsAsync().ConfigureAwait(false))
             _failures.Add(
                 $"Entities of the kind {kind} whose keys are not rebuilt were not searched. "
-                    + "Make sure that a node hosts the kind, and run 'actorcluster check'."
+                    + "Either no node hosts the kind, or some cannot be read; run 'actorcluster check'."
             );
         List<string> remains = [.. _failures, .. _kept];
         if (remains.Count > RemainsNamedMax)

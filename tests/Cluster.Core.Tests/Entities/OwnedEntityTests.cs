@@ -131,6 +131,18 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
     }
 
     [Fact]
+    public async Task An_erasure_names_the_effect_of_a_command_that_passed_the_users_entity_on()
+    {
+        await StartAsync();
+        await SendAsync("house", new("") { Owner = "kim" });
+        await SendAsync("house", new("", "agent post poison") { Owner = "bob" });
+
+        var erasure = await Node.Get<IUserData>().EraseAsync("kim");
+
+        Assert.StartsWith("An effect from agent/house to agent/post", erasure.Remains, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_erasure_that_is_interrupted_after_a_deletion_still_empties_all_events_and_names_stuck_effects()
     {
         await StartAsync();

@@ -92,8 +92,17 @@ internal class JsonCodec
         var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun, _readers[name]);
         var type = value.GetType();
         var notes = _withNotes.Contains(type) ? ShapeNotes.Of(json, _options.GetTypeInfo(type)) : null;
-        return (new NamedJson(name, json) { Notes = notes }, readBack);
+        var written = new NamedJson(name, json) { Notes = notes };
+        return written.Size <= EntityLimits.WithNotesBytesMax
+            ? (written, readBack)
+            : throw new InvalidDataException(
+                $"The {_noun} {type.Name} counts as {written.Size} bytes with its notes; the limit is "
+                    + $"{EntityLimits.WithNotesBytesMax}. Nest it less deeply, or make null the default of members."
+            );
     }
+
+    /// <summary>Returns the stored name for the full name of a C# type; null if that type is not listed.</summary>
+    public string? NameOfType(string type) => _names.FirstOrDefault(named => $"{named.Key}" == type).Value;
 
     /// <summary>Serializes a value that is only shown. It is not stored, so no size limit applies.</summary>
     /// <exception cref="InvalidDataException">The value has no name, or cannot be serialized.</exception>

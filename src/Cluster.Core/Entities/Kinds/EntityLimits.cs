@@ -15,6 +15,9 @@ internal static class EntityLimits
     /// <summary>The maximum size of the JSON of one command or one event.</summary>
     public const int CommandOrEventBytesMax = 32 * 1024;
 
+    /// <summary>The maximum <see cref="NamedJson.Size"/>. The rest of a message is left for names and ids.</summary>
+    public const int WithNotesBytesMax = 112 * 1024;
+
     /// <summary>The maximum size of the JSON of an entity's state.</summary>
     public const int StateBytesMax = 100 * 1024;
 

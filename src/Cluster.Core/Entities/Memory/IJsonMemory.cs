@@ -19,12 +19,15 @@ internal readonly record struct JsonTurn(JsonResult Result, IReadOnlyList<JsonEv
     /// <summary>All keys of the entity, if they may have changed; otherwise null.</summary>
     public IReadOnlyList<string>? Keys { get; init; }
 
-    /// <summary>The entity's owner, if the turn becomes an outcome; otherwise null.</summary>
-    public string? Owner { get; init; }
+    /// <summary>
+    /// The entity's owners before and after the command, whose erasures look for its effects and its outcome; null if
+    /// there is nothing to find.
+    /// </summary>
+    public string[]? Owners { get; init; }
 
     /// <summary>The turn as the outcome of the effect that brought its command.</summary>
     public StoredOutcome Outcome =>
-        new(Result.Rejection, [.. Events.Select(stored => stored.Content)]) { Owner = Owner };
+        new(Result.Rejection, [.. Events.Select(stored => stored.Content)]) { Owners = Owners };
 
     public static JsonTurn Failed(long head, string reason) =>
         new(new JsonResult(head) { Error = EntityLimits.Shortened(reason) }, []);

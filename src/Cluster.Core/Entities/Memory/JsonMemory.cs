@@ -215,7 +215,10 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         var timer = KeepsState(call) ? kind.TimerOf(next.State) : null;
         var keys = kind.HasKeys && KeepsState(call) ? kind.KeysOf(next.State) : null;
-        var owner = call?.Claim is { WantsOutcome: true } ? kind.OwnerOf(next.State) : null;
+        var owners = next.Effects.Count > 0 || call?.Claim is { WantsOutcome: true } ? OwnersUpTo(next.State) : null;
+        var effects = owners is null
+            ? next.Effects
+            : [.. next.Effects.Select(effect => effect with { Body = effect.Body with { Owners = owners } })];
         var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
         rows[^1] = _known.Mark(rows[^1], call);
         if (!next.IsExact)
@@ -231,12 +234,18 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             RecordEvent(row);
         return new JsonTurn(new JsonResult(Head) { IsSettled = call?.Claim is not null }, rows)
         {
-            Effects = kind.HasEffects
-                ? (_chains ??= new(Head - rows.Length)).Number(next.Effects, call?.Claim?.Chain)
-                : [],
+            Effects = kind.HasEffects ? (_chains ??= new(Head - rows.Length)).Number(effects, call?.Claim?.Chain) : [],
             Keys = changedKeys,
-            Owner = owner,
+            Owners = owners,
         };
+    }
+
+    private string[]? OwnersUpTo(TState next)
+    {
+        if (!kind.HasOwners)
+            return null;
+        string?[] owners = [Head > 0 ? kind.OwnerOf(_state.Value) : null, kind.OwnerOf(next)];
+        return [.. owners.OfType<string>().Distinct()];
     }
 
     /// <summary>

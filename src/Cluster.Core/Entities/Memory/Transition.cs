@@ -62,8 +62,6 @@ internal readonly record struct Transition<TState>(
         var (json, copy, isExact) = keepsState
             ? kind.States.WriteAndVerify(state, isChangedInPlace)
             : ([], state, true);
-        if (effects is { Count: > 0 } && kind.OwnerOf(copy) is { } owner)
-            effects = effects.ConvertAll(effect => effect with { Body = effect.Body with { Owner = owner } });
         return new(written, copy, json, (IReadOnlyList<NewEffect>?)effects ?? []) { IsExact = isExact };
     }
 }

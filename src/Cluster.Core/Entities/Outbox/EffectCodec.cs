@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 
 namespace ActorCluster.Entities;
 
@@ -27,6 +28,10 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
                 Command = effect.Command is { } command
                     ? CommandsOf(effect.NormalKind!, command).Write(command).Written
                     : null,
+                CommandType =
+                    effect.Command is not null && findKind(effect.NormalKind!) is null
+                        ? $"{effect.Command.GetType()}"
+                        : null,
                 Kind = effect.Kind == effect.NormalKind ? null : effect.Kind,
                 Room = effect.Room,
                 User = effect.User,
@@ -47,7 +52,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
         {
             EffectAddress.Jobs => Effect.Job(body.Kind ?? name, body.Text!),
             EffectAddress.Rooms => Effect.Post(body.Room!, body.Text!, body.Type ?? "", body.Data),
-            var kind => Effect.Send(body.Kind ?? kind, name, ReadCommand(kind, body.Command!.Value), body.User),
+            var kind => Effect.Send(body.Kind ?? kind, name, ReadCommand(kind, body), body.User),
         };
     }
 
@@ -87,9 +92,10 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
         }
     }
 
-    private object ReadCommand(string kind, NamedJson command)
+    private object ReadCommand(string kind, EffectBody body)
     {
         var commands = Require(kind).Commands;
+        var command = body.CommandFor(commands);
         commands.RequireUnchanged(command);
         return commands.Read(command)
             ?? throw new InvalidDataException($"The kind '{kind}' has no command '{command.Name}'.");
@@ -106,9 +112,19 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
 
     private JsonCodec ForeignCodec(Type command)
     {
-        var listing = BasesOf(command)
-            .Concat(command.GetInterfaces())
-            .FirstOrDefault(type => json.TryGetTypeInfo(type, out var info) && info.PolymorphismOptions is not null);
+        var bases = BasesOf(command).Concat(command.GetInterfaces()).Where(type => ListedBy(type).Count > 0).ToList();
+        var listings = (
+            from type in bases
+            from listed in ListedBy(type)
+            where listed.DerivedType == command
+            group type by listed.TypeDiscriminator
+        ).ToList();
+        if (listings.Count > 1)
+            throw new InvalidDataException(
+                $"The command {command.Name} has several names in JsonDerivedType attributes, and this node lacks the "
+                    + "receiver's kind. Call WithEntities for that kind here too."
+            );
+        var listing = listings.FirstOrDefault()?.First() ?? bases.FirstOrDefault();
         try
         {
             return new JsonCodec(listing ?? command, json, "command");
@@ -118,6 +134,9 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
             throw new InvalidDataException(cause.Message, cause);
         }
     }
+
+    private IList<JsonDerivedType> ListedBy(Type type) =>
+        (json.TryGetTypeInfo(type, out var info) ? info.PolymorphismOptions?.DerivedTypes : null) ?? [];
 
     private static IEnumerable<Type> BasesOf(Type? type) => type is null ? [] : BasesOf(type.BaseType).Append(type);
 }

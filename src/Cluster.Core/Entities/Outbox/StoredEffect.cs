@@ -16,6 +16,9 @@ internal sealed record EffectBody
 {
     public NamedJson? Command { get; init; }
 
+    /// <summary>The command's C# type, if the sender's node lacked the kind that names it; otherwise null.</summary>
+    public string? CommandType { get; init; }
+
     /// <summary>The receiver's kind as the sender spelled it, which its rules may match; null for lower case.</summary>
     public string? Kind { get; init; }
 
@@ -24,8 +27,8 @@ internal sealed record EffectBody
 
     public string? User { get; init; }
 
-    /// <summary>The owner of the sending entity, whose erasure looks for this effect; null for none.</summary>
-    public string? Owner { get; init; }
+    /// <inheritdoc cref="JsonTurn.Owners" />
+    public string[]? Owners { get; init; }
 
     /// <summary>A job's input, or a message's text.</summary>
     public string? Text { get; init; }
@@ -42,6 +45,15 @@ internal sealed record EffectBody
 
     public static EffectBody Read(byte[] bytes) => JsonSerializer.Deserialize(bytes, EffectJson.Stored.EffectBody)!;
 
+    /// <summary>Returns the command under the name that the receiver's kind has for it.</summary>
+    public NamedJson CommandFor(JsonCodec commands) =>
+        CommandType is not null && commands.NameOfType(CommandType) is { } name
+            ? Command!.Value with
+            {
+                Name = name,
+            }
+            : Command!.Value;
+
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, EffectJson.Stored.EffectBody);
 }
 
@@ -56,8 +68,8 @@ internal sealed record StoredOutcome(
 {
     public static readonly StoredOutcome Skipped = new("Skipped");
 
-    /// <summary>The owner of the entity with these events, whose erasure looks for them; null for none.</summary>
-    public string? Owner { get; init; }
+    /// <inheritdoc cref="JsonTurn.Owners" />
+    public string[]? Owners { get; init; }
 
     public static StoredOutcome Read(byte[] bytes) =>
         JsonSerializer.Deserialize(bytes, EffectJson.Stored.StoredOutcome)!;
