@@ -291,7 +291,8 @@ const cases = {
 
   async 'a command for an entity is rejected if JSON would drop one of its values'() {
     const { client } = await start({}, {});
-    for (const value of [new Map([[1, 2]]), new Set([1]), NaN, Infinity, new Date('x'), new URLSearchParams('a=1'), /a/]) {
+    const collections = [new Map([[1, 2]]), new Set([1]), Object.assign(new Map([[1, 2]]), { name: 'own' })];
+    for (const value of [...collections, NaN, Infinity, new Date('x'), new URLSearchParams('a=1'), /a/]) {
       const sending = client.entity('auction', 'lot-7').send('bid', { value });
       await assert.rejects(Promise.race([sending, pass(0)]), { code: 'BadCommand', message: /'value'/ });
     }

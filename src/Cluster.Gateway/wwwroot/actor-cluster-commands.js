@@ -216,6 +216,7 @@ export class CommandWindow {
 function isDropped(value, written) {
   if (typeof written === 'number') return !Number.isFinite(written);
   if (written === null) return value instanceof Date;
+  if (written instanceof Map || written instanceof Set) return true;
   return typeof written === 'object' && !/ (Object|Array|Number|String|Boolean)]$/.test(Object.prototype.toString.call(written))
     && Object.keys(written).length === 0;
 }
