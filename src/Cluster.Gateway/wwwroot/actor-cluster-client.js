@@ -242,7 +242,7 @@ export class ClusterClient {
   /** Ends the client; commands without an answer are rejected, their effect is unknown. */
   close() {
     const socket = this.#socket;
-    this.#finish('Disposed', 'The client was closed before the answer came; the command may have taken effect.');
+    this.#finish('Disposed', 'The client was closed. A command that had no reply yet may have taken effect.');
     socket?.close(1000);
   }
 

@@ -46,6 +46,30 @@ public sealed class ClientCommandTests
         Assert.Equal("[1e99999999999]", run.StateOf(run.Replayed()).Data!.ToJsonString());
     }
 
+    [Theory]
+    [InlineData("""{"means":{}}""", "type discriminator. Path: $.means")]
+    [InlineData("""{"means":{"$type":"card"}}""", "One of its values is not accepted.")]
+    public void A_client_gets_the_errors_of_the_serializer_but_not_those_of_the_application(string json, string shown)
+    {
+        var kind = new MemoryRun<int, Pay>(new(0, (state, _) => state)).Kind.ForClients();
+
+        var failure = Assert.Throws<JsonException>(() =>
+            kind.ReadCommand(new("command", Encoding.UTF8.GetBytes(json)))
+        );
+
+        Assert.Contains(shown, failure.Message, StringComparison.Ordinal);
+    }
+
+    private sealed record Pay(Means Means);
+
+    [JsonDerivedType(typeof(Card), "card")]
+    private abstract record Means;
+
+    private sealed record Card : Means
+    {
+        public Card() => throw new NotSupportedException("A secret.");
+    }
+
     private sealed record Tree(JsonNode? Data);
 
     private sealed record Free(JsonElement Data);

@@ -1,5 +1,9 @@
 using System.Collections;
 using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using ActorCluster.Entities;
 
 namespace ActorCluster.Tests.Entities;
 
@@ -7,6 +11,10 @@ namespace ActorCluster.Tests.Entities;
 public sealed class SortedCollectionTests
 {
     private static readonly string[] s_words = ["A-1", "A1", "b"];
+    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
+    {
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+    };
 
     [Fact]
     public void Items_without_a_default_order_are_kept() => AssertKeptByAll(word => word, word => word.Text);
@@ -30,6 +38,27 @@ public sealed class SortedCollectionTests
 
         static DateTimeOffset KeyOf(Word word) =>
             DateTimeOffset.UnixEpoch.ToOffset(TimeSpan.FromHours(word.Text.Length));
+    }
+
+    [Fact]
+    public void An_item_is_kept_although_a_new_property_makes_up_for_its_size()
+    {
+        var order = Comparer<Collated>.Create((one, other) => string.CompareOrdinal(one.Text, other.Text));
+        var reader = new ValueReader(typeof(Shelf), s_json, "state", [order]);
+
+        var shelf = (Shelf)reader.Read("""{"items":[{"text":"A1"},{"text":"A-1"}]}"""u8.ToArray());
+
+        Assert.Equal(2, shelf.Items.Count);
+    }
+
+    [Fact]
+    public void Reading_a_sorted_collection_fills_no_cache()
+    {
+        var reader = new ValueReader(typeof(Shelf), s_json, "state", []);
+
+        var shelf = (Shelf)reader.Read("""{"items":[],"itemsTotal":0}"""u8.ToArray());
+
+        Assert.Null(shelf.Cache);
     }
 
     private static void AssertKeptByAll<T>(Func<Word, T> itemOf, Func<T, string> textOf)
@@ -56,6 +85,14 @@ public sealed class SortedCollectionTests
     private sealed record Word(string Text);
 
     private sealed record Box<T>(T Items);
+
+    private sealed record Shelf(SortedSet<Collated> Items)
+    {
+        [JsonIgnore]
+        public int? Cache { get; private set; }
+
+        public int ItemsTotal => Cache ??= Items.Count;
+    }
 
     /// <summary>Ignores punctuation, as the order of some cultures does.</summary>
     private sealed record Collated(string Text) : IComparable<Collated>

@@ -163,7 +163,7 @@ internal sealed class ClientDriver : IAsyncDisposable
         Finish(
             new ClusterClientException(
                 ErrorCodes.Disposed,
-                "The client was disposed before the reply arrived; the command may have taken effect."
+                "The client was disposed. A command that had no reply yet may have taken effect."
             )
         );
     }

@@ -33,31 +33,32 @@ internal sealed class ValueReader
     }
 
     /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
-    public object Read(byte[] json)
+    public object Read(byte[] json) => JsonRoundTrip.Read(json, _type, OptionsFor(json), _noun);
+
+    private JsonSerializerOptions OptionsFor(byte[] json)
     {
         if (_withComparers is null)
-            return Read(json, _options);
-        var plain = TryRead(json, _options);
-        if (plain.Bytes == json.Length)
-            return plain.Value!;
-        // Some attributes do not work with a converter, so this result counts only if it holds more.
-        var second = TryRead(json, _withComparers);
-        return (second.Bytes > plain.Bytes ? second : plain).Value ?? Read(json, _options);
+            return _options;
+        var plain = TryRewrite(json, _options);
+        // Some attributes do not work with a converter, so the comparers are used only if they keep more.
+        return !plain.SequenceEqual(json) && TryRewrite(json, _withComparers).Length > plain.Length
+            ? _withComparers
+            : _options;
     }
 
-    private object Read(byte[] json, JsonSerializerOptions options) => JsonRoundTrip.Read(json, _type, options, _noun);
-
-    /// <summary>Also returns the size of the value's own JSON, which shows whether items are missing.</summary>
-    private (object? Value, int Bytes) TryRead(byte[] json, JsonSerializerOptions options)
+    /// <summary>
+    /// Returns the JSON of what the options read, which shows whether items are missing. The value itself is not used,
+    /// because writing it runs getters, which may fill its caches.
+    /// </summary>
+    private byte[] TryRewrite(byte[] json, JsonSerializerOptions options)
     {
         try
         {
-            var value = Read(json, options);
-            return (value, JsonRoundTrip.Write(value, _type, _options, _noun).Length);
+            return JsonRoundTrip.Write(JsonRoundTrip.Read(json, _type, options, _noun), _type, _options, _noun);
         }
         catch (InvalidDataException)
         {
-            return (null, -1); // If both attempts fail, the caller repeats the plain one for its error.
+            return []; // If both attempts fail, Read repeats the plain one for its error.
         }
     }
 }

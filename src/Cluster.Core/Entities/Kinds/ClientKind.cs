@@ -62,13 +62,15 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
         }
         catch (InvalidDataException cause)
         {
-            // Any other exception comes from the application's constructors or converters, and its text is not meant
-            // for clients.
-            throw cause.InnerException as JsonException
-                ?? new JsonException(
-                    cause.InnerException is null ? cause.Message : "One of its values is not accepted.",
-                    cause
-                );
+            throw cause.InnerException switch
+            {
+                null => new JsonException(cause.Message, cause),
+                JsonException invalid => invalid,
+                // The serializer reports a missing "$type" with an inner exception that no code has thrown.
+                NotSupportedException { InnerException.StackTrace: null } own => new JsonException(own.Message, cause),
+                // The text of an exception from the application's constructors or converters is not meant for clients.
+                _ => new JsonException("One of its values is not accepted.", cause),
+            };
         }
     }
 
