@@ -83,6 +83,7 @@ internal static class CheckVerb
             findings.AddRange([
                 .. await checks.FindDuplicateEventsAsync().ConfigureAwait(false),
                 .. await checks.FindGapsAsync().ConfigureAwait(false),
+                .. await DamagedEvents.FindAsync(store.Db, store.Address).ConfigureAwait(false),
             ]);
             findings.AddRange(await checks.CheckSequenceAsync().ConfigureAwait(false));
             events = await store

@@ -26,12 +26,12 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     public static Backup Open(string folder) => new(folder, Manifest.Read(folder));
 
     /// <summary>
-    /// Returns the warning for a backup that was made while events were missing from the rooms' histories; see
+    /// Returns the warning for a backup that was made while events were missing from rooms or entities; see
     /// <see cref="Backups.Manifest.LostEvents"/>.
     /// </summary>
     /// <param name="older">An earlier backup that has lost fewer events, or null if there is none.</param>
     public string LostEventsNote(Backup? older) =>
-        $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check lists their rooms."
+        $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check shows where."
         + (
             older is null
                 ? ""

@@ -53,7 +53,7 @@ internal sealed record Manifest(
     public long BrokenFiles { get; init; }
 
     /// <summary>
-    /// The number of events that are missing from the rooms' histories. Backups of release 0.3.0 and older did not
+    /// The number of events that are missing from rooms and entities. Backups of release 0.3.0 and older did not
     /// count them.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -120,11 +120,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
             ("newest", newest)
         );
 
-    /// <summary>
-    /// Finds rooms that have lost events, using the query in <see cref="JournalGaps"/>. This check reads all events.
-    /// The query's columns are the persistence id, the lowest and highest sequence number, the number of events, and
-    /// the snapshot's sequence number.
-    /// </summary>
+    /// <summary>Finds rooms and entities that have lost events. This check reads all events.</summary>
     public Task<List<Finding>> FindGapsAsync() =>
         Db.ReadAsync(
             row => new Finding(
@@ -133,8 +129,8 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
                 $"{row.GetString(0)} has lost events: there are {row.GetInt64(3)} from {row.GetInt64(1)} "
                     + $"to {row.GetInt64(2)}, and its snapshot holds {row.GetInt64(4)}. Restore a backup."
             ),
-            $"{JournalGaps.Rooms(Store)} ORDER BY id LIMIT {Finding.ReportedMax}",
-            JournalGaps.WarmUpParameter
+            $"{JournalGaps.Query(Store)} ORDER BY id LIMIT {Finding.ReportedMax}",
+            JournalGaps.Parameters
         );
 
     /// <summary>Reads all data. Corruption is either returned as a finding or thrown by the driver.</summary>

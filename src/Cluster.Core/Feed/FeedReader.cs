@@ -75,6 +75,17 @@ internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
     /// </summary>
     public long HeldBackSince { get; private set; }
 
+    /// <summary>The SQL for the number of the event before a row of the kind, which shows a gap.</summary>
+    private string PreviousSeq =>
+        kind is null
+            ? "NULL"
+            : $"""
+                CASE WHEN sequence_number > 1 AND persistence_id LIKE '{kind.PersistenceIdPrefix}%' THEN (
+                    SELECT sequence_number FROM {_journal}
+                    WHERE persistence_id = j.persistence_id AND sequence_number < j.sequence_number
+                    ORDER BY sequence_number DESC LIMIT 1) END
+                """;
+
     /// <summary>Reads the rows after a position, up to the first gap in which another row may still appear.</summary>
     public async Task<List<FeedRow>> ReadAsync(long after)
     {
@@ -164,12 +175,13 @@ internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
         read = read with { Room = EntityKind.KeyOfPersistenceId(row.GetString(2)), Bytes = bytes.Length };
         try
         {
-            return row.GetBoolean(4)
-                ? read
-                : read with
-                {
-                    EntityItem = JsonRow.Read(row.GetString(5), bytes).ToItem(read.Seq),
-                };
+            if (row.GetBoolean(4))
+                return read;
+            var item = JsonRow.Read($"{row.GetValue(5)}", bytes).ToItem(read.Seq);
+            var previous = row.IsDBNull(7) ? 0 : row.GetInt64(7);
+            if (previous != read.Seq - 1 && !item.Content.IsDeletion)
+                throw JsonRow.GapError(previous, read.Seq);
+            return read with { EntityItem = item };
         }
         catch (InvalidDataException cause)
         {
@@ -208,7 +220,8 @@ internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
         _reader.RunAsync(
             new StoreStatement(
                 $"""
-                SELECT ordering, created, persistence_id, sequence_number, deleted, manifest, message FROM {_journal}
+                SELECT ordering, created, persistence_id, sequence_number, deleted, manifest, message, {PreviousSeq}
+                FROM {_journal} j
                 WHERE {conditionAndOrder}
                 """,
                 values

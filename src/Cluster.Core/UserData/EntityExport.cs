@@ -103,7 +103,9 @@ internal sealed class EntityExport(EntityKindsFeature kinds, UserEntities owned)
         var written = 0L;
         await foreach (var (seq, stored) in events.TakeWhile(row => row.Seq <= newest).ConfigureAwait(false))
         {
-            written++;
+            if (seq != written + 1)
+                throw JsonRow.GapError(written, seq);
+            written = seq;
             json.WriteStartObject();
             json.WriteNumber("seq", seq);
             json.WriteString("at", DateTimeOffset.FromUnixTimeMilliseconds(stored.AtUnixMs));

@@ -138,8 +138,9 @@ internal sealed class UserEntities(EntityKindsFeature kinds, string user)
         var any = new StoreStatement(
             $"""
             SELECT 1 FROM {_journal.Store.Table(JournalSchema.Journal)}
-            WHERE {id} > @start AND {id} < @end AND sequence_number = 1 AND NOT deleted LIMIT 1
+            WHERE {id} > @start AND {id} < @end AND NOT deleted AND NOT ({JournalSchema.IsTombstone}) LIMIT 1
             """,
+            JournalSchema.Tombstone,
             ("start", EntityKind.PersistenceIdAt($"{kind}/")),
             ("end", EntityKind.PersistenceIdAt($"{kind}0")) // '0' follows '/'.
         );

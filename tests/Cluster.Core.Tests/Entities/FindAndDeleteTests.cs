@@ -204,6 +204,24 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
     }
 
     [Fact]
+    public async Task A_feed_handler_is_stuck_at_the_event_after_a_gap()
+    {
+        var handler = new ReadModel();
+        await StartAsync();
+        foreach (var text in new[] { "one", "two", "three" })
+            await SendAsync("a", new(text));
+        await Node.StopAsync();
+        Store.Execute("DELETE FROM ac_journal WHERE persistence_id = 'entity/agent/a' AND sequence_number = 2");
+        Services = services => services.AddSingleton(handler);
+        With = akka => akka.WithEntityFeedHandler<ReadModel, Say>("model", "agent", feed => feed.FromBeginning = true);
+
+        await StartAsync();
+
+        await Node.ShowsAsync("stuck", "room seq", "entity/agent/a 3");
+        Assert.Equal(["a 1 one"], handler.Seen);
+    }
+
+    [Fact]
     public async Task A_skip_outlasts_the_deletion_of_an_entity_at_which_a_stopped_handler_waits()
     {
         var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);

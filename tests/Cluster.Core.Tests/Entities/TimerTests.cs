@@ -193,7 +193,7 @@ public sealed class TimerTests(ITestOutputHelper output)
     public async Task Many_failing_timers_do_not_flood_the_log()
     {
         const int Timers = 50;
-        var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round == 1 ? 1 : throw new FormatException("broken"))
+        var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round == 1 ? 1 : throw new FormatException("a\eb"))
         {
             Timer = round => round == 1 ? new(s_past, new Tick(2)) : null,
         };
@@ -207,8 +207,9 @@ public sealed class TimerTests(ITestOutputHelper output)
 
         var postponed = $"SELECT count(*) FROM ac_entity_timer WHERE due > {s_past.ToUnixTimeMilliseconds()}";
         await TestCluster.UntilAsync("all have failed", () => (long)store.Execute(postponed)!, n => n == Timers);
-        var logged = net.Notes.Count(note => note.Contains("retried in a minute", StringComparison.Ordinal));
-        Assert.InRange(logged, 1, 1 + (int)(clock.Elapsed.TotalSeconds / 10));
+        var logged = net.Notes.Where(note => note.Contains("retried in a minute", StringComparison.Ordinal)).ToList();
+        Assert.InRange(logged.Count, 1, 1 + (int)(clock.Elapsed.TotalSeconds / 10));
+        Assert.DoesNotContain("a\eb", logged[0], StringComparison.Ordinal);
     }
 
     [Fact]

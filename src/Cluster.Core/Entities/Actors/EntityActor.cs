@@ -1,4 +1,5 @@
 using System.Runtime.Serialization;
+using ActorCluster.Common;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Akka.Actor;
@@ -511,7 +512,7 @@ internal abstract class EntityActor : PersistentActor
     private EntityFailure LogAndCreateFailure(string problem)
     {
         var failure = new EntityFailure(CallFailure.Faulted, $"{Description} {problem}");
-        Log.Error("{0}", failure.Text);
+        Log.Error("{0}", OneLine.Sanitize(failure.Text));
         return failure;
     }
 }

@@ -2,13 +2,14 @@ using System.Buffers;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Entities;
 
 /// <summary>The stored format of the application's events: one JSON object, which docs/entities.md describes.</summary>
 internal static class JsonRow
 {
-    public const string Manifest = "entity.event.v1";
+    public const string Manifest = JournalSchema.EntityEventManifest;
 
     /// <summary>Allows deeper nesting than the application's serializer is expected to be configured for.</summary>
     public static readonly JsonDocumentOptions ReadOptions = new() { MaxDepth = 1_000 };
@@ -76,6 +77,22 @@ internal static class JsonRow
             throw new InvalidDataException($"The row of an event is damaged: {cause.Message}", cause);
         }
     }
+
+    /// <summary>Like <see cref="Read"/>, but its error names the event.</summary>
+    public static JsonEvent ReadAt(long seq, string manifest, byte[] bytes)
+    {
+        try
+        {
+            return Read(manifest, bytes);
+        }
+        catch (InvalidDataException cause)
+        {
+            throw new InvalidDataException($"{cause.Message} It is event {seq}.", cause);
+        }
+    }
+
+    public static InvalidDataException GapError(long after, long next) =>
+        new($"Event {after + 1} is missing from the journal; the next event is {next}.");
 
     /// <summary>Writes the members of a command or an event, except for its name.</summary>
     public static void WriteData(Utf8JsonWriter json, NamedJson content, string prefix = "")

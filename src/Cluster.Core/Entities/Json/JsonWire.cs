@@ -9,8 +9,6 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal static class JsonWire
 {
-    private const string SnapshotManifest = "entity.snapshot.v1";
-
     public static IReadOnlyList<WireType> Types { get; } =
     [
         new(
@@ -20,7 +18,12 @@ internal static class JsonWire
             stored => JsonRow.Write((JsonEvent)stored),
             JsonRow.Read
         ),
-        WireType.Of<JsonSnapshot, Proto.Snapshot>(SnapshotManifest, Proto.Snapshot.Parser, ToWire, From),
+        WireType.Of<JsonSnapshot, Proto.Snapshot>(
+            JournalSchema.EntitySnapshotManifest,
+            Proto.Snapshot.Parser,
+            ToWire,
+            From
+        ),
         WireType.Of<JsonCall, Proto.Call>("entity.call.v1", Proto.Call.Parser, ToWire, From),
         WireType.Of<JsonQuery, Proto.Query>("entity.query.v1", Proto.Query.Parser, ToWire, From),
     ];
@@ -84,7 +87,9 @@ internal static class JsonWire
     {
         try
         {
-            return manifest == SnapshotManifest ? From(Proto.Snapshot.Parser.ParseFrom(bytes)) : null;
+            return manifest == JournalSchema.EntitySnapshotManifest
+                ? From(Proto.Snapshot.Parser.ParseFrom(bytes))
+                : null;
         }
         catch (InvalidProtocolBufferException)
         {

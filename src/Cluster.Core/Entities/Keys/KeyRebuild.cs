@@ -1,4 +1,5 @@
 using ActorCluster.Background;
+using ActorCluster.Common;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
@@ -78,11 +79,16 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
     private async Task ContinueAsync(Progress progress, CancellationToken stop)
     {
         var upTo = Math.Min(progress.Target, progress.Position + PositionsPerStep);
+        var table = journal.Address.Table(JournalSchema.Journal);
+        // An entity that has lost its first events must be found too, so that it is reported.
         var firstEvents = new StoreStatement(
             $"""
-            SELECT ordering, persistence_id FROM {journal.Address.Table(JournalSchema.Journal)}
-            WHERE ordering > @after AND ordering <= @upTo AND sequence_number + 0 = 1
+            SELECT ordering, persistence_id FROM {table} j
+            WHERE ordering > @after AND ordering <= @upTo
                 AND {journal.Address.Sql.Position}(persistence_id, @prefix) = 1
+                AND (sequence_number + 0 = 1 OR sequence_number = (
+                    SELECT sequence_number FROM {table} WHERE persistence_id = j.persistence_id
+                    ORDER BY sequence_number LIMIT 1))
             ORDER BY ordering LIMIT {EntitiesPerStep}
             """,
             ("after", progress.Position),
@@ -132,7 +138,7 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         }
         catch (InvalidDataException cause)
         {
-            NotRebuilt(log, EntityKind.Describe(key), cause.Message);
+            NotRebuilt(log, EntityKind.Describe(key), OneLine.Sanitize(cause.Message));
             return _keys.MarkUnreadable(kind.Name, kind.IdOf(key), newest.Seq, kind.KeysVersion);
         }
         finally

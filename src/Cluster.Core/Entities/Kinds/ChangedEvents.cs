@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorCluster.Common;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Entities;
@@ -32,7 +33,7 @@ internal sealed partial class ChangedEvents(string kind)
     public void Report(string name, string change, string id, long seq)
     {
         if (_changes.TryAdd(name, change) && Log is { } log)
-            EventChanged(log, seq, name, kind, id, change);
+            EventChanged(log, seq, name, kind, id, OneLine.Sanitize(change));
     }
 
     public void ReportLoss(string id, string loss)
@@ -41,7 +42,7 @@ internal sealed partial class ChangedEvents(string kind)
             $"Stored events of the kind {kind} give a state that would lose data in JSON, so reads may be "
             + "wrong, and commands fail. The log names the member (event 2373).";
         if (Interlocked.Exchange(ref _lossWarning, warning) is null && Log is { } log)
-            StateLoses(log, kind, id, loss);
+            StateLoses(log, kind, id, OneLine.Sanitize(loss));
     }
 
     public void ReportSize(string id, int bytes)

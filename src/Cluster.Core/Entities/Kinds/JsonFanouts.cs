@@ -40,13 +40,16 @@ internal sealed class JsonFanouts(EntityHost host) : EntityFanouts<JsonItem>(hos
         {
             var items = await _host
                 .Setup.Journal.Reader.ReadAsync(statement, row =>
-                    JsonRow.Read(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))
+                    JsonRow
+                        .ReadAt(row.GetInt64(0), $"{row.GetValue(1)}", row.GetFieldValue<byte[]>(2))
+                        .ToItem(row.GetInt64(0))
                 )
                 .ConfigureAwait(false);
             // A tombstone takes the place of the deleted events, because readers accept no gap.
             if (items is [.., { Content.IsDeletion: true } tombstone])
                 items[^1] = tombstone with { Seq = after + items.Count };
-            return items;
+            var unbroken = items.TakeWhile((item, i) => item.Seq == after + i + 1).ToList();
+            return unbroken.Count > 0 || items.Count == 0 ? unbroken : throw JsonRow.GapError(after, items[0].Seq);
         }
         catch (Exception cause) when (StoreErrors.IsDatabaseFailure(cause))
         {

@@ -52,7 +52,7 @@ internal sealed class StoredEntities(JournalStore journal)
         {
             cancel.ThrowIfCancellationRequested();
             foreach (var row in page.Where(row => !row.IsDeleted))
-                yield return (row.Seq, JsonRow.Read(row.Manifest, row.Bytes));
+                yield return (row.Seq, JsonRow.ReadAt(row.Seq, row.Manifest, row.Bytes));
             after = page[^1].Seq;
         }
     }

@@ -95,7 +95,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         }
 
         if (seq != Head + 1)
-            throw new InvalidDataException($"Event {Head + 1} is missing from the journal; the next event is {seq}.");
+            throw JsonRow.GapError(Head, seq);
         var domainEvent = kind.ReadEvent(row.Content, (id, seq));
         try
         {

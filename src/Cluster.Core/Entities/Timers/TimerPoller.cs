@@ -119,7 +119,7 @@ internal sealed partial class TimerPoller(
 
         Volatile.Write(ref _warnsUntilMs, NowUnixMs + (RetryFailedAfterMs * 3 / 2));
         if (_logPace.IsDue())
-            TimerFailed(log, EntityKind.Describe(key), reason);
+            TimerFailed(log, EntityKind.Describe(key), OneLine.Sanitize(reason));
         return NowUnixMs + RetryFailedAfterMs;
     }
 }

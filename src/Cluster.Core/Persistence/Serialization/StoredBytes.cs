@@ -32,7 +32,11 @@ internal static class StoredBytes
     /// <param name="defaultSerializer">The plugin's setting <c>serializer</c>, for a row that names none.</param>
     public static object Read(in PersistedRow row, ExtendedActorSystem system, string? defaultSerializer)
     {
-        if (row.Serializer == WireSerializer.Number)
+        // The other readers of an entity's rows go by the manifest alone too.
+        if (
+            row.Serializer == WireSerializer.Number
+            || row.Manifest is JournalSchema.EntityEventManifest or JournalSchema.EntitySnapshotManifest
+        )
             return ReadWire(row, system);
         if (row.Serializer is { } id)
             return system.Serialization.Deserialize(row.Bytes, id, row.Manifest);

@@ -12,6 +12,14 @@ internal static class JournalSchema
     public const string Snapshots = "ac_snapshot";
     public const string Tags = "ac_tags";
 
+    public const string EntityEventManifest = "entity.event.v1";
+    public const string EntitySnapshotManifest = "entity.snapshot.v1";
+
+    /// <summary>The SQL condition that a row deletes its entity. Its parameter is <see cref="Tombstone"/>.</summary>
+    public const string IsTombstone = "substr(message, 1, length(@tombstone)) = @tombstone";
+
+    public static readonly (string, object) Tombstone = ("tombstone", """{"name":"$delete","""u8.ToArray());
+
     /// <summary>
     /// Whether a persistence id is that of a room or a conference, and not of the application's own actors.
     /// </summary>

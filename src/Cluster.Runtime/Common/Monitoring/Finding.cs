@@ -21,7 +21,7 @@ public sealed record Finding(string Kind, bool IsFault, string Text)
     /// <summary>The journal contains a duplicate sequence number.</summary>
     internal const string TwoWriters = "two-writers";
 
-    /// <summary>Events are missing from the middle of a room's history.</summary>
+    /// <summary>Events are missing from the history of a room or an entity.</summary>
     internal const string LostEvents = "lost-events";
 
     /// <summary>Writes to the database fail or do not complete.</summary>
