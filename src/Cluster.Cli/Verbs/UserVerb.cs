@@ -122,10 +122,12 @@ internal static class UserVerb
             };
             var isComplete = !$"{erasure["remains"]}".Contains(EntityEraser.Incomplete, StringComparison.Ordinal);
             var verdict = isComplete ? "is erased" : "is erased only in part";
+            var id = $"{erasure["user"]}";
+            var shown = Output.Sanitize(id) == id ? id : JsonValue.Create(id).ToJsonString();
             return new JsonObject
             {
                 ["done"] = isComplete,
-                ["reason"] = $"User {erasure["user"]} {verdict}. {deleted} {erasure["remains"]}".TrimEnd(),
+                ["reason"] = $"User {shown} {verdict}. {deleted} {erasure["remains"]}".TrimEnd(),
             };
         }
     }

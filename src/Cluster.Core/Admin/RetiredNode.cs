@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 
@@ -27,6 +28,7 @@ internal static class RetiredNode
         )
             return new(false, $"{name} is a member. Stop it first.");
 
+        await db.RunAllAsync([KeyIndex.BeforeForgetting(store, name)]).ConfigureAwait(false);
         var changedCount = await db.RunAsync(
                 $"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'",
                 ("name", name)

@@ -19,9 +19,11 @@ public sealed class TestEntities
     private DateTimeOffset _exactNow;
 
     /// <param name="now">The clock's first time; null for the current time.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The time is before 1970.</exception>
     public TestEntities(DateTimeOffset? now = null)
     {
         _exactNow = now ?? DateTimeOffset.UtcNow;
+        ArgumentOutOfRangeException.ThrowIfLessThan(_exactNow, DateTimeOffset.UnixEpoch, nameof(now));
         _simulation = new(RoundedUpMs(_exactNow));
     }
 

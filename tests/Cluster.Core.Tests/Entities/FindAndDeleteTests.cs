@@ -118,17 +118,37 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         Assert.Equal(ids, rules.Replayed.Chunk(250).Select(run => Assert.Single(run.Distinct())).Order());
     }
 
-    [Fact]
-    public async Task Keys_are_rebuilt_after_a_release_without_keys_has_run_alone()
+    [Theory]
+    [InlineData("UPDATE ac_life SET roles = 'actorcluster-entity-agent'")]
+    [InlineData("UPDATE ac_life SET roles = 'another-role'")]
+    [InlineData("DELETE FROM ac_life")]
+    public async Task Keys_are_rebuilt_after_a_release_without_keys_has_run_alone(string trace)
     {
         await StartAsync();
         await SendAsync("a", new("") { Keys = ["open"] });
         await Node.StopAsync();
-        Store.Execute("DELETE FROM ac_entity_key; UPDATE ac_life SET roles = 'actorcluster-entity-agent'");
+        Store.Execute($"DELETE FROM ac_entity_key; {trace}");
 
         await StartAsync();
 
         Assert.Equal(["a"], await AnswerAsync(() => Entities.FindAsync("open")));
+    }
+
+    [Fact]
+    public async Task Keys_outlast_a_restart_but_not_the_forgetting_of_a_last_host_without_keys()
+    {
+        await StartAsync();
+        await SendAsync("a", new("") { Keys = ["open"] });
+        await Node.StopAsync();
+        await (await StartAsync("old")).StopAsync();
+        Store.Execute("UPDATE ac_life SET roles = '' WHERE name = 'old'");
+        HasAgents = false;
+        await StartAsync("bob");
+        Assert.Equal(1, Count("ac_entity_index WHERE target = 0"));
+
+        await Node.DoAsync("forget", "node=old");
+
+        Assert.Equal(0, Count("ac_entity_index"));
     }
 
     [Fact]

@@ -104,6 +104,17 @@ public sealed class JsonMemoryTests
 
         Assert.Equal("TooLittle", Take(call).Result.Rejection);
         Assert.Equal(new JsonResult(2), Take(call with { Number = ++_number }).Result);
+        Assert.Equal(new JsonResult(2), Take(call).Result); // Once it is stored, no copy is reported as rejected.
+    }
+
+    [Fact]
+    public void A_retry_that_is_the_first_call_of_another_node_is_decided_again()
+    {
+        var call = Call(new Pay(-3));
+        Take(call with { Number = new CallTable(1, 1).NextNumber() });
+        Take(new Pay(5));
+
+        Assert.Equal(new JsonResult(2), Take(call with { Number = new CallTable(1, 1).NextNumber() }).Result);
     }
 
     [Theory]

@@ -12,6 +12,10 @@ public sealed class TestEntitiesTests
     private readonly TestEntities _kit = new();
 
     [Fact]
+    public void A_clock_before_1970_is_rejected() =>
+        Assert.Throws<ArgumentOutOfRangeException>("now", () => new TestEntities(DateTimeOffset.MinValue));
+
+    [Fact]
     public async Task Effects_and_outcomes_are_those_of_a_node()
     {
         var agents = _kit.Add("agent", new AskingAgents());

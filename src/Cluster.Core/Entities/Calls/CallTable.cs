@@ -13,7 +13,7 @@ internal sealed class CallTable(int perTargetMax, int max)
     private readonly Lock _lock = new();
     private readonly Dictionary<long, PendingCall> _calls = [];
     private readonly Dictionary<string, int> _pendingByTarget = new(StringComparer.Ordinal);
-    private long _lastNumber;
+    private long _lastNumber = Random.Shared.NextInt64(long.MaxValue / 2);
     private bool _isClosed;
 
     /// <summary>
@@ -42,7 +42,10 @@ internal sealed class CallTable(int perTargetMax, int max)
     /// <summary>The number of pending calls that were made for clients.</summary>
     public int ClientCallCount { get; private set; }
 
-    /// <summary>Returns a call number that is unique on this node.</summary>
+    /// <summary>
+    /// Returns a new call number. Each node begins at a random one, so that an entity does not take a retry through
+    /// another node for a duplicate of the same call.
+    /// </summary>
     public long NextNumber() => Interlocked.Increment(ref _lastNumber);
 
     /// <summary>

@@ -18,6 +18,8 @@ namespace ActorCluster.Entities;
 /// <param name="role">The role of the members that host the kind.</param>
 internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind, string role) : IPreparationStep
 {
+    private const string CapabilityPrefix = "actorcluster:keys:";
+
     private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMilliseconds(100);
 
     private readonly string _indexes = node.Store.Table(KeyTable.Indexes);
@@ -34,7 +36,7 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
         """;
 
     /// <summary>The entry by which a node announces the version of the keys that it writes.</summary>
-    public string Capability { get; } = $"actorcluster:keys:{kind.Name}:{kind.KeysVersion}";
+    public string Capability { get; } = $"{CapabilityPrefix}{kind.Name}:{kind.KeysVersion}";
 
     /// <summary>The name of a node that hosts the kind with other keys; null if there is none.</summary>
     public string? HostWithOtherKeys =>
@@ -60,6 +62,20 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
 
     public static string BeingRebuilt(string kind) => $"The keys of the kind '{kind}' are being rebuilt. Retry later.";
 
+    /// <summary>
+    /// Returns the statement that invalidates the keys which a node of release 0.3.0 may have left stale. Run it before
+    /// that node's rows, which are the only evidence, leave the membership table.
+    /// </summary>
+    public static StoreStatement BeforeForgetting(StoreAddress store, string name) =>
+        new(
+            $"""
+            DELETE FROM {store.Table(KeyTable.Indexes)}
+            WHERE {MayBeStale(store)} AND EXISTS (
+                SELECT 1 FROM {store.Table("ac_life")} WHERE lower(name) = lower(@name) AND {IsOutdated(store)})
+            """,
+            ("name", name)
+        );
+
     /// <summary>Returns a page of ids. It waits for incomplete keys as long as a call waits for its reply.</summary>
     /// <exception cref="CallFailedException">The database is unavailable, or the keys are incomplete.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(string key, string after, int limit, CancellationToken cancel)
@@ -83,31 +99,39 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
     }
 
     /// <summary>
-    /// Invalidates keys of another version, before this node can write any event without them. It also does so if the
-    /// last host had other keys, because a node of release 0.3.0 cannot.
+    /// Invalidates keys of another version, before this node can write any event without them. It also does so for
+    /// keys that <see cref="MayBeStale"/>.
     /// </summary>
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {
         await db.RunAllAsync([new KeyTable(node.Store).RecordOwners(kind)]).ConfigureAwait(false);
-        var position = node.Store.Sql.Position;
         await db.RunAsync(
-                $"""
-                DELETE FROM {_indexes}
-                WHERE kind = @kind AND (version <> @version OR 0 = (
-                    SELECT {position}(roles || ',', @capability) FROM {node.Store.Table("ac_life")}
-                    WHERE {position}(',' || roles || ',', @role) > 0
-                    ORDER BY place DESC LIMIT 1))
-                """,
+                $"DELETE FROM {_indexes} WHERE kind = @kind AND (version <> @version OR {MayBeStale(node.Store)})",
                 ("kind", kind.Name),
-                ("version", kind.KeysVersion),
-                ("capability", $"{Capability},"),
-                ("role", $",{role},")
+                ("version", kind.KeysVersion)
             )
             .ConfigureAwait(false);
         if (kind.HasKeys && await db.ScalarAsync(Newest).ConfigureAwait(false) is null)
             await db.RunAllAsync([Begin]).ConfigureAwait(false);
         return null;
     }
+
+    /// <summary>
+    /// The SQL condition that a kind's last possible host had other keys, or is unknown. A node of release 0.3.0
+    /// neither invalidates keys nor announces its kinds, so each counts as a host.
+    /// </summary>
+    private static string MayBeStale(StoreAddress store) =>
+        $"""
+            0 = coalesce((
+                SELECT {store.Sql.Position}(roles || ',', '{CapabilityPrefix}' || kind || ':' || version || ',')
+                FROM {store.Table("ac_life")}
+                WHERE place > 0
+                    AND ({IsOutdated(store)} OR {store.Sql.Position}(roles, '{KindHosts.Prefix}' || kind || ':') > 0)
+                ORDER BY place DESC, 1 LIMIT 1), 0)
+            """;
+
+    private static string IsOutdated(StoreAddress store) =>
+        $"{store.Sql.Position}(roles, '{EntityKindsFeature.Capability}') = 0";
 
     private string? FindObstacle()
     {

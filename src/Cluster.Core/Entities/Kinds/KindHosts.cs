@@ -8,7 +8,9 @@ namespace ActorCluster.Entities;
 /// <param name="role">The role of its hosts, according to this node.</param>
 internal sealed class KindHosts(string kind, string role)
 {
-    private readonly string _prefix = $"actorcluster:hosts:{kind}:";
+    public const string Prefix = "actorcluster:hosts:";
+
+    private readonly string _prefix = $"{Prefix}{kind}:";
 
     /// <summary>The entry by which a host announces its role for the kind.</summary>
     public string Capability => _prefix + role;

@@ -25,10 +25,9 @@ internal sealed class KnownCommands(JsonCodec commands)
     /// <summary>Returns the reply to a call that must not be decided; null for a new one.</summary>
     public JsonTurn? Find(JsonCall call, long head)
     {
-        if (_withoutEvents.Find(call.Id, call.Number) is { } first)
-            return new JsonTurn(first, []);
+        JsonTurn? resent = _withoutEvents.Find(call.Id, call.Number) is { } first ? new JsonTurn(first, []) : null;
         if (call.Claim is { } claim)
-            return _effects?.Find(call.Id, claim.Number) is { } accepted ? Retry(accepted) : null;
+            return _effects?.Find(call.Id, claim.Number) is { } accepted ? Retry(accepted) : resent;
         return Window.Find(call.Id, out var executed) switch
         {
             CommandLookupResult.Retry when IsSame(call, executed) => Retry(new JsonResult(executed.Seq)),
@@ -36,8 +35,8 @@ internal sealed class KnownCommands(JsonCodec commands)
                 head,
                 "This idempotency key was used for another command. Give each command a key of its own."
             ),
-            CommandLookupResult.TooOld => JsonTurn.Failed(head, CommandWindow.TooOld(call.Id).Text),
-            _ => null,
+            CommandLookupResult.TooOld => resent ?? JsonTurn.Failed(head, CommandWindow.TooOld(call.Id).Text),
+            _ => resent,
         };
     }
 
