@@ -213,6 +213,26 @@ public sealed class TimerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_timer_that_replaces_a_failed_one_at_the_same_time_is_not_postponed()
+    {
+        var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round == 2 ? throw new FormatException() : tick.Round)
+        {
+            Timer = round => round is 1 or 3 ? new(s_past, new Tick(round + 1)) : null,
+        };
+        await using var net = new TestNet(output) { With = akka => akka.WithEntities("clock", rules) };
+        var node = (await net.StartInOrderAsync("ann"))[0];
+        var store = new TestStore(node.Node.Store);
+        var clocks = node.Get<IEntities<int, Tick, Tick>>();
+        var postponed = $"SELECT count(*) FROM ac_entity_timer WHERE due > {s_past.ToUnixTimeMilliseconds()}";
+        await clocks.SendAsync("c", new Tick(1));
+        await TestCluster.UntilAsync("the timer has failed", () => store.Execute(postponed) is 1L);
+
+        await clocks.SendAsync("c", new Tick(3));
+
+        Assert.Equal(0L, store.Execute(postponed));
+    }
+
+    [Fact]
     public async Task A_timer_of_new_rules_is_stored_although_the_first_attempt_fails()
     {
         var rules = new Rules<int, Tick>(0, (_, tick) => tick.Round);

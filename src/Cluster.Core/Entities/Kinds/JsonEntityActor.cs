@@ -44,6 +44,8 @@ internal sealed class JsonEntityActor(string key, EntityKind kind, EntitySetup s
             return;
         var now = NowUnixMs;
         var timerError = _timers.IsDue(now) ? _timers.Fire(now, WriteTimer) : null;
+        if (timerError is not null)
+            _rowDue = Unknown; // The poller postpones the row, and an event that fixes the cause must undo that.
         if (timerError is null && _timers.IsDue(now))
         {
             var catchingUp = new EntityFailure(
