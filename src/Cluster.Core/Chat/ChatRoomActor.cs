@@ -12,13 +12,16 @@ namespace ActorCluster.Chat;
 /// <see cref="RoomActor"/>: it keeps their drafts, broadcasts each piece, and interrupts messages whose writers have
 /// timed out.
 /// </summary>
-internal sealed class ChatRoomActor : RoomActor, IWithTimers
+internal sealed class ChatRoomActor : RoomActor
 {
     private static readonly TimeSpan s_reviewEvery = TimeSpan.FromSeconds(1);
 
     private readonly RoomActorSetup _setup;
     private readonly ChatRoom _room;
     private RoomDrafts? _drafts;
+
+    /// <summary>Runs while a message is open. With <see cref="IWithTimers"/>, each room would pay for a scheduler.</summary>
+    private ICancelable? _reviews;
 
     public ChatRoomActor(string room, RoomActorSetup setup)
         : this(room, setup, new ChatRoom(room)) { }
@@ -29,9 +32,6 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         _setup = setup;
         _room = room;
     }
-
-    /// <summary>Akka.NET sets this when it creates the actor.</summary>
-    public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props PropsOf(string room, RoomActorSetup setup) =>
         EntitySetup.PropsOf(() => new ChatRoomActor(room, setup));
@@ -60,7 +60,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                 foreach (var (messageSeq, open) in _drafts.Loaded)
                     Outbox.Broadcast(WholeTextSignal(messageSeq, open with { Text = "" }) with { IsReminder = true });
                 break;
-            case Review:
+            case Review when _drafts is not null:
                 ReviewDrafts();
                 break;
             default:
@@ -80,6 +80,12 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
             Load(messageSeq, null, ActorRefs.Nobody);
     }
 
+    protected override void PostStop()
+    {
+        _reviews?.Cancel();
+        base.PostStop();
+    }
+
     protected override RoomCommand WithMemory(RoomCommand found) =>
         found is EndStreamCommand end ? end with { Draft = end.Draft.OrNewer(_drafts?.Find(end.MessageSeq)) } : found;
 
@@ -88,7 +94,13 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         if (_drafts is not null || _room.OpenMessages.Authors.Count == 0)
             return;
         _drafts = new RoomDrafts(_room, _setup.Entities.Time);
-        Timers.StartPeriodicTimer(nameof(Review), Review.Instance, s_reviewEvery);
+        _reviews = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
+            s_reviewEvery,
+            s_reviewEvery,
+            Self,
+            Review.Instance,
+            Self
+        );
     }
 
     /// <summary>Interrupts overdue messages, and stops the timer once no message is open.</summary>
@@ -96,7 +108,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     {
         if (_room.OpenMessages.Authors.Count == 0)
         {
-            Timers.Cancel(nameof(Review));
+            _reviews?.Cancel();
             _drafts = null;
         }
         else if (_setup.Journal.IsUnavailable())
@@ -106,7 +118,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         else
         {
             // The lookup would not find a message that is yet to be committed.
-            foreach (var messageSeq in _drafts!.Review().Where(messageSeq => messageSeq <= LastSequenceNr))
+            foreach (var messageSeq in _drafts!.Review().Where(messageSeq => messageSeq <= CommittedSeq))
                 ExecuteOwnChange(new EndStreamCommand("", messageSeq, StreamState.Interrupted));
         }
     }
@@ -118,7 +130,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     private void Append(RoomCall call, IActorRef caller, bool mayLoad)
     {
         var append = (AppendCommand)call.Command;
-        var rejection = append.MessageSeq > LastSequenceNr ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
+        var rejection = append.MessageSeq > CommittedSeq ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
         var before = _drafts?.Find(append.MessageSeq);
         if (rejection == RoomRefusal.None && before is not null)
             rejection = _drafts!.Append(append);
@@ -142,7 +154,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
 
         var draft = _drafts!.Find(append.MessageSeq)!;
         if (!ReferenceEquals(draft, before))
-            Outbox.Broadcast(new DraftChanged(Key, append.MessageSeq, LastSequenceNr, append.Piece));
+            Outbox.Broadcast(new DraftChanged(Key, append.MessageSeq, CommittedSeq, append.Piece));
         if (append.WaitsUntilStored && !_drafts.IsStored(append.MessageSeq))
             Save(new Saved(append.MessageSeq, draft, caller, reply));
         else
@@ -199,7 +211,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     }
 
     private DraftChanged WholeTextSignal(long messageSeq, Draft draft) =>
-        new(Key, messageSeq, LastSequenceNr, new Piece(draft.Version, Keep: 0, draft.Text));
+        new(Key, messageSeq, CommittedSeq, new Piece(draft.Version, Keep: 0, draft.Text));
 
     /// <summary>The result of reading a draft from the database, with the call that waits for it, if any.</summary>
     private sealed record Loaded(long MessageSeq, RoomCall? Call, IActorRef Caller)

@@ -123,6 +123,42 @@ public sealed class RoomActorTests : TestKit
     }
 
     [Fact]
+    public async Task Events_that_are_decided_while_a_write_waits_join_its_commit_and_are_stored_once()
+    {
+        var room = await StartWithJoinedEventsAsync();
+        _turnstile.Leave();
+
+        Assert.Equal([2, 3, 4], (await ExpectMsgAsync<CallReplies>()).Items.Select(reply => reply.Reply!.Seq));
+        Assert.Equal(1L, _store.Execute("SELECT count(DISTINCT created) FROM ac_journal WHERE sequence_number > 1"));
+        Assert.Equal(3L, _store.Execute("SELECT since FROM ac_member WHERE user_name = 'bob'"));
+        Assert.Equal(5, (await AskAsync(room, 5, new SayCommand("bob", "next"))).Reply?.Seq);
+        await StopAsync(room);
+        Assert.Equal(5, (await QuestionAsync(Start(), "bob")).Head);
+    }
+
+    [Theory]
+    [InlineData(
+        "CREATE TRIGGER full BEFORE INSERT ON ac_journal WHEN new.sequence_number = 4 BEGIN SELECT RAISE(ABORT, 'disk full'); END"
+    )]
+    [InlineData("INSERT INTO ac_journal VALUES(NULL, 'room/raku', 2, 0, 0, 0, 'of another owner', x'')")]
+    [InlineData("DELETE FROM ac_journal")]
+    public async Task A_commit_that_fails_with_joined_events_stores_and_acknowledges_none_of_them(string fault)
+    {
+        var room = await StartWithJoinedEventsAsync();
+        var listener = CreateTestProbe();
+        room.Tell(new EntitySubscribe("raku"), listener);
+        Assert.Equal(1, (await listener.ExpectMsgAsync<EntitySubscribed>()).Head);
+        await listener.WatchAsync(room);
+        _store.Execute(fault);
+        _turnstile.Leave();
+
+        Assert.All(await AnswersAsync(3), reply => Assert.NotNull(reply.Failure));
+        await listener.ExpectTerminatedAsync(room);
+        Assert.Equal(0L, _store.Execute("SELECT count(*) FROM ac_journal WHERE sequence_number > 1 AND created > 0"));
+        Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_member"));
+    }
+
+    [Fact]
     public async Task A_snapshot_that_is_taken_while_events_are_written_holds_what_the_journal_holds()
     {
         var room = Start();
@@ -377,6 +413,24 @@ public sealed class RoomActorTests : TestKit
             ChatRoomActor.PropsOf("raku", new RoomActorSetup(_journal, new EventRetention(TimeSpan.Zero, 0))),
             name is null ? null : $"{name}-{++_number}"
         );
+
+    /// <summary>Holds the turnstile, with the writer busy, event 2 waiting for it, and events 3 and 4 decided.</summary>
+    private async Task<IActorRef> StartWithJoinedEventsAsync()
+    {
+        var room = Start();
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        _turnstile.Enter();
+        var isBusy = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _ = JournalStore
+            .Of(Sys)
+            .WriteAsync(new StatementWork("SELECT 1", [], default) { BeforeCommit = isBusy.SetResult });
+        await isBusy.Task;
+        Tell(room, 2, new SayCommand("ann", "first"));
+        Tell(room, 3, new JoinCommand("bob"));
+        Tell(room, 4, new SayCommand("bob", "joined"));
+        await room.Ask<ActorIdentity>(new Identify(0));
+        return room;
+    }
 
     private async Task StopAsync(IActorRef room)
     {

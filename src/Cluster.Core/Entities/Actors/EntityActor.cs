@@ -28,6 +28,7 @@ internal abstract class EntityActor : PersistentActor
     private readonly PendingReplies _replies;
     private readonly EntitySnapshots _snapshots;
     private readonly int _rollbackCountAtStart;
+    private readonly EntityWrites _writes = new();
     private readonly Action<JournalEvent> _onEventCommitted;
 
     /// <summary>
@@ -42,11 +43,6 @@ internal abstract class EntityActor : PersistentActor
     /// </summary>
     private List<(IEntityMessage Message, IActorRef Sender)>? _stashed = [];
 
-    /// <summary>The events that were decided but not yet passed to the journal; null for none.</summary>
-    private List<JournalEvent>? _unwritten;
-
-    /// <summary>The sequence number of the last event that was passed to the journal.</summary>
-    private long _writingUpTo;
     private EntityState _state = EntityState.Recovering;
     private EntityFailure? _rejection;
 
@@ -93,6 +89,12 @@ internal abstract class EntityActor : PersistentActor
 
     /// <summary>The sequence number of the newest snapshot.</summary>
     protected long SnapshotSeq => _snapshots.Seq;
+
+    /// <summary>
+    /// The sequence number of the newest committed event. It is ahead of Akka's <c>LastSequenceNr</c> while events that
+    /// have joined an earlier write are being acknowledged.
+    /// </summary>
+    protected long CommittedSeq { get; private set; }
 
     protected CancellationToken Stopped => _stopped.Token;
 
@@ -226,7 +228,7 @@ internal abstract class EntityActor : PersistentActor
         switch (message)
         {
             case EntitySubscribe:
-                Outbox.Subscribe(sender, new EntitySubscribed(Key, LastSequenceNr, Count));
+                Outbox.Subscribe(sender, new EntitySubscribed(Key, CommittedSeq, Count));
                 break;
             case Confirmation confirmation:
                 Confirm(confirmation);
@@ -275,10 +277,10 @@ internal abstract class EntityActor : PersistentActor
     /// <summary>
     /// Queues an event that the memory has applied. All events of one turn are committed together, or none is.
     /// </summary>
-    protected void Write(JournalEvent stored) => (_unwritten ??= []).Add(stored);
+    protected void Write(JournalEvent stored) => _writes.Add(stored);
 
     /// <inheritdoc cref="EntitySnapshots.Take" path="/summary" />
-    protected void TakeSnapshot() => _snapshots.Take(LastSequenceNr);
+    protected void TakeSnapshot() => _snapshots.Take(CommittedSeq);
 
     /// <summary>Replies once all events that were decided so far are committed.</summary>
     /// <param name="caller">The recipient of the reply.</param>
@@ -351,8 +353,8 @@ internal abstract class EntityActor : PersistentActor
     private void CompleteRecovery()
     {
         _stashed = null;
-        _writingUpTo = LastSequenceNr;
-        _replies.SendUpTo(_writingUpTo);
+        CommittedSeq = LastSequenceNr;
+        _replies.SendUpTo(CommittedSeq);
         if (_state != EntityState.Recovering)
             return;
         _memory.EndReplay();
@@ -372,39 +374,35 @@ internal abstract class EntityActor : PersistentActor
     /// </summary>
     private void EndTurn()
     {
-        if (_unwritten is { } events)
-        {
-            _snapshots.TakeIfDue();
-            if (_writingUpTo == LastSequenceNr)
-            {
-                _unwritten = null;
-                _writingUpTo += events.Count;
-                events[0].Abandoned = _stopped.Token;
-                PersistAllAsync(events, _onEventCommitted);
-            }
-        }
-
+        if (_writes.HasNext)
+            _snapshots.TakeIfDue(CommittedSeq);
+        if (_writes.TakeNext(_stopped.Token) is { } events)
+            PersistAllAsync(events, OnAcknowledged);
         if (_state is EntityState.Stopping or EntityState.Passivating && !IsWriting)
             Stop();
         Outbox.Flush();
     }
 
+    private void OnAcknowledged(JournalEvent stored)
+    {
+        if (_writes.Acknowledge(stored, _onEventCommitted))
+            EndTurn();
+    }
+
     private void OnEventCommitted(JournalEvent stored)
     {
-        var seq = LastSequenceNr;
+        var seq = ++CommittedSeq;
         _replies.SendUpTo(seq);
         Outbox.Publish(stored, seq);
         OnCommitted(stored, seq);
         _snapshots.OnEventCommitted(seq);
-        if (seq == _writingUpTo)
-            EndTurn();
     }
 
     private void BeginConfirmation()
     {
         if (!_replies.TryBeginConfirmation())
             return;
-        var request = new Confirmation(LastSequenceNr, SnapshotSeq);
+        var request = new Confirmation(CommittedSeq, SnapshotSeq);
         _setup
             .Journal.HighestOfAsync(PersistenceId)
             .PipeTo(Self, Self, highest => request with { Highest = highest }, cause => request with { Cause = cause });

@@ -46,10 +46,10 @@ internal sealed class EntitySnapshots(
     /// Takes a snapshot if one is due. It is saved only after its newest event is committed, so that it contains
     /// nothing that the journal lacks.
     /// </summary>
-    public void TakeIfDue()
+    public void TakeIfDue(long committed)
     {
         if (_pending is null && SnapshotRule.IsDue(EventsSinceSnapshot, memory.Size))
-            _pending = (memory.Head, memory.Save(NowUnixMs));
+            Take(committed);
     }
 
     /// <summary>Takes a snapshot although none is due, because the memory has changed without an event.</summary>

@@ -4,13 +4,19 @@ using ActorCluster.Storage;
 namespace ActorCluster.Entities;
 
 /// <summary>The base type of the events that entities write to the journal.</summary>
-internal abstract record JournalEvent : IWire, IRequiresPredecessor, IHasExtraStatements, IMayBeAbandoned
+internal abstract record JournalEvent : IWire, IRequiresPredecessor, IHasExtraStatements, IMayBeAbandoned, ISharesCommit
 {
     /// <inheritdoc />
     public IReadOnlyList<StoreStatement> ExtraStatements { get; init; } = [];
 
     /// <inheritdoc />
     public CancellationToken Abandoned { get; set; }
+
+    /// <inheritdoc />
+    public OpenWrite? Open { get; set; }
+
+    /// <inheritdoc />
+    public bool IsStored { get; set; }
 
     /// <summary>Converts the event to the form that subscribers receive.</summary>
     public abstract EntityItem ToItem(long seq);

@@ -18,7 +18,7 @@ internal readonly record struct PendingReply(long Seq, IActorRef Caller, CallRep
 /// <remarks>It belongs to the entity's actor, and may be used only while that actor handles a message.</remarks>
 internal sealed class PendingReplies(EntityOutbox outbox)
 {
-    private readonly Queue<PendingReply> _uncommitted = new();
+    private readonly Queue<PendingReply> _uncommitted = new(1);
     private List<PendingReply>? _unconfirmed;
     private List<PendingReply>? _confirming;
     private long _committed;

@@ -77,7 +77,7 @@ internal sealed class JsonEntityActor(string key, EntityKind kind, EntitySetup s
     {
         if (message is not JsonCall { Command.IsDeletion: true, User: null } deletion)
             return false;
-        _memory.SkipTo(LastSequenceNr);
+        _memory.SkipTo(CommittedSeq);
         HandleCall(deletion, sender, NowUnixMs);
         return true;
     }

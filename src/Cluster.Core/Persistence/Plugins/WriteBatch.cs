@@ -14,7 +14,7 @@ namespace ActorCluster.Persistence;
 internal sealed class WriteBatch(ExtendedActorSystem system, string? defaultSerializer)
 {
     private readonly List<JournalEntry> _entries = [];
-    private List<StoreStatement>? _extraStatements;
+    private readonly List<StoreStatement> _extraStatements = [];
     private List<Exception?>? _rejections;
     private IPersistentRepresentation? _first;
     private int _writes;
@@ -24,23 +24,27 @@ internal sealed class WriteBatch(ExtendedActorSystem system, string? defaultSeri
     /// </summary>
     public IImmutableList<Exception?>? Rejections => _rejections?.ToImmutableList();
 
+    private (int Entries, int Statements) Size => (_entries.Count, _extraStatements.Count);
+
     public void Add(AtomicWrite write)
     {
         var events = (IImmutableList<IPersistentRepresentation>)write.Payload;
-        var entriesBefore = _entries.Count;
-        var extraStatementsBefore = _extraStatements?.Count ?? 0;
-        _first ??= events[0];
-        _entries.EnsureCapacity(entriesBefore + events.Count);
+        var before = Size;
+        _entries.EnsureCapacity(before.Entries + events.Count);
         try
         {
             for (var i = 0; i < events.Count; i++)
-                Add(events[i]);
+            {
+                if (Untagged(events[i].Payload).Payload is ISharesCommit { IsStored: true })
+                    continue;
+                _first ??= events[i];
+                Add(events[i].Payload, events[i].SequenceNr);
+            }
             _rejections?.Add(null);
         }
         catch (Exception cause)
         {
-            _entries.RemoveRange(entriesBefore, _entries.Count - entriesBefore);
-            _extraStatements?.RemoveRange(extraStatementsBefore, _extraStatements.Count - extraStatementsBefore);
+            CutTo(before);
             _rejections ??= [.. new Exception?[_writes]];
             _rejections.Add(cause);
         }
@@ -48,27 +52,51 @@ internal sealed class WriteBatch(ExtendedActorSystem system, string? defaultSeri
         _writes++;
     }
 
-    /// <summary>Returns the work that stores the accepted writes; null if all were rejected.</summary>
+    /// <summary>Returns the work that stores the accepted writes; null if there is nothing to store.</summary>
     public EventsWork? ToWork(CancellationToken cancel)
     {
         if (_entries.Count == 0)
             return null;
-        var first = Untagged(_first!).Payload;
-        return new EventsWork(_first!.PersistenceId, _entries, first is IRequiresPredecessor, cancel, _extraStatements)
+        var first = Untagged(_first!.Payload).Payload;
+        return new EventsWork(_first.PersistenceId, _entries, first is IRequiresPredecessor, cancel, _extraStatements)
         {
             Abandoned = first is IMayBeAbandoned writer ? writer.Abandoned : CancellationToken.None,
+            // An event that an adapter has tagged lets none join, because those would not pass the adapter.
+            BeforeCommit = _first.Payload is ISharesCommit { Open: { } open } ? () => AddJoined(open) : null,
         };
     }
 
-    private static (object Payload, IImmutableSet<string>? Tags) Untagged(IPersistentRepresentation message) =>
-        message.Payload is Tagged tagged ? (tagged.Payload, tagged.Tags) : (message.Payload, null);
+    private static (object Payload, IImmutableSet<string>? Tags) Untagged(object payload) =>
+        payload is Tagged tagged ? (tagged.Payload, tagged.Tags) : (payload, null);
 
-    private void Add(IPersistentRepresentation message)
+    private void AddJoined(OpenWrite open)
     {
-        var (payload, tags) = Untagged(message);
+        var events = open.Close();
+        var before = Size;
+        try
+        {
+            for (var i = 0; i < events.Count; i++)
+                Add(events[i], _entries[^1].Seq + 1);
+            open.Joined = events.Count;
+        }
+        catch (Exception)
+        {
+            CutTo(before); // The actor's next write has these events, and is rejected with the same error.
+        }
+    }
+
+    private void Add(object adapted, long seq)
+    {
+        var (payload, tags) = Untagged(adapted);
         var (serializer, manifest, bytes) = StoredBytes.Of(payload, system, defaultSerializer);
-        _entries.Add(new JournalEntry(message.SequenceNr, serializer, manifest, bytes, tags));
+        _entries.Add(new JournalEntry(seq, serializer, manifest, bytes, tags));
         if (payload is IHasExtraStatements { ExtraStatements: { Count: > 0 } extraStatements })
-            (_extraStatements ??= []).AddRange(extraStatements);
+            _extraStatements.AddRange(extraStatements);
+    }
+
+    private void CutTo((int Entries, int Statements) size)
+    {
+        _entries.RemoveRange(size.Entries, _entries.Count - size.Entries);
+        _extraStatements.RemoveRange(size.Statements, _extraStatements.Count - size.Statements);
     }
 }

@@ -4,18 +4,28 @@ using ActorCluster.Storage;
 namespace ActorCluster.Persistence;
 
 /// <summary>
-/// The three queries of an actor's recovery: its snapshot, its highest sequence number and its events. Concurrent
-/// recoveries share each query. Thread-safe.
+/// The queries of an actor's recovery: its snapshot, its highest sequence number and its events. The second also
+/// brings the events if there are few, which saves the third. Concurrent recoveries share each query. Thread-safe.
 /// </summary>
 internal sealed class RecoveryQueries
 {
     /// <summary>The maximum number of one actor's events that a query returns.</summary>
     public const int PageSize = 1_000;
 
+    /// <summary>The maximum number of events that are read with the highest sequence number.</summary>
+    private const int ShortTailMax = 16;
+
+    /// <summary>
+    /// The short tail that this thread is passing to Akka.Persistence, which begins the replay before it returns. If it
+    /// ever does not, the replay only needs another query.
+    /// </summary>
+    [ThreadStatic]
+    private static (RecoveryQueries Owner, string Id, List<PersistedRow>? Rows) s_tail;
+
     private readonly JournalStore _journal;
     private readonly StoreReader _reader;
     private readonly QueryBatcher<List<PersistedRow>?> _snapshots;
-    private readonly QueryBatcher<long> _highest;
+    private readonly QueryBatcher<List<PersistedRow>?> _tails;
     private readonly QueryBatcher<List<PersistedRow>?> _events;
 
     public RecoveryQueries(JournalStore journal)
@@ -23,7 +33,7 @@ internal sealed class RecoveryQueries
         _journal = journal;
         _reader = new StoreReader(journal.Address);
         _snapshots = new(Query(SnapshotsSql(journal.Address), RowsAsync));
-        _highest = new(Query(HighestSql(journal.Address), NumbersAsync));
+        _tails = new(Query(TailsSql(journal.Address), RowsAsync));
         // In a key of the events query, Number1 is the first sequence number, and Number2 the size of the page.
         _events = new(Query(EventsSql(journal.Address), RowsAsync), rowsOf: key => key.Number2);
     }
@@ -39,8 +49,27 @@ internal sealed class RecoveryQueries
     /// <summary>
     /// Returns the highest sequence number, counting deleted events; 0 if there is none above <paramref name="after"/>.
     /// </summary>
-    public Task<long> HighestAsync(string id, long after, CancellationToken cancel) =>
-        _highest.ReadAsync(new QueryKey(id, after), cancel);
+    public Task<long> HighestAsync(string id, long after, CancellationToken cancel)
+    {
+        var highest = new TaskCompletionSource<long>();
+        _ = ReadAsync();
+        return highest.Task;
+
+        async Task ReadAsync()
+        {
+            try
+            {
+                var rows = await _tails.ReadAsync(new QueryKey(id, after), cancel).ConfigureAwait(false);
+                s_tail = (this, id, rows);
+                highest.SetResult(rows?[^1].Seq ?? 0);
+                s_tail = default;
+            }
+            catch (Exception cause)
+            {
+                highest.SetException(cause);
+            }
+        }
+    }
 
     /// <summary>
     /// Returns a page of events in order, including deleted ones; null if there is none from <paramref name="from"/>
@@ -48,11 +77,12 @@ internal sealed class RecoveryQueries
     /// <see cref="PageSize"/>.
     /// </summary>
     public Task<List<PersistedRow>?> EventsAsync(string id, long from, long count) =>
-        _events.ReadAsync(new QueryKey(id, from, Math.Min(count, PageSize)), CancellationToken.None);
+        s_tail.Owner == this && s_tail.Id == id && s_tail.Rows?[0].Seq == from && s_tail.Rows.Count <= count
+            ? Task.FromResult<List<PersistedRow>?>(s_tail.Rows)
+            : _events.ReadAsync(new QueryKey(id, from, Math.Min(count, PageSize)), CancellationToken.None);
 
     /// <summary>
-    /// Creates a separate batcher for the query of <see cref="HighestAsync"/>. It does not wait for the tables to
-    /// exist.
+    /// Creates a batcher for highest sequence numbers alone. It does not wait for the tables to exist.
     /// </summary>
     public static QueryBatcher<long> HighestOf(StoreAddress store, StoreReader reader)
     {
@@ -98,11 +128,26 @@ internal sealed class RecoveryQueries
                 WHERE persistence_id = k.id AND sequence_number >= k.number1
                 ORDER BY sequence_number LIMIT 1)
             """;
-        return $"""
-            SELECT k.slot, j.sequence_number, j.created, j.identifier, j.manifest, j.message, j.deleted
-            FROM {store.Sql.KeyRows} k {store.Sql.LookUp(table, "j", page)}
-            """;
+        return RowsSql(store, page);
     }
+
+    /// <summary>Selects the events after <c>number1</c> if they are few, and otherwise only the newest.</summary>
+    private static string TailsSql(StoreAddress store) =>
+        RowsSql(
+            store,
+            $"""
+            j.persistence_id = k.id AND j.sequence_number > (
+                SELECT CASE WHEN sequence_number - {ShortTailMax} > k.number1 THEN sequence_number - 1 ELSE k.number1 END
+                FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = k.id
+                ORDER BY sequence_number DESC LIMIT 1)
+            """
+        );
+
+    private static string RowsSql(StoreAddress store, string condition) =>
+        $"""
+            SELECT k.slot, j.sequence_number, j.created, j.identifier, j.manifest, j.message, j.deleted
+            FROM {store.Sql.KeyRows} k {store.Sql.LookUp(store.Table(JournalSchema.Journal), "j", condition)}
+            """;
 
     private static async Task<long[]> NumbersAsync(DbDataReader reader, int keys)
     {
@@ -127,7 +172,7 @@ internal sealed class RecoveryQueries
             Seq: reader.GetInt64(1),
             Created: reader.GetInt64(2),
             Serializer: reader.IsDBNull(3) ? null : (int)reader.GetInt64(3),
-            Manifest: reader.IsDBNull(4) ? "" : reader.GetString(4),
+            Manifest: reader.GetValue(4) as string ?? "",
             Bytes: reader.GetFieldValue<byte[]>(5),
             IsDeleted: reader.GetBoolean(6)
         );

@@ -10,7 +10,7 @@ internal sealed class StoreQueue
     /// </summary>
     private const int RowsMax = 2_000;
 
-    private readonly Lock _lock = new();
+    private readonly object _lock = new();
     private readonly Queue<StoreWork> _writes = new();
     private readonly SemaphoreSlim _hasWork = new(0);
     private bool _isClosed;
@@ -23,7 +23,7 @@ internal sealed class StoreQueue
             {
                 _writes.Enqueue(write);
                 if (_writes.Count == 1)
-                    _hasWork.Release();
+                    Signal();
                 return;
             }
         }
@@ -32,7 +32,15 @@ internal sealed class StoreQueue
     }
 
     /// <summary>Waits until there is something to write; call <see cref="Take"/> then.</summary>
-    public void Wait() => _hasWork.Wait();
+    public void Wait()
+    {
+        // A blocking wait on the semaphore would first spin, which under light load costs more than the commit.
+        lock (_lock)
+        {
+            while (!_hasWork.Wait(0))
+                Monitor.Wait(_lock);
+        }
+    }
 
     /// <inheritdoc cref="Wait" />
     public Task WaitAsync() => _hasWork.WaitAsync();
@@ -46,9 +54,13 @@ internal sealed class StoreQueue
             if (_isClosed)
                 return null;
             for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows)
+            {
+                write.BeforeCommit?.Invoke();
                 taken.Add(write);
+            }
+
             if (_writes.Count > 0)
-                _hasWork.Release();
+                Signal();
         }
         if (taken.FindAll(w => w.IsCancelled) is { Count: > 0 } abandoned)
         {
@@ -69,7 +81,7 @@ internal sealed class StoreQueue
             _isClosed = true;
             remaining = [.. _writes];
             _writes.Clear();
-            _hasWork.Release();
+            Signal();
         }
         foreach (var write in remaining)
             write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
@@ -93,5 +105,11 @@ internal sealed class StoreQueue
             done,
             preferLocal: false
         );
+    }
+
+    private void Signal()
+    {
+        _hasWork.Release();
+        Monitor.Pulse(_lock);
     }
 }

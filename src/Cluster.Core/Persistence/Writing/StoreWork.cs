@@ -20,6 +20,9 @@ internal abstract class StoreWork(CancellationToken cancel)
     /// <summary>Completes when the work is durable. If the task fails, the work is not known to be committed.</summary>
     public Task Done => _done.Task;
 
+    /// <summary>Called once when the work leaves the queue. It may add rows, and must not throw.</summary>
+    public Action? BeforeCommit { get; init; }
+
     /// <summary>The error, which is set before <see cref="Complete"/>; null if the work was committed.</summary>
     public Exception? Failure { get; set; }
 

@@ -133,7 +133,7 @@ internal abstract class RoomActor : EntityActor
         _lookups ??= new MessageLookups(Key, _journal, Self);
         if (_lookups.TryAdd(call, caller))
         {
-            _lookups.ReadNext(LastSequenceNr);
+            _lookups.ReadNext(CommittedSeq);
             return;
         }
 
@@ -159,7 +159,7 @@ internal abstract class RoomActor : EntityActor
             _lookups.DecidedAt = _memory.Head;
         }
 
-        _lookups.ReadNext(LastSequenceNr);
+        _lookups.ReadNext(CommittedSeq);
     }
 
     /// <param name="call">The call with the command.</param>
