@@ -13,8 +13,8 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     /// <summary>The maximum number of missing events that one read of the journal fetches.</summary>
     private const int FillItems = 1000;
 
-    /// <summary>The subscription is renewed after this many calls of <see cref="Tick"/>.</summary>
-    private const int RenewTicks = 8;
+    /// <summary>An unacknowledged subscription is repeated after one, two and four ticks.</summary>
+    private const int RepeatTicksMax = 4;
 
     // The pause between two rounds of waking subscribers grows with the number of new events, up to a maximum.
     private const int PauseMsPerEvent = 8;
@@ -30,6 +30,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     private volatile bool _isClosed;
     private long _newest;
     private int _ticks;
+    private bool _wantsTick;
     private bool _isFilling;
     private long _unannouncedEvents;
     private bool _isWaking;
@@ -73,20 +74,16 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     public bool Add(IFanoutSubscriber subscriber)
     {
         bool isFirst;
-        SubscriberGroup group;
         lock (Lock)
         {
             if (_isClosed)
                 return false;
             isFirst = _groups.Count == 0;
-            group = _groups.Find(known => !known.IsFull) ?? AddGroup();
-            group.Add(subscriber);
+            (_groups.Find(known => !known.IsFull) ?? AddGroup()).Add(subscriber);
         }
 
         if (isFirst)
             Subscribe();
-        else
-            group.Schedule();
         return true;
     }
 
@@ -109,18 +106,33 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         fanouts.Subscriptions.Unsubscribe(key, this);
     }
 
-    /// <summary>
-    /// Shrinks the window and renews the subscription: every 2 s, and sooner while it is unacknowledged. Call it four
-    /// times a second.
-    /// </summary>
+    /// <summary>Shrinks the window, and repeats an unacknowledged subscription. See <see cref="RequestTick"/>.</summary>
     /// <param name="entities">The number of entities that this node subscribes to.</param>
     public virtual void Tick(int entities)
     {
+        Interlocked.Exchange(ref _wantsTick, false);
         lock (Lock)
-            window.Shrink(entities);
-        var ticks = Interlocked.Increment(ref _ticks);
-        if (ticks % RenewTicks == 0 || (!_isAcknowledged && BitOperations.IsPow2(ticks)))
-            fanouts.Subscriptions.Subscribe(key, this);
+        {
+            if (!window.Shrink(entities))
+                RequestTick();
+        }
+
+        if (_isAcknowledged || Interlocked.Increment(ref _ticks) is var ticks && ticks > RepeatTicksMax)
+            return;
+        if (BitOperations.IsPow2(ticks))
+            Renew();
+        RequestTick();
+    }
+
+    /// <summary>Renews the subscription if that is due. Call it every 2 s.</summary>
+    public void Renew()
+    {
+        if (_isClosed)
+            return;
+        fanouts.Subscriptions.Subscribe(key, this);
+        // The last subscriber may have left meanwhile, and unsubscribed before the call above.
+        if (_isClosed)
+            fanouts.Subscriptions.Unsubscribe(key, this);
     }
 
     /// <summary>
@@ -160,7 +172,10 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
             window.OnSubscribed(head, count);
             OnWindowChanged();
             if (isRenewal)
+            {
+                RequestTick(); // The window's share may have shrunk.
                 return; // If a renewal reveals missing events, subscribers are woken once those have been read.
+            }
         }
 
         WakeAll();
@@ -192,16 +207,21 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     public void OnSubscriptionLost() => Subscribe();
 
     /// <summary>Called under the lock, with events that were just offered to the window.</summary>
-    protected virtual void OnItemsReceived(IReadOnlyList<EntityItem> items) { }
+    protected virtual void OnItemsReceived(IReadOnlyList<EntityItem> items) => RequestTick();
+
+    /// <summary>Asks for one call of <see cref="Tick"/>. A fanout in which nothing happens gets none.</summary>
+    protected void RequestTick()
+    {
+        if (!Interlocked.Exchange(ref _wantsTick, true))
+            fanouts.AddToNextTick(this);
+    }
 
     private void Subscribe()
     {
         _isAcknowledged = false;
         Volatile.Write(ref _ticks, 0);
-        fanouts.Subscriptions.Subscribe(key, this);
-        // The last subscriber may have left meanwhile, and unsubscribed before the call above.
-        if (_isClosed)
-            fanouts.Subscriptions.Unsubscribe(key, this);
+        Renew();
+        RequestTick();
     }
 
     /// <summary>

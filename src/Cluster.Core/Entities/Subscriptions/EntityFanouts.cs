@@ -11,12 +11,16 @@ internal abstract class EntityFanouts<TItem> : IDisposable
     where TItem : EntityItem
 {
     private const int ReportedErrorsMax = 1_000;
+    private const int TicksPerRenewal = 8;
 
     private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly ConcurrentDictionary<string, byte> _reportedErrors = new(StringComparer.Ordinal);
     private readonly Action<string> _reportError;
+    private readonly ConcurrentQueue<EntityFanout<TItem>> _nextTick = new();
     private readonly Timer _timer;
+    private int _ticks;
+    private int _count;
 
     /// <param name="subscriptions">Subscribes to the entities.</param>
     /// <param name="reportError">
@@ -35,8 +39,8 @@ internal abstract class EntityFanouts<TItem> : IDisposable
     protected ConcurrentDictionary<string, EntityFanout<TItem>> Fanouts { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Adds a subscriber to an entity's fanout. It is woken whenever there may be something to read, until it is
-    /// removed.
+    /// Adds a subscriber to an entity's fanout. It must then read once by itself, and is woken whenever there may be
+    /// more, until it is removed.
     /// </summary>
     public EntityFanout<TItem> Subscribe(string key, IFanoutSubscriber subscriber)
     {
@@ -103,6 +107,8 @@ internal abstract class EntityFanouts<TItem> : IDisposable
     /// <exception cref="CallFailedException">There was no reply.</exception>
     public abstract Task<StreamBounds> BoundsAsync(string key);
 
+    public void AddToNextTick(EntityFanout<TItem> fanout) => _nextTick.Enqueue(fanout);
+
     public void Forget(EntityFanout<TItem> fanout) => Fanouts.TryRemove(KeyValuePair.Create(fanout.Key, fanout));
 
     public virtual void Dispose()
@@ -117,9 +123,13 @@ internal abstract class EntityFanouts<TItem> : IDisposable
 
     protected virtual void Tick()
     {
-        var count = Fanouts.Count;
+        for (var left = _nextTick.Count; left > 0 && _nextTick.TryDequeue(out var fanout); left--)
+            fanout.Tick(_count);
+        if (Interlocked.Increment(ref _ticks) % TicksPerRenewal != 0)
+            return;
+        _count = Fanouts.Count;
         foreach (var (_, fanout) in Fanouts)
-            fanout.Tick(count);
+            fanout.Renew();
     }
 
     private void InvalidateAll()

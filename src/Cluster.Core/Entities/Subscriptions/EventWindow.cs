@@ -95,19 +95,20 @@ internal class EventWindow<TItem>
 
     /// <summary>
     /// Trims the window to its share of the node's memory. Events that arrived since the last call are kept for their
-    /// readers.
+    /// readers. Returns false if the window is still larger than its share.
     /// </summary>
     /// <param name="entities">The number of entities that the node subscribes to.</param>
-    public void Shrink(int entities)
+    public bool Shrink(int entities)
     {
         var share = Math.Clamp(ItemsOfAllEntities / Math.Max(1, entities), WindowMin, WindowMax);
         var kept = Math.Max(share, Last - _lastAtShrink);
         _lastAtShrink = Last;
         if (Items.Count <= kept)
-            return;
+            return Items.Count <= share;
         Items.RemoveRange(0, Items.Count - (int)kept);
         if (Items.Capacity > 4 * kept)
             Items.TrimExcess();
+        return kept == share;
     }
 
     protected virtual void OnAppended(TItem item) { }

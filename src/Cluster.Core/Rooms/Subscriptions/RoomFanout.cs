@@ -41,14 +41,19 @@ internal sealed class RoomFanout(string key, RoomFanouts fanouts, RoomWindow win
 
     public override void Tick(int entities)
     {
+        base.Tick(entities);
+        lock (Lock)
+            _window.Drafts.ResetRequests();
+    }
+
+    /// <summary>Drops the cached events that are older than a time.</summary>
+    public void Expire(long oldestUnixMs)
+    {
         lock (Lock)
         {
-            if (_window.Expire(_fanouts.OldestUnixMs))
+            if (_window.Expire(oldestUnixMs))
                 _frame = null;
-            _window.Drafts.ResetRequests();
         }
-
-        base.Tick(entities);
     }
 
     /// <inheritdoc cref="RoomWindow.HasNoneFrom" />
@@ -97,6 +102,7 @@ internal sealed class RoomFanout(string key, RoomFanouts fanouts, RoomWindow win
 
     protected override void OnItemsReceived(IReadOnlyList<EntityItem> items)
     {
+        base.OnItemsReceived(items);
         if (_fanouts.Erasures.AffectsAny(items))
             _window.DropThrough(_fanouts.Erasures.Affects);
     }
@@ -108,7 +114,10 @@ internal sealed class RoomFanout(string key, RoomFanouts fanouts, RoomWindow win
         lock (Lock)
             isApplied = _window.Drafts.TryApply(change);
         if (!isApplied)
+        {
             _fanouts.AskForDraft(Key, change.MessageSeq);
+            RequestTick();
+        }
         if (Drafts == before)
             return;
         foreach (var subscriber in RoomSubscribers)

@@ -7,6 +7,8 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal sealed class RoomFanouts : EntityFanouts<RoomItem>
 {
+    private const int ExpireEveryMs = 1_000;
+
     private readonly IRoomHost _host;
     private long _oldestUnixMs;
 
@@ -18,9 +20,6 @@ internal sealed class RoomFanouts : EntityFanouts<RoomItem>
     }
 
     public RecentErasures Erasures { get; } = new();
-
-    /// <summary>The time before which events have expired, as of the last tick.</summary>
-    public long OldestUnixMs => Volatile.Read(ref _oldestUnixMs);
 
     /// <inheritdoc cref="EntityFanouts{TItem}.Subscribe" />
     public RoomFanout SubscribeToRoom(string room, IRoomSubscriber subscriber) =>
@@ -65,9 +64,14 @@ internal sealed class RoomFanouts : EntityFanouts<RoomItem>
     {
         if (_host is null)
             return; // The base class's timer has fired before this constructor finished.
-        Volatile.Write(ref _oldestUnixMs, _host.Store.OldestUnixMs);
         Erasures.Expire();
         base.Tick();
+        var oldest = _host.Store.OldestUnixMs;
+        if (Math.Abs(oldest - Volatile.Read(ref _oldestUnixMs)) < ExpireEveryMs)
+            return;
+        foreach (var (_, fanout) in Fanouts)
+            ((RoomFanout)fanout).Expire(oldest);
+        Volatile.Write(ref _oldestUnixMs, oldest);
     }
 
     private void DropItemsOf(string user)
