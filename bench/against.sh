@@ -1,10 +1,17 @@
 #!/usr/bin/env bash
 # Runs one benchmark of this tree and of another commit in turns, and prints the medians of their values and of the pairs' ratios.
-# ./against.sh COMMIT ROUNDS NAME [ARGUMENTS OF THE BENCHMARK...]. Needs the repository's history.
+# ./against.sh [--field FIELD]... COMMIT ROUNDS NAME [ARGUMENTS OF THE BENCHMARK...]. Needs the repository's history.
+# It prints one line for each --field, which names a number of the benchmark's last line. The default is value.
 # If that commit lacks the benchmark, this tree's benchmark runs with that commit's sample server.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." && pwd)
-[ $# -ge 3 ] && [[ $2 =~ ^[1-9][0-9]*$ ]] || { sed -n '2,4s/^# //p' "$0" >&2; exit 64; }
+fields=()
+while [ "${1:-}" = --field ] && [ $# -ge 2 ]; do
+  fields+=("$2")
+  shift 2
+done
+[ ${#fields[@]} -gt 0 ] || fields=(value)
+[ $# -ge 3 ] && [[ $2 =~ ^[1-9][0-9]*$ ]] || { sed -n '2,5s/^# //p' "$0" >&2; exit 64; }
 commit=$(git -C "$root" rev-parse --short --verify "$1^{commit}") rounds=$2
 shift 2
 other=${TMPDIR:-/tmp}/actorcluster-bench-$(id -u)-$commit
@@ -13,11 +20,14 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
 build() { dotnet build "$1/bench/Cluster.Bench" -c Release -v quiet --nologo -p:RunAnalyzers=false >&2; }
 value() { # tree, arguments. The whole last line goes to standard error.
-  local line bench=$1 server=()
+  local line field bench=$1 server=()
   grep -qx -- "$2" <(dotnet "$1/$bin/Cluster.Bench.dll" list) || { bench=$root; server=(--server "$1/$bin/Cluster.Sample.dll"); }
   line=$(cd "$bench" && dotnet "$bin/Cluster.Bench.dll" "${@:2}" ${server[@]+"${server[@]}"} --json | tail -n 1) || return
   echo "${1##*/}: $line" >&2
-  [[ $line =~ \"value\":([0-9.]+) ]] && echo "${BASH_REMATCH[1]}"
+  for field in "${fields[@]}"; do
+    [[ $line =~ \""$field"\":(-?[0-9.]+(E[-+]?[0-9]+)?) ]] || { echo "That line has no number called $field." >&2; return 64; }
+    printf '%s ' "${BASH_REMATCH[1]}"
+  done
 }
 median() { sort -g | awk '{v[NR] = $1} END {printf "%.6g", (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2}'; }
 
@@ -43,4 +53,10 @@ for round in $(seq "$rounds"); do
   pairs+="$ours $theirs"$'\n'
 done
 column() { printf %s "$pairs" | awk "{print $1}" | median; }
-echo "{\"bench\":\"$1\",\"value\":$(column '$1'),\"against\":\"$commit\",\"yardstick\":$(column '$2'),\"ratio\":$(column '$1 / $2')}"
+for index in "${!fields[@]}"; do
+  ours=\$$((index + 1)) theirs=\$$((index + 1 + ${#fields[@]}))
+  ratio=null
+  if printf %s "$pairs" | awk "$theirs == 0 {exit 1}"; then ratio=$(column "$ours / $theirs"); fi
+  printf '{"bench":"%s","field":"%s","value":%s,"against":"%s","yardstick":%s,"ratio":%s}\n' \
+    "$1" "${fields[index]}" "$(column "$ours")" "$commit" "$(column "$theirs")" "$ratio"
+done

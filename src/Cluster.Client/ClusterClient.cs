@@ -706,7 +706,19 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>
     /// <param name="cancel">Stops only the wait.</param>
     public Task<OwnRoomsPage> RoomsPageAsync(long after = 0, CancellationToken cancel = default) =>
-        _queries.RoomsPageAsync(after, cancel);
+        _queries.RoomsPageAsync([], after, cancel);
+
+    /// <summary>
+    /// Returns the same complete page as <see cref="RoomsPageAsync"/>, but transfers only the entries that have changed.
+    /// </summary>
+    /// <param name="known">The entries that the caller has. The first 1,000 are compared.</param>
+    /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>
+    /// <param name="cancel">Stops only the wait.</param>
+    public Task<OwnRoomsPage> RefreshRoomsAsync(
+        IEnumerable<OwnRoom> known,
+        long after = 0,
+        CancellationToken cancel = default
+    ) => _queries.RoomsPageAsync(known, after, cancel);
 
     /// <summary>Returns the display names and avatars of users. Unknown users are omitted.</summary>
     /// <param name="users">1 to 500 user ids.</param>

@@ -84,7 +84,7 @@ public static class RoomAddress
         return null;
     }
 
-    private static ReadOnlySpan<byte> GetFieldName(RoomKind kind) =>
+    internal static ReadOnlySpan<byte> GetFieldName(RoomKind kind) =>
         kind switch
         {
             RoomKind.Private => "private"u8,

@@ -46,7 +46,7 @@ internal static class VectorItems
                     .. members.Select(m => new JsonObject { ["user"] = m.User, ["role"] = m.Role }),
                 ]),
             },
-            OwnRoomsPage page => new() { ["rooms"] = new JsonArray([.. page.Rooms.Select(Plain)]) },
+            RoomListReply list => new() { ["rooms"] = new JsonArray([.. list.Changed.Select(Plain)]) },
             string url => new() { ["url"] = url },
             _ => new() { ["seq"] = answer.Seq },
         };

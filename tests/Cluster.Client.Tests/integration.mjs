@@ -69,6 +69,29 @@ async function start(options, welcome) {
 }
 
 const cases = {
+  async 'a list is completed with the known entries that the server confirms'() {
+    const { socket, client } = await start({}, {});
+    const raku = { room: 'raku', role: 'member', since: 12, head: 530, read: 500, unread: 21, at: 1641305640000 };
+    const listing = client.rooms({ known: [{ room: 'gone' }, raku] });
+    raku.unread++;
+    assert.equal(socket.sent.at(-1).known[1], 'befa0984c183988a');
+    socket.answer({ same: [1], rooms: [{ room: 'older', at: 5 }] });
+    assert.deepEqual((await listing).rooms.map(entry => [entry.room, entry.unread]), [['raku', 21], ['older', 0]]);
+  },
+
+  async 'a deferred action waits at most eight seconds, and ends with its connection'() {
+    const { socket, client } = await start({}, { spreadMs: 5000 });
+    let calls = 0;
+    client.defer(() => calls++);
+    await pass(7999);
+    assert.equal(calls, 0);
+    await pass(1);
+    client.defer(() => calls++);
+    socket.onclose({});
+    await pass(9000);
+    assert.equal(calls, 1);
+  },
+
   async 'a token travels in a subprotocol, and each attempt asks for one'() {
     const { socket } = await start({ accessToken: inTurn('ü?>>~', 'second', '') }, {});
     assert.deepEqual([socket.url, socket.protocols], ['ws://a/ws', ['actorcluster.v1', 'actorcluster.bearer.w7w_Pj5-']]);

@@ -36,6 +36,7 @@ cases() { # script, arguments
   check "the copies of other projects" node build/vendor.mjs --check
   cases texts.mjs
   cases markdown.mjs
+  cases unread.mjs
   cases package.mjs "$work"
 } >"$work/static.log" &
 [ $# = 1 ] || cases element.mjs >"$work/element.log"

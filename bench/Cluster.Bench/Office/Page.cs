@@ -11,6 +11,9 @@ internal enum PageKind
     Released,
 }
 
+/// <summary>A command and the frame that rejected it. <c>MessageTo</c> is the room of a <c>say</c>.</summary>
+internal sealed record Rejected(string Command, string Error, string? MessageTo);
+
 /// <summary>
 /// The commands that the sample's chat page sends, for what it receives and what its user does. Not thread-safe.
 /// </summary>
@@ -20,19 +23,23 @@ internal enum PageKind
 /// <param name="send">Takes its frames.</param>
 internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<string> send)
 {
-    private const int ReadEveryMs = 2_000;
+    public const int ReadEveryMs = 2_000;
     private const int NamesFreshMs = 120_000;
     private const int NamesPerQuery = 100;
     private const int RoomsKept = 10;
+    private const int DeferMaxMs = 8_000;
+    private const int DeferSpreads = 12;
 
-    private readonly Dictionary<string, Room> _rooms = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PageRoom> _rooms = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, Command> _unanswered = [];
     private readonly HashSet<string> _named = new(StringComparer.Ordinal);
 
     /// <summary>The rooms whose history it has; the most recently opened comes last.</summary>
-    private readonly List<Room> _kept = [];
-    private Room? _open;
+    private readonly List<PageRoom> _kept = [];
+    private PageRoom? _open;
     private string? _token;
+    private string _user = "";
+    private long _refreshAtMs = long.MaxValue;
     private long _lastId;
     private long _nowMs;
     private long _namedSinceMs;
@@ -51,10 +58,13 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     /// <summary>The messages that it has received.</summary>
     public long Delivered { get; private set; }
 
+    /// <summary>The entries of its list that it has received.</summary>
+    public long Entries { get; private set; }
+
     public long Commands => _lastId;
 
     /// <summary>The commands that the server has rejected for good.</summary>
-    public long Failed { get; private set; }
+    public List<Rejected> Rejections { get; } = [];
 
     public void Connected()
     {
@@ -123,7 +133,11 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         }
 
         _isListOutdated = false;
-        Ask("rooms", null, "", list =>
+        var known =
+            kind == PageKind.Present && _rooms.Count > 0
+                ? $",\"known\":[{string.Join(',', _rooms.Values.Select(room => $"\"{room.Fingerprint:x}\""))}]"
+                : "";
+        Ask("rooms", null, known, list =>
         {
             TakeList(list);
             listed?.Invoke();
@@ -134,6 +148,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     public void Tick(long nowMs)
     {
         _nowMs = nowMs;
+        if (_isUp && nowMs >= _refreshAtMs)
+            RefreshPeople();
         Look();
         if (_unanswered.Count == 0 || !_isUp)
             return;
@@ -163,6 +179,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             case "rooms" when !OnlyListens:
                 List();
                 break;
+            case "read" when _rooms.TryGetValue(frame.GetProperty("room").GetString()!, out var read):
+                read.TakeCounts(frame);
+                break;
             case "spread":
                 SpreadMs = frame.GetProperty("ms").GetInt32();
                 break;
@@ -174,14 +193,26 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     private void TakeWelcome(JsonElement welcome, Action? listed)
     {
+        var isReturn = _token is not null;
+        _user = welcome.GetProperty("user").GetString()!;
         _token = welcome.GetProperty("token").GetString();
         SpreadMs = welcome.GetProperty("spreadMs").GetInt32();
         _isUp = true;
         foreach (var command in _unanswered.Values)
             Send(command);
         List(listed);
-        Watch();
         Focus();
+        if (isReturn && kind == PageKind.Present)
+            _refreshAtMs =
+                _nowMs + (long)(Math.Min(DeferMaxMs, DeferSpreads * SpreadMs) * (1 + Random.Shared.NextDouble()) / 2);
+        else
+            RefreshPeople();
+    }
+
+    private void RefreshPeople()
+    {
+        _refreshAtMs = long.MaxValue;
+        Watch();
         if (kind == PageKind.Present)
             _named.Clear();
         Draw();
@@ -192,9 +223,12 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         foreach (var entry in list.GetProperty("rooms").EnumerateArray())
         {
             var name = entry.GetProperty("room").GetString()!;
-            if (_rooms.ContainsKey(name))
+            var isNew = !_rooms.ContainsKey(name);
+            var room = isNew ? _rooms[name] = new PageRoom(name) : _rooms[name];
+            room.TakeEntry(entry);
+            Entries++;
+            if (!isNew)
                 continue;
-            var room = _rooms[name] = new Room(name) { Read = entry.GetProperty("read").GetInt64() };
             Ask("join", room, ",\"newest\":0", joined =>
             {
                 room.Head = Math.Max(room.Head, joined.GetProperty("head").GetInt64());
@@ -216,7 +250,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             room.Head = item.GetProperty("seq").GetInt64();
             room.At = item.GetProperty("at").GetInt64();
             if (item.GetProperty("kind").ValueEquals("message"))
+            {
                 Delivered++;
+                room.Count(item, _user);
+            }
             if (room != _open)
                 continue;
             Show(room, item);
@@ -236,14 +273,14 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         }
 
         _unanswered.Remove(id);
-        if (command.Name != "focus")
-            Failed++; // A released server does not know it.
+        if (command.Name != "focus") // A released server does not know it.
+            Rejections.Add(new(command.Frame, error.GetRawText(), command.Name == "say" ? command.Room!.Name : null));
     }
 
     /// <summary>
     /// The released page reads the newest items. The present one reads around the first unread message.
     /// </summary>
-    private void Load(Room room)
+    private void Load(PageRoom room)
     {
         room.Shown.Clear();
         if (kind == PageKind.Released)
@@ -259,7 +296,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             LoadPage(room, "after", room.Read);
     }
 
-    private void LoadPage(Room room, string side, long seq)
+    private void LoadPage(PageRoom room, string side, long seq)
     {
         room.Loading++;
         Ask("history", room, $",\"{side}\":{seq},\"limit\":50", page =>
@@ -271,7 +308,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         });
     }
 
-    private static void Show(Room room, JsonElement item)
+    private static void Show(PageRoom room, JsonElement item)
     {
         if (item.TryGetProperty("user", out var user))
             room.Shown.Add(user.GetString()!);
@@ -313,7 +350,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     {
         if (OnlyListens || _open is not { Loading: 0 } room || room.Read >= room.Head)
             return;
-        room.Read = room.Head;
+        room.ReadAll();
         room.ReadAtMs = _nowMs;
         Ask("read", room, $",\"seq\":{room.Head}");
     }
@@ -326,11 +363,11 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Ask("focus", _open);
     }
 
-    private void Ask(string name, Room? room, string fields = "", Action<JsonElement>? answered = null)
+    private void Ask(string name, PageRoom? room, string fields = "", Action<JsonElement>? answered = null)
     {
         var address = room is null ? "" : $",\"room\":\"{room.Name}\"";
         var frame = $$"""{"op":"cmd","id":{{++_lastId}},"cmd":"{{name}}"{{address}}{{fields}}}""";
-        var command = _unanswered[_lastId] = new Command(name, frame) { Answered = answered };
+        var command = _unanswered[_lastId] = new Command(name, frame) { Answered = answered, Room = room };
         if (_isUp)
             Send(command);
     }
@@ -338,7 +375,14 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private void Send(Command command)
     {
         command.RetryAtMs = long.MaxValue;
-        send(command.Frame);
+        // Without prev, a later command could overtake a retried message, which the room then rejects as TooOld.
+        var prev = command.IsOrdered
+            ? _unanswered
+                .TakeWhile(one => one.Value != command)
+                .LastOrDefault(one => one.Value.IsOrdered && one.Value.Room == command.Room)
+                .Key
+            : 0;
+        send(prev == 0 ? command.Frame : $"{command.Frame[..^1]},\"prev\":{prev}}}");
     }
 
     private sealed class Command(string name, string frame)
@@ -347,30 +391,12 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         public string Frame => frame;
 
+        public bool IsOrdered => name is "say" or "join";
+
+        public PageRoom? Room { get; init; }
+
         public Action<JsonElement>? Answered { get; set; }
 
         public long RetryAtMs { get; set; } = long.MaxValue;
-    }
-
-    private sealed class Room(string name)
-    {
-        public string Name => name;
-
-        public long Head { get; set; }
-
-        /// <summary>The time of the item at <see cref="Head"/>.</summary>
-        public long At { get; set; }
-
-        public long Read { get; set; }
-
-        public long ReadAtMs { get; set; } = -ReadEveryMs;
-
-        public bool IsFollowed { get; set; }
-
-        /// <summary>The pages of its history that are on their way.</summary>
-        public int Loading { get; set; }
-
-        /// <summary>The users whose names it shows.</summary>
-        public HashSet<string> Shown { get; } = new(StringComparer.Ordinal);
     }
 }

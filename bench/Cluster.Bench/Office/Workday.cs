@@ -60,8 +60,13 @@ internal sealed class Workday : IDisposable
 
     public long Delivered => Sum(page => page.Delivered);
 
-    /// <summary>Deliveries that are due and have not come.</summary>
-    public long Missing => Interlocked.Read(ref _expected) - Delivered;
+    public List<Rejected> Rejections => [.. Devices.SelectMany(device => device.Use(page => page.Rejections.ToList()))];
+
+    /// <summary>Deliveries that are due and have not come. None is due for a rejected message.</summary>
+    public long Missing =>
+        Interlocked.Read(ref _expected)
+        - Delivered
+        - Rejections.Sum(rejected => rejected.MessageTo is { } room ? DevicesIn(room) : 0);
 
     public long Sum(Func<Page, long> count) => Devices.Sum(device => device.Use(count));
 
@@ -151,9 +156,11 @@ internal sealed class Workday : IDisposable
     {
         var members = _floor.Members[typed.Room];
         var text = UnreadHistory.TextIn(members, _random);
-        Interlocked.Add(ref _expected, members.Length + members.Count(HasSecondDevice));
+        Interlocked.Add(ref _expected, DevicesIn(typed.Room));
         Devices[typed.User].Use(page => page.Say(typed.Room, text));
     }
+
+    private int DevicesIn(string room) => _floor.Members[room].Length + _floor.Members[room].Count(HasSecondDevice);
 
     private void ChangeRoom()
     {

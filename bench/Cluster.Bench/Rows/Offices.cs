@@ -55,15 +55,24 @@ internal static class Offices
 
         var figure = await CompareAsync(name, options, cluster, day).ConfigureAwait(false);
         var more = new Dictionary<string, double>(figure.More);
+        more["silent_cores"] = await SilentCoresAsync(options, cluster).ConfigureAwait(false);
         if (plan.Nodes > 1)
         {
+            var entries = day.Sum(page => page.Entries);
             var waits = await KillAsync(options, cluster, day).ConfigureAwait(false);
+            more["return_entries"] = (double)(day.Sum(page => page.Entries) - entries) / waits.Count;
             more["return_ms"] = waits.Max();
             more["return_median_ms"] = Window.Median(waits);
         }
 
         more["missing"] = day.Missing;
-        more["failed"] = day.Sum(page => page.Failed);
+        var rejections = day.Rejections;
+        more["failed"] = rejections.Count;
+        more["rejected_messages"] = rejections.Count(rejected => rejected.MessageTo is not null);
+        foreach (var rejected in rejections)
+            await Console
+                .Error.WriteLineAsync($"Rejected: {rejected.Command} with {rejected.Error}")
+                .ConfigureAwait(false);
         return figure with
         {
             More = more,
@@ -144,6 +153,16 @@ internal static class Offices
             })
             .ConfigureAwait(false);
         return turn!;
+    }
+
+    /// <summary>Returns the cores that the servers use while all devices are connected, and none sends.</summary>
+    private static async Task<double> SilentCoresAsync(BenchOptions options, OfficeCluster cluster)
+    {
+        Tell(options, "all pages are silent");
+        var close = cluster.OpenWindow();
+        await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
+        var window = close(1);
+        return window.CpuSeconds / window.Seconds;
     }
 
     /// <summary>

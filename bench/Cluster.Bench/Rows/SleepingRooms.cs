@@ -2,6 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 
@@ -142,7 +144,14 @@ internal static class SleepingRooms
                 )
                 .ConfigureAwait(false);
         }
-        // What the database would have done long ago.
+        // What the nodes and the database would have done long ago.
+        using (var writer = IStoreWriter.For(store))
+        {
+            var counts = new UncountedWriter(store, writer.WriteAsync);
+            for (var hasMore = true; hasMore; )
+                hasMore = await counts.StepAsync(default).ConfigureAwait(false);
+        }
+
         foreach (
             var sql in store.IsPostgres
                 ? ["VACUUM ANALYZE", "CHECKPOINT"]

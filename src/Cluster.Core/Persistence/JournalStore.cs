@@ -48,6 +48,7 @@ internal sealed class JournalStore : Setup
             return this;
         system.RegisterOnTermination(Writer.Dispose);
         system.RegisterOnTermination(Address.Postgres.Dispose);
+        system.RegisterOnTermination(Address.SqliteLookups.Release);
         return this;
     }
 

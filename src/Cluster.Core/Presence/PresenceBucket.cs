@@ -22,6 +22,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     /// <summary>How long a starting bucket waits for the nodes' announcements.</summary>
     private static readonly TimeSpan AnnouncementTimeout = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan SweepInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RestingSweepInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ReloadDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan WatcherTimeout = TimeSpan.FromSeconds(10);
 
@@ -44,6 +45,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     /// </summary>
     private readonly HashSet<string> _erasedOnline = new(StringComparer.Ordinal);
     private bool _isLoaded;
+    private bool _isSweepSoon;
     private readonly Queue<(PresenceLookup Lookup, IActorRef ReplyTo)> _waiting = new();
 
     /// <param name="bucket">The bucket's name.</param>
@@ -85,7 +87,15 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         }
         Load();
         Timers.StartSingleTimer(nameof(StopWaiting), StopWaiting.Instance, AnnouncementTimeout);
+        _cluster.Subscribe(
+            Self,
+            ClusterEvent.InitialStateAsEvents,
+            typeof(ClusterEvent.MemberDowned),
+            typeof(ClusterEvent.MemberRemoved)
+        );
     }
+
+    protected override void PostStop() => Context.System.EventStream.Unsubscribe(Self);
 
     protected override void OnReceive(object message)
     {
@@ -131,7 +141,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 EnsureSweepTimer();
                 break;
             case RoomsChangedNotice notice:
-                foreach (var node in _directory.NodesOf(notice.User))
+                foreach (var node in _directory.NodesOf(notice.User).Union(_awaitedNodes))
                     Context.ActorSelection(PresenceRegion.InboxPath(node.Address)).Tell(notice);
                 break;
             case Loaded { Statuses: { } statuses }:
@@ -147,9 +157,13 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 Load();
                 break;
             case Sweep:
+                _isSweepSoon = false;
                 RunSweep();
-                if (_watchers.Count == 0 && _directory.IsEmpty)
-                    Timers.Cancel(nameof(Sweep));
+                if (_watchers.Count > 0 || !_directory.IsEmpty)
+                    EnsureSweepTimer();
+                break;
+            case ClusterEvent.IMemberEvent:
+                SweepSoon();
                 break;
             case StopWaiting:
                 _awaitedNodes.Clear();
@@ -163,8 +177,17 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
 
     private void EnsureSweepTimer()
     {
-        if (!Timers.IsTimerActive(nameof(Sweep)))
-            Timers.StartPeriodicTimer(nameof(Sweep), Sweep.Instance, SweepInterval);
+        if (_directory.HasGracePeriods || !IsReady)
+            SweepSoon();
+        else if (!Timers.IsTimerActive(nameof(Sweep)))
+            Timers.StartSingleTimer(nameof(Sweep), Sweep.Instance, RestingSweepInterval);
+    }
+
+    private void SweepSoon()
+    {
+        if (!_isSweepSoon)
+            Timers.StartSingleTimer(nameof(Sweep), Sweep.Instance, SweepInterval);
+        _isSweepSoon = true;
     }
 
     private void Load() =>

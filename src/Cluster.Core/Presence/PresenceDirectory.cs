@@ -26,6 +26,9 @@ internal sealed class PresenceDirectory
     /// <summary>Whether no user is online.</summary>
     public bool IsEmpty => _disconnectedAt.Count == 0 && _nodes.Values.All(node => node.Users.Count == 0);
 
+    /// <summary>Whether a user is online only because of <see cref="Grace"/>.</summary>
+    public bool HasGracePeriods => _disconnectedAt.Count > 0;
+
     /// <summary>Replaces the users who are connected to a node.</summary>
     /// <returns>The users who have come online.</returns>
     public IReadOnlyList<string> ApplyAnnouncement(
@@ -49,7 +52,8 @@ internal sealed class PresenceDirectory
     }
 
     /// <summary>
-    /// Forgets the nodes that are gone, and ends expired grace periods. Call it a few times a second.
+    /// Forgets the nodes that are gone, and ends expired grace periods. Call it a few times a second while
+    /// <see cref="HasGracePeriods"/> is true.
     /// </summary>
     /// <returns>The users who have gone offline.</returns>
     public IReadOnlyList<string> Sweep(Func<UniqueAddress, bool> isLive, TimeSpan now)

@@ -12,16 +12,15 @@ internal sealed class PresenceHost : IPresenceHost
     private readonly LocalConnections _connections = new();
     private readonly PresenceWatches _watches = new();
     private readonly ReadAnnouncer _reads;
+    private readonly PresenceBatches _batches;
     private volatile ActorSystem? _system;
     private volatile UniqueAddress? _self;
 
     public PresenceHost(EntityHost entities)
     {
         _entities = entities;
-        _reads = new ReadAnnouncer(
-            () => OtherNodes(),
-            (address, update) => _system?.ActorSelection(PresenceRegion.InboxPath(address)).Tell(update)
-        );
+        _reads = new ReadAnnouncer(() => OtherNodes(), TellNode);
+        _batches = new PresenceBatches(Tell, TellNode);
         entities.Ticked += Announce;
     }
 
@@ -36,6 +35,9 @@ internal sealed class PresenceHost : IPresenceHost
 
     /// <summary>Returns the nodes that are notified of the read positions that this node stores.</summary>
     public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
+
+    /// <summary>Returns the addresses of the other members that understand a <see cref="PresenceBatch"/>.</summary>
+    public Func<IReadOnlyList<string>> BatchRecipients { get; set; } = static () => [];
 
     /// <summary>The presence shard region. The argument names the call that enables it, for error messages.</summary>
     public EntityRegion Region { get; } = new("WithPresence()");
@@ -112,9 +114,15 @@ internal sealed class PresenceHost : IPresenceHost
                 _entities.Calls.OnReply(reply.Number, reply.Presences);
                 return true;
             case PresenceUpdate update:
+                _batches.HeardFrom(update.Bucket, sender.Path.Address.ToString());
                 _watches.Apply(update);
                 return true;
+            case PresenceBatch batch:
+                foreach (var one in batch.Messages)
+                    Region.Actor?.Tell(one, sender);
+                return true;
             case AnnouncementRequest request:
+                _batches.HeardFrom(request.Bucket, sender.Path.Address.ToString());
                 if (_entities.Regions.Inbox is not null)
                     sender.Tell(_connections.AnnouncementFor(request.Bucket, _self!));
                 return true;
@@ -152,10 +160,15 @@ internal sealed class PresenceHost : IPresenceHost
         _reads.Tick(now);
         if (Region.Actor is null)
             return;
-        foreach (var announcement in _connections.DueAnnouncements(_self!, now))
-            Tell(announcement);
-        foreach (var watch in _watches.DueWatches(now))
-            Tell(watch);
+        List<IUserListMessage> due = [.. _connections.DueAnnouncements(_self!, now), .. _watches.DueWatches(now)];
+        if (due.Count > 0)
+            _batches.Send(due, BatchRecipients());
+    }
+
+    private void TellNode(string address, object message)
+    {
+        if (_entities.Regions.Inbox is { } inbox)
+            _system?.ActorSelection(PresenceRegion.InboxPath(address)).Tell(message, inbox);
     }
 
     private void Tell(object message) => _entities.Regions.Tell(Region, message);

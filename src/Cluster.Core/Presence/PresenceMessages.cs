@@ -11,6 +11,12 @@ internal interface IPresenceMessage : IWire, IDeadLetterSuppression
     string Bucket { get; }
 }
 
+/// <summary>A message with a node's users of one bucket. It may travel in a <see cref="PresenceBatch"/>.</summary>
+internal interface IUserListMessage : IPresenceMessage
+{
+    IReadOnlyList<string> Users { get; }
+}
+
 /// <summary>
 /// Announces all users of one bucket who are connected to a node. A higher version replaces a lower one.
 /// </summary>
@@ -19,7 +25,7 @@ internal sealed record PresenceAnnouncement(
     UniqueAddress Node,
     long Version,
     IReadOnlyList<string> Users
-) : IPresenceMessage;
+) : IUserListMessage;
 
 /// <summary>Requests the presence of users. <c>Number</c> correlates the reply.</summary>
 internal sealed record PresenceLookup(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
@@ -49,7 +55,7 @@ internal sealed record PresenceReply(long Number, IReadOnlyList<PersonPresence> 
 /// bucket sends all watched users again. Pass 0 to request that.
 /// </param>
 /// <param name="Users">The users to watch; empty to unsubscribe.</param>
-internal sealed record PresenceWatch(string Bucket, long BucketRunId, IReadOnlyList<string> Users) : IPresenceMessage;
+internal sealed record PresenceWatch(string Bucket, long BucketRunId, IReadOnlyList<string> Users) : IUserListMessage;
 
 /// <summary>The current presence of some watched users. The bucket's run id changes when the bucket restarts.</summary>
 internal sealed record PresenceUpdate(string Bucket, long BucketRunId, IReadOnlyList<PersonPresence> Presences)

@@ -68,7 +68,7 @@ internal sealed class PresenceWatches
             List<PresenceWatch> due = [];
             foreach (var (name, bucket) in _buckets)
             {
-                if (bucket.RenewedAt is { } at && now - at < RenewEvery)
+                if (bucket.RenewedAt is { } at && RoundOf(at) == RoundOf(now))
                     continue;
                 bucket.RenewedAt = now;
                 due.Add(
@@ -117,6 +117,9 @@ internal sealed class PresenceWatches
                 listener.PresenceChanged(presences);
         }
     }
+
+    /// <summary>All watches are renewed at the same moment, so that they share a batch.</summary>
+    private static long RoundOf(TimeSpan time) => time.Ticks / RenewEvery.Ticks;
 
     private void Remove(IPresenceListener listener, string user)
     {

@@ -14,20 +14,8 @@ internal static class PresenceWire
         WireType.Of<PresenceAnnouncement, Wire.PresenceAnnouncement>(
             "presence.announcement.v1",
             Wire.PresenceAnnouncement.Parser,
-            message => new Wire.PresenceAnnouncement
-            {
-                Bucket = message.Bucket,
-                Node = message.Node.Address.ToString(),
-                NodeUid = message.Node.Uid,
-                Version = message.Version,
-                Users = { message.Users },
-            },
-            wire => new PresenceAnnouncement(
-                wire.Bucket,
-                new UniqueAddress(Address.Parse(wire.Node), wire.NodeUid),
-                wire.Version,
-                wire.Users
-            )
+            ToWire,
+            From
         ),
         WireType.Of<PresenceLookup, Wire.PresenceLookup>(
             "presence.question.v1",
@@ -67,17 +55,7 @@ internal static class PresenceWire
             },
             wire => new PresenceReply(wire.Number, [.. wire.Presences.Select(From)])
         ),
-        WireType.Of<PresenceWatch, Wire.PresenceWatch>(
-            "presence.watch.v1",
-            Wire.PresenceWatch.Parser,
-            message => new Wire.PresenceWatch
-            {
-                Bucket = message.Bucket,
-                BucketRunId = message.BucketRunId,
-                Users = { message.Users },
-            },
-            wire => new PresenceWatch(wire.Bucket, wire.BucketRunId, wire.Users)
-        ),
+        WireType.Of<PresenceWatch, Wire.PresenceWatch>("presence.watch.v1", Wire.PresenceWatch.Parser, ToWire, From),
         WireType.Of<PresenceUpdate, Wire.PresenceUpdate>(
             "presence.news.v1",
             Wire.PresenceUpdate.Parser,
@@ -124,7 +102,40 @@ internal static class PresenceWire
                 )),
             ])
         ),
+        WireType.Of<PresenceBatch, Wire.PresenceBatch>(
+            "presence.batch.v1",
+            Wire.PresenceBatch.Parser,
+            batch => new Wire.PresenceBatch
+            {
+                Announcements = { batch.Messages.OfType<PresenceAnnouncement>().Select(ToWire) },
+                Watches = { batch.Messages.OfType<PresenceWatch>().Select(ToWire) },
+            },
+            wire => new PresenceBatch([.. wire.Announcements.Select(From), .. wire.Watches.Select(From)])
+        ),
     ];
+
+    private static Wire.PresenceAnnouncement ToWire(PresenceAnnouncement message) =>
+        new()
+        {
+            Bucket = message.Bucket,
+            Node = message.Node.Address.ToString(),
+            NodeUid = message.Node.Uid,
+            Version = message.Version,
+            Users = { message.Users },
+        };
+
+    private static PresenceAnnouncement From(Wire.PresenceAnnouncement wire) =>
+        new(wire.Bucket, new UniqueAddress(Address.Parse(wire.Node), wire.NodeUid), wire.Version, wire.Users);
+
+    private static Wire.PresenceWatch ToWire(PresenceWatch message) =>
+        new()
+        {
+            Bucket = message.Bucket,
+            BucketRunId = message.BucketRunId,
+            Users = { message.Users },
+        };
+
+    private static PresenceWatch From(Wire.PresenceWatch wire) => new(wire.Bucket, wire.BucketRunId, wire.Users);
 
     private static Wire.PersonPresence ToWire(PersonPresence presence) =>
         new()

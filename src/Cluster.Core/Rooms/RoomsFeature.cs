@@ -28,6 +28,7 @@ internal sealed class RoomsFeature(
         new("files", 4, FileTables.StatementsForGivenUp),
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
+        new("unread", 1, store => new UncountedTable(store).Statements),
     ];
 
     /// <summary>

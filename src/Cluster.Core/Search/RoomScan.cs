@@ -50,9 +50,9 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
         int limit
     )
     {
-        var memberRooms = (await journal.Lists.ListAsync(user, withHidden: true).ConfigureAwait(false)).FindAll(room =>
-            RoomAccess.Of(room).IsMember && readable.ContainsKey(RoomJournal.IdOf(room.Room))
-        );
+        var memberRooms = (await journal.Lists.ListAsync(user, withHidden: true).ConfigureAwait(false))
+            .ConvertAll(room => room.Entry)
+            .FindAll(room => RoomAccess.Of(room).IsMember && readable.ContainsKey(RoomJournal.IdOf(room.Room)));
         List<SearchHit> found = [];
         foreach (var room in memberRooms.Take(MaxRooms))
         {

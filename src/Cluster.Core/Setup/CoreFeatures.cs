@@ -66,7 +66,7 @@ internal static class CoreFeatures
         List<RegionFeature> regions = [chat, presence, conferences];
         node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
         node.Add(new FilesFeature(state, roomJournal.Files.Contents, options.Files, options.Secrets));
-        node.Add(new MentionsFeature(state, roomJournal, journal.Store, chat));
+        node.Add(new UnreadFeature(state, roomJournal, journal.Store, chat, conferences));
         node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
         foreach (var region in regions)
             node.Add(region);
@@ -98,6 +98,7 @@ internal static class CoreFeatures
             EntityBatch.Capability,
             FeedFeature.Capability,
             ReadPositionsUpdate.Capability,
+            PresenceBatch.Capability,
         ]);
         state.Capabilities.UnionWith([
             FileStores.Capability,

@@ -203,6 +203,9 @@ internal sealed class Eraser(
             );
         }
 
+        if (redacted.Event is SaidEvent { IsDeleted: true })
+            yield return new UncountedTable(_store).AddDeleted(row.Room, row.Seq);
+
         // Update the row only if it is unchanged, so that a text that has since been deleted does not come back.
         yield return new(
             $"""
@@ -223,6 +226,7 @@ internal sealed class Eraser(
                 [
                     new PresenceStore(_store).Delete(_user),
                     .. journal.Mentions.Tables.Forget(_user),
+                    .. new UncountedTable(_store).Forget(_user),
                     journal.Drafts.Forget(_user),
                     new StuckEventTable(_store).ForgetCauses,
                     new(

@@ -161,7 +161,7 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
             skip += rooms.Count
         )
         {
-            foreach (var room in rooms)
+            foreach (var room in rooms.Select(listed => listed.Entry))
             {
                 json.WriteStartObject();
                 ExportJson.WriteRoom(json, room.Room, user);

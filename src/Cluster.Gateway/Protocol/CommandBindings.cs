@@ -272,7 +272,11 @@ internal static class CommandBindings
 
     private static void WriteOwnRooms(Utf8JsonWriter json, OwnRoomsPage page, QueryContext context)
     {
-        RoomFrames.WriteOwnRooms(json, page.Rooms, context.Caller.User);
+        var user = context.Caller.User;
+        var rooms = context.Frame.Fields.Known is { } known
+            ? RoomListDelta.WriteSame(json, page.Rooms, known, user)
+            : page.Rooms;
+        RoomFrames.WriteOwnRooms(json, rooms, user);
         if (page.Next > 0)
             json.WriteNumber("after", page.Next);
     }

@@ -110,6 +110,9 @@ internal sealed record RoomFields
     /// <summary>For <c>history</c>: true to return only messages, and no other items.</summary>
     public bool OnlyMessages { get; init; }
 
+    /// <summary>For <c>rooms</c>: the index of each fingerprint that the client has sent; null if absent.</summary>
+    public IReadOnlyDictionary<ulong, int>? Known { get; init; }
+
     /// <summary>The list of valid actions, for the error message about an unknown one.</summary>
     public static string Acts => $"one of {s_actionNames}";
 
@@ -129,6 +132,7 @@ internal sealed record RoomFields
             IsStreamed = Flag("streamed"),
             IsLast = Flag("last"),
             OnlyMessages = Flag("onlyMessages"),
+            Known = RoomListDelta.ParseKnown(root),
             Author = Text("author", ref error),
             Since = Number("since", 0, ref error),
             Until = Number("until", long.MaxValue, ref error),

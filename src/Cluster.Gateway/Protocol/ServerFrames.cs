@@ -29,16 +29,16 @@ internal static class ServerFrames
     /// room.
     /// </summary>
     public static void WriteAddress(Utf8JsonWriter json, string room) =>
-        json.WriteString(
-            RoomKey.KindOf(room) switch
-            {
-                RoomKind.Conference => "conference",
-                RoomKind.Private => "private",
-                RoomKind.Direct => "direct",
-                _ => "room",
-            },
-            RoomKey.NameOf(room)
-        );
+        json.WriteString(AddressField(room), RoomKey.NameOf(room));
+
+    public static string AddressField(string room) =>
+        RoomKey.KindOf(room) switch
+        {
+            RoomKind.Conference => "conference",
+            RoomKind.Private => "private",
+            RoomKind.Direct => "direct",
+            _ => "room",
+        };
 
     /// <summary>
     /// Writes the time until the credentials expire, if they do. It is a duration, because the client's clock may be

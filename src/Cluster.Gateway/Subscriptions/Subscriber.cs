@@ -47,13 +47,19 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 
     /// <summary>
     /// Checks that the user may read a room, and returns the allowed start position that is closest to the requested
-    /// one.
+    /// one. With <paramref name="stored"/>, the room is not asked.
     /// </summary>
     /// <exception cref="CallFailedException">The room, the database or the policy did not reply.</exception>
-    public async Task<Result<StreamStart>> FindStartAsync(string room, StreamPosition from)
+    public async Task<Result<StreamStart>> FindStartAsync(
+        string room,
+        StreamPosition from,
+        StoredMembership? stored = null
+    )
     {
         var rechecks = RecheckCount;
-        var (membership, rejection) = await MembershipAsync(room).ConfigureAwait(false);
+        var (membership, rejection) = await services
+            .Dispatcher.DispatchAsync(Caller, new MembershipRequest(room) { Known = stored?.Status })
+            .ConfigureAwait(false);
         if (rejection is not null)
             return rejection;
         var access = RoomAccess.Of(membership);
@@ -66,9 +72,12 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             StreamPosition.OwnJoin => membership.JoinedSeq,
             _ => from.After,
         };
-        var lastCommon = await Fanouts
-            .FindLastCommonEventAsync(room, requested, from.At, membership.Bounds)
-            .ConfigureAwait(false);
+        var lastCommon =
+            from.At != 0 && from.At == stored?.CursorAt
+                ? requested
+                : await Fanouts
+                    .FindLastCommonEventAsync(room, requested, from.At, membership.Bounds)
+                    .ConfigureAwait(false);
         var readable = access.Clamp(lastCommon);
         var after = from.Newest < 0 ? readable : Math.Max(readable, membership.Head - from.Newest);
         return Result.Of(

@@ -91,10 +91,7 @@ internal sealed class MembershipChange
             _command.Fields.Newest < 0 || Subscriptions.Has(Room)
                 ? null
                 : access.Clamp(reply.Head - _command.Fields.Newest);
-        var at =
-            newestAfter == reply.Head
-                ? (await TryGetMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0
-                : 0;
+        var at = newestAfter == reply.Head ? await TimeOfAsync(reply.Head).ConfigureAwait(false) : 0;
         _streamStart = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
         return ServerFrames.Ok(_command.Id, json =>
         {
@@ -106,6 +103,23 @@ internal sealed class MembershipChange
             json.WriteNumber("members", reply.Members);
             json.WriteNumber("head", reply.Head);
         });
+    }
+
+    /// <summary>Returns the time of the newest event, which a room lacks if it was loaded from a snapshot alone.</summary>
+    private async Task<long> TimeOfAsync(long head)
+    {
+        if (await TryGetMembershipAsync().ConfigureAwait(false) is not { } status || status.Head != head)
+            return 0;
+        try
+        {
+            return status.HeadAt > 0
+                ? status.HeadAt
+                : await _session.Subscriber.Fanouts.TimeOfCursorAsync(_key, head).ConfigureAwait(false);
+        }
+        catch (CallFailedException)
+        {
+            return 0; // The join has succeeded all the same.
+        }
     }
 
     /// <summary>

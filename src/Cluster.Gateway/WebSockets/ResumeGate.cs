@@ -4,9 +4,9 @@ namespace ActorCluster.Gateway;
 /// Limits how many room streams this node resumes concurrently for reconnecting clients. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The clients of a failed node resume tens of thousands of rooms, with one call to each room. Without a limit, those
-/// calls would queue for so long that they time out and are retried. They would also delay the loading of room lists,
-/// and of the rooms that users have open.
+/// The clients of a failed node resume tens of thousands of rooms, each with a call to the application's policy, and
+/// some with a call to the room. Without a limit, those calls would queue for so long that they time out and are
+/// retried. They would also delay the loading of room lists, and of the rooms that users have open.
 /// </remarks>
 internal sealed class ResumeGate(TimeProvider time)
 {

@@ -248,7 +248,16 @@ export class ClusterClient {
   info(room: Room): Promise<RoomInfo>;
   members(room: Room, options?: { behind?: string; invited?: boolean; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
   /** Returns up to 1,000 entries. If there are more, pass the result's `after` to get the next page. */
-  rooms(options?: { after?: number }): Promise<{ rooms: OwnRoom[]; after?: number }>;
+  rooms(options?: {
+    after?: number;
+    /** The entries that you have. The server sends only those that differ, and the result is still complete. */
+    known?: OwnRoom[];
+  }): Promise<{ rooms: OwnRoom[]; after?: number }>;
+  /**
+   * For work that can wait after a reconnect, such as `watch`. It calls `action` within 8 s, and sooner on a node with few clients.
+   * If the connection ends first, it does not call it.
+   */
+  defer(action: () => void): void;
   /** Lists the public rooms, if the server allows that. The result's `behind` leads to the next page; it is empty on the last. */
   directory(text?: string, options?: { behind?: string; limit?: number }): Promise<{ rooms: ListedRoom[]; behind: string }>;
   /** A blocked user can neither write to the current user directly nor invite them. */

@@ -10,7 +10,8 @@
 // `room` is the name of a public room, or what privateRoom(id) and directRoom(user) give; addressOf(room) tells which it is.
 
 import { ClusterClientError, upload } from './actor-cluster-files.js';
-import { directRoom } from './actor-cluster-rooms.js';
+import { KNOWN_MAX, copyOf, fingerprintOf, pageOf } from './actor-cluster-list.js';
+import { addressOf, directRoom } from './actor-cluster-rooms.js';
 import { ClientSession, conferenceKey } from './actor-cluster-session.js';
 import { AccessTokens, subprotocolsOf } from './actor-cluster-tokens.js';
 
@@ -18,6 +19,8 @@ export { ClusterClientError } from './actor-cluster-files.js';
 export { ClientSession, addressOf, conferenceKey, directRoom, privateRoom } from './actor-cluster-session.js';
 
 const ASK_AFTER_MS = 15000;
+const DEFER_MAX_MS = 8000;
+const DEFER_SPREADS = 12;
 
 /** Options that were not given are no fields. */
 const given = fields => Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
@@ -200,7 +203,23 @@ export class ClusterClient {
   members(room, { behind, invited, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind, invited }), limit }); }
 
   /** {rooms: [{room, title, role, invited, since, head, read, unread, at}]}: what the user is in or invited to. */
-  rooms({ after } = {}) { return this.#run('rooms', '', given({ after })); }
+  rooms({ after, known = [] } = {}) {
+    if (!Array.isArray(known) || known.some(entry => typeof entry?.room !== 'string'))
+      throw new TypeError('known must be an array of entries, as rooms() returns them.');
+    if (known.length === 0) return this.#run('rooms', '', given({ after }));
+    const copies = known.slice(0, KNOWN_MAX).map(copyOf);
+    const fields = given({ after, known: copies.map(entry => fingerprintOf(addressOf(entry.room), entry)) });
+    const page = this.#run('rooms', '', fields).then(reply => pageOf(reply, copies));
+    page.catch(() => {}); // Observed, as in #run.
+    return page;
+  }
+
+  /** After a reconnect: calls an action once the node's other clients have had time to return, unless the connection ends first. */
+  defer(action) {
+    const socket = this.#socket;
+    const longestMs = Math.min(DEFER_MAX_MS, DEFER_SPREADS * this.#session.spreadMs);
+    this.#after(longestMs * (1 + Math.random()) / 2, () => this.#socket === socket && this.#raise(action));
+  }
 
   /** {profiles: [{user, displayName, avatarUrl, locked, ambiguous}]} of 1 to 500 users; unknown users are left out. */
   users(users) { return this.#run('users', '', { users }); }

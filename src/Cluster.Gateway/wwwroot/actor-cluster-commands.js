@@ -265,7 +265,7 @@ export function answerOf({ kind }, frame) {
     case 'members': return { members: frame.members ?? [] };
     case 'attach':
     case 'file': return { url: frame.url ?? '' };
-    case 'rooms': return { rooms: (frame.rooms ?? []).map(ownRoomOf), ...(frame.after && { after: frame.after }) };
+    case 'rooms': return { rooms: (frame.rooms ?? []).map(ownRoomOf), ...(frame.after && { after: frame.after }), ...(frame.same && { same: frame.same }) };
     case 'presence': return { online: new Set(frame.online ?? []), unknown: frame.unknown ?? [] };
     case 'watch': return { seq, unknown: frame.unknown ?? [] };
     case 'users': return { profiles: frame.profiles ?? [] };

@@ -35,6 +35,12 @@ internal abstract class SqlDialect
     /// <summary>The function that returns the 1-based position of its second argument in its first.</summary>
     public abstract string Position { get; }
 
+    /// <summary>The aggregate function that joins texts with a separator.</summary>
+    public abstract string Concatenate { get; }
+
+    /// <summary>The table option that stores short rows in their primary key's index, where the database can.</summary>
+    public abstract string StoredInKey { get; }
+
     /// <summary>Selects the names of all tables in <c>@schema</c>.</summary>
     public abstract string TableNames { get; }
 
@@ -90,6 +96,9 @@ internal abstract class SqlDialect
 
     /// <summary>Like <see cref="LookUp"/>, but joins only the first rows in the given order.</summary>
     public abstract string LookUpFirst(string table, string alias, string condition, string order, int rows);
+
+    /// <summary>A left join of the first row in the given order.</summary>
+    public abstract string LeftJoinFirst(string table, string alias, string condition, string order);
 
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
     public abstract string JsonElements(string parameter);

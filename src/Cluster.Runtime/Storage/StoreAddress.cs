@@ -23,6 +23,9 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
     /// <summary>The PostgreSQL connections of this instance; each node has its own. Unused on SQLite.</summary>
     public PostgresConnections Postgres { get; } = new(ConnectionString, Schema);
 
+    /// <summary>The prepared SQLite queries of this instance. Unused on PostgreSQL.</summary>
+    public SqliteLookups SqliteLookups { get; } = new(ConnectionString);
+
     public StoreHealth Health { get; } = new();
 
     public StoreEngine Engine => IsPostgres ? PostgresEngine.Instance : SqliteEngine.Instance;

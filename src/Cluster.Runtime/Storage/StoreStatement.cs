@@ -8,8 +8,8 @@ namespace ActorCluster.Storage;
 internal readonly record struct StoreStatement(string Sql, params (string Name, object Value)[] Values)
 {
     /// <summary>
-    /// Whether this is a frequent query that reaches all its rows through indexes. Each PostgreSQL connection keeps
-    /// such a query prepared permanently, so its text must be one of a small, fixed set.
+    /// Whether this is a frequent query that reaches all its rows through indexes. Connections keep such a query
+    /// prepared, so its text must be one of a small, fixed set.
     /// </summary>
     public bool IsLookup { get; init; }
 

@@ -3,11 +3,11 @@
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
 import { isUnread } from './room/read-position.js';
-import { roleAfter } from './room/roles.js';
 
 const ROOMS_MAX = 5000;
 /** By then the server has resolved the mentions of an edited message. */
 const RECOUNT_AFTER_MS = 1500;
+const RECOUNT_AFTER_MAX_MS = 60000;
 const formOf = key => key.normalize('NFC').replace(/(?![\u200c\u200d])\p{Cf}/gu, '').replace(/[^\S\n]+/gu, ' ').trim();
 
 export class Rooms {
@@ -15,6 +15,7 @@ export class Rooms {
   #running = null;
   #next = null;
   #blocked = new Set();
+  #recount = { timer: 0, afterMs: RECOUNT_AFTER_MS };
 
   /** client: a connected ClusterClient. */
   constructor(client) {
@@ -48,8 +49,9 @@ export class Rooms {
     client.onRooms = () => this.refresh().catch(() => {});
     client.onRead = position => {
       const room = this.all.get(position.room);
-      if (!room?.isCounted) return; // Its list is on the way.
-      room.list({ title: room.title, role: room.role, ...position });
+      if (!room || position.read <= room.read) return;
+      room.counts.learn(position);
+      if (!room.counts.isExact) this.#recountLater();
       this.onList();
     };
     client.onRoomEnded = (key, code, message) => {
@@ -79,9 +81,10 @@ export class Rooms {
 
   async #ask() {
     const rooms = [];
+    const known = this.list.map(room => room.entry);
     let after;
     do {
-      const page = await this.#client.rooms({ after });
+      const page = await this.#client.rooms({ after, known: known.slice(rooms.length) });
       rooms.push(...page.rooms);
       after = page.after;
     } while (after && rooms.length < ROOMS_MAX);
@@ -92,6 +95,8 @@ export class Rooms {
       room.list(entry);
       if (!room.isInvited && !room.isFollowed) this.#follow(room).catch(() => {}); // Whoever opens it hears why.
     }
+    if (own.every(entry => this.#of(entry.room).counts.isExact)) this.#recount.afterMs = RECOUNT_AFTER_MS;
+    else this.#recountLater();
     this.onList();
   }
 
@@ -118,6 +123,7 @@ export class Rooms {
     const room = this.#of(key);
     Object.assign(room, { title, role: 'owner', isFollowed: true, at: Date.now(), head: Math.max(room.head, head) });
     room.counted(members, head);
+    room.counts.learn({ head, read: head });
     return room;
   }
 
@@ -131,7 +137,7 @@ export class Rooms {
   /** The user has seen a room up to an item. messages: those that were unread until now. */
   markRead(room, seq, messages) {
     const counts = [room.unread, room.mentions].join();
-    room.markRead(seq, messages.length, messages.filter(item => this.#mentions(item)).length);
+    room.counts.markRead(seq, { head: room.head, messages: messages.length, mentions: messages.filter(item => this.#mentions(item)).length });
     if (counts !== [room.unread, room.mentions].join()) this.onList();
   }
 
@@ -150,11 +156,12 @@ export class Rooms {
     try {
       room.joined = this.#client.join(room.key, { newest: 0 });
       const { members, head } = await room.joined;
-      const hasMissed = room.isCounted && !room.isInvited && head > room.head; // It came between the list and the join.
+      const hasMissed = room.counts.isExact && !room.isInvited && head > room.head; // It came between the list and the join.
       room.counted(members, head);
       room.isInvited = false;
       room.head = Math.max(room.head, head);
-      if (hasMissed) this.#countAgain(room);
+      room.counts.skip(head);
+      if (hasMissed) room.counting = this.refresh().catch(() => {});
     } catch (error) {
       room.isFollowed = false;
       throw error;
@@ -165,26 +172,22 @@ export class Rooms {
 
   #take(room, item) {
     const [isNew, isOwn] = [item.kind === 'message' && item.seq > room.head, item.user === this.#client.user];
-    const isUnreadChange = ['edited', 'deleted'].includes(item.kind) && item.of > room.read && item.text !== null;
-    room.take(item);
-    if (isNew && isUnread(item, room.read, this.#client.user)) room.addUnread(item.seq, this.#mentions(item));
-    if (isUnreadChange && !room.changeUnread(item, this.#mentions(item))) this.#recount(room);
-    room.role = roleAfter(item, this.#client.user, room.role);
+    room.take(item, this.#client.user);
+    if (isUnread(item, room.read, this.#client.user)) room.counts.add(item.seq, this.#mentions(item));
+    if (['edited', 'deleted'].includes(item.kind) && item.text !== null) room.counts.change(item, this.#mentions(item));
+    if (!room.counts.isExact) this.#recountLater();
     if (item.kind === 'blocked' && isOwn) this.learnBlocked();
     const isNews = item.stream ? item.kind === 'edited' : isNew; // A streamed message is told once it has its text.
     if (isNews && !isOwn && !this.#blocked.has(item.user)) this.onNews(room, item);
   }
 
-  #recount(room) {
-    room.recounting ??= setTimeout(() => {
-      room.recounting = null;
-      this.#countAgain(room);
-    }, RECOUNT_AFTER_MS);
-  }
-
-  #countAgain(room) {
-    room.isCounted = false;
-    room.counting = this.refresh().catch(() => {});
+  #recountLater() {
+    this.#recount.timer ||= setTimeout(() => {
+      this.#recount.timer = 0;
+      if ([...this.all.values()].every(room => room.counts.isExact)) return;
+      this.#recount.afterMs = Math.min(2 * this.#recount.afterMs, RECOUNT_AFTER_MAX_MS);
+      this.refresh().catch(() => this.#recountLater());
+    }, this.#recount.afterMs);
   }
 
   #again(room, after) {

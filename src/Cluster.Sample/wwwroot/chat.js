@@ -173,7 +173,7 @@ async function showFound(key, { seq }) {
 async function start() {
   client = await connect({ newestMax: 100, reads: true }, () => {
     rooms?.refresh().catch(() => {}); // What somebody changed meanwhile, nobody has told.
-    if (people) watch({ again: true });
+    if (people) client.defer(() => watch({ again: true }));
   });
   if (!client) return;
   $('chat').hidden = false;

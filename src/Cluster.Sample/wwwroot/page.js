@@ -85,7 +85,7 @@ export async function connect(options = {}, onConnected = () => {}) {
   client.onConnection = change => {
     showConnection(client, change);
     if (change.state === 'ended' && options.accessToken) $('connection').replaceChildren(); // A guest cannot sign in.
-    if (change.state === 'connected') knownProfiles().expire();
+    if (change.state === 'connected' && client.failOvers > 0) client.defer(() => knownProfiles().expire());
     if (change.state === 'connected') onConnected(client);
   };
   await client.connect();

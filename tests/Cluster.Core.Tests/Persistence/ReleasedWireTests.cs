@@ -7,6 +7,9 @@ public sealed class ReleasedWireTests
 {
     private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38"];
 
+    /// <summary>The manifests that the next release must record.</summary>
+    private static readonly string[] s_unreleased = ["presence.batch.v1"];
+
     public static TheoryData<string> Releases => [.. s_releases];
 
     [Theory]
@@ -37,6 +40,7 @@ public sealed class ReleasedWireTests
             WireSamples
                 .Types.SelectMany(type => type.Manifests)
                 .Except(Recorded(s_releases[^1]).Select(line => line.Split(' ')[0]))
+                .Except(s_unreleased)
         );
 
     [Fact]

@@ -114,11 +114,11 @@ public abstract class MentionTests(MentionTests.Node node)
             await Task.WhenAll(numbers.Select(number => SayAsync("busy", "gus", number < 2_500 ? "@hal" : "chatter")));
 
         using var upgraded = new RoomJournal(node.Store.Address, clock: new FakeTimeProvider(DateTimeOffset.UtcNow));
-        upgraded.Mentions.Unresolved.EventsMax = 150;
+        upgraded.Backlog.EventsMax = 150;
 
         Assert.Equal([("busy", 2_500), ("quiet", 1)], await CountsAsync("hal"));
         Assert.Equal([2_500, 1], await CountsInSlicesAsync());
-        upgraded.Mentions.Unresolved.TimeLimit = TimeSpan.Zero;
+        upgraded.Backlog.TimeLimit = TimeSpan.Zero;
         Assert.Equal([2_099, 1], await CountsInSlicesAsync()); // Those among the newest 5,000 events, as 0.2.1 counts.
         Assert.True(
             (
@@ -130,7 +130,7 @@ public abstract class MentionTests(MentionTests.Node node)
         Assert.Equal([2_500, 1], await CountsInSlicesAsync());
 
         async Task<IEnumerable<int>> CountsInSlicesAsync() =>
-            (await upgraded.Mentions.WithCountsAsync("hal", await upgraded.Lists.ListAsync("hal"))).Select(room =>
+            (await upgraded.Unread.WithCountsAsync("hal", await upgraded.Lists.ListAsync("hal"))).Select(room =>
                 room.Mentions
             );
     }
@@ -170,7 +170,7 @@ public abstract class MentionTests(MentionTests.Node node)
         await _rooms.DeleteAsync("long", "kim", deleted);
         await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => SayAsync("long", "kim", "@lou")));
         using var journal = new RoomJournal(node.Store.Address);
-        journal.Mentions.Unresolved.EventsMax = 10;
+        journal.Backlog.EventsMax = 10;
 
         var page = await journal.Mentions.ListAsync(
             "lou",

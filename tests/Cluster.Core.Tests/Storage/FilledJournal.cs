@@ -8,6 +8,7 @@ internal sealed class FilledJournal(TestStore store) : IDisposable
 {
     private readonly IStoreWriter _writer = IStoreWriter.For(store.Address);
     private readonly RoomRows _rows = new(store.Address);
+    private readonly Dictionary<string, long> _messages = [];
 
     /// <summary>Each room's events as they read now.</summary>
     public Dictionary<string, List<RoomItem>> Rooms { get; } = [];
@@ -21,7 +22,10 @@ internal sealed class FilledJournal(TestStore store) : IDisposable
         List<ActorCluster.Storage.StoreStatement> beside = [];
         foreach (var happened in events)
         {
-            var stored = new StoredEvent(happened, ++Now, default, 1);
+            var stored = new StoredEvent(happened, ++Now, default, 1)
+            {
+                Messages = _messages[room] = _messages.GetValueOrDefault(room) + (happened is SaidEvent ? 1 : 0),
+            };
             items.Add(stored.ToItem(items.Count + 1));
             var (serializer, manifest, bytes) = RoomWire.Serialize(stored);
             entries.Add(new JournalEntry(items.Count, serializer, manifest, bytes));

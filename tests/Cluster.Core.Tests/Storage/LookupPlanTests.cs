@@ -39,6 +39,7 @@ public sealed class LookupPlanTests : IDisposable
             INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, message)
                 SELECT 'room/' || n, 1, FALSE, 0, '' FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_member SELECT 'user' || n, 'room/' || n, 1, 0, 0 FROM generate_series(1, {Rooms}) n;
+            INSERT INTO ac_uncounted SELECT '', 'room/' || n, 0, 2 FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_room_title SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_room_data SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_display_name SELECT 'user' || n, '' FROM generate_series(1, {Rooms}) n
@@ -110,12 +111,9 @@ public sealed class LookupPlanTests : IDisposable
 
     private static async Task ListAsync(RoomJournal journal)
     {
-        var listed = Assert.Single(await journal.Lists.ListAsync("ann"));
-        var rooms = await journal.Unread.WithCountsAsync("ann", [listed with { Unread = 1 }]);
-        Assert.Equal(
-            (1, 1),
-            (await journal.Mentions.WithCountsAsync("ann", rooms)).Select(room => (room.Unread, room.Mentions)).Single()
-        );
+        var entry = Assert.Single(await journal.Unread.WithCountsAsync("ann", await journal.Lists.ListAsync("ann")));
+        Assert.Equal((1, 1), (entry.Unread, entry.Mentions));
+        Assert.Single(await journal.Memberships.ReadAsync("ann", [("lobby", 1)]));
         Assert.Equal(2, (await journal.ReadAsync("lobby", 0, 50)).Count);
         Assert.Single(await journal.Catalog.FindAsync("lobby"));
     }

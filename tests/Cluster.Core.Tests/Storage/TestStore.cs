@@ -64,6 +64,7 @@ internal sealed class TestStore : IDisposable
     {
         if (_folder is null)
             return;
+        Address.SqliteLookups.Release();
         using (var connection = new SqliteConnection(Address.ConnectionString))
             SqliteConnection.ClearPool(connection);
         _folder.Remove();
@@ -78,6 +79,7 @@ internal sealed class TestStore : IDisposable
                     .. RoomSchema.Statements(Address),
                     .. RoomSchema.ForApplications(Address),
                     .. new MentionTables(Address).Statements,
+                    .. new UncountedTable(Address).Statements,
                     .. RoomSchema.ForConversations(Address),
                     .. FileTables.Statements(Address),
                     .. FileTables.StatementsForStores(Address),

@@ -136,15 +136,22 @@ internal sealed class ClientQueries(CommandSender sender)
         );
 
     public async Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel) =>
-        (await RoomsPageAsync(0, cancel).ConfigureAwait(false)).Rooms;
+        (await RoomsPageAsync([], 0, cancel).ConfigureAwait(false)).Rooms;
 
-    public Task<OwnRoomsPage> RoomsPageAsync(long after, CancellationToken cancel) =>
-        sender.SendForResultAsync<OwnRoomsPage>(
-            CommandKind.Rooms,
-            "",
-            new() { After = after > 0 ? after : null },
-            cancel
-        );
+    public async Task<OwnRoomsPage> RoomsPageAsync(IEnumerable<OwnRoom> known, long after, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(known);
+        var compared = known.Take(RoomListReply.KnownMax).ToList();
+        var fields = new CommandFields
+        {
+            After = after > 0 ? after : null,
+            Known = compared.Count > 0 ? compared.ConvertAll(RoomListReply.FingerprintOf) : null,
+        };
+        var reply = await sender
+            .SendForResultAsync<RoomListReply>(CommandKind.Rooms, "", fields, cancel)
+            .ConfigureAwait(false);
+        return reply.ToPage(compared);
+    }
 
     public Task<IReadOnlyList<UserDescription>> UsersAsync(
         IReadOnlyCollection<string> users,

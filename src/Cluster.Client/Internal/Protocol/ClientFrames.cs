@@ -92,6 +92,7 @@ internal static class ClientFrames
             WriteOptional(json, "author"u8, fields.Author);
             WriteNumber(json, "since"u8, ToUnixMs(fields.Since));
             WriteNumber(json, "until"u8, ToUnixMs(fields.Until));
+            WriteList(json, "known"u8, fields.Known);
             if (fields.OnlyMessages)
                 json.WriteBoolean("onlyMessages"u8, true);
             if (fields.Invited)

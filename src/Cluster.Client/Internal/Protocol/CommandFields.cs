@@ -52,6 +52,9 @@ internal readonly record struct CommandFields
 
     /// <summary>The ids of the files to attach to a message.</summary>
     public IReadOnlyList<string>? Files { get; init; }
+
+    /// <summary>For <c>rooms</c>: the fingerprints of the entries that the client has.</summary>
+    public IReadOnlyList<string>? Known { get; init; }
     public ConferencePlan? Plan { get; init; }
     public string? Type { get; init; }
     public JsonElement? Data { get; init; }

@@ -29,6 +29,14 @@ internal static class FrameListReader
         return members;
     }
 
+    public static List<int> ReadIndexes(ref Utf8JsonReader json)
+    {
+        List<int> indexes = [];
+        while (json.Read() && json.TokenType != JsonTokenType.EndArray)
+            indexes.Add(json.GetInt32());
+        return indexes;
+    }
+
     public static List<OwnRoom> ReadRooms(ref Utf8JsonReader json)
     {
         List<OwnRoom> rooms = [];

@@ -19,6 +19,7 @@ internal sealed class ServerFrame
     private HashSet<string>? _online;
     private List<RoomMember>? _memberList;
     private List<OwnRoom>? _rooms;
+    private List<int>? _sameRooms;
     private List<PersonStatus> _statuses = [];
     private List<FoundMessage>? _foundMessages;
     private ConferenceState? _state;
@@ -135,7 +136,7 @@ internal sealed class ServerFrame
             CommandKind.Blocked => _blockedUsers ?? [],
             CommandKind.Members => _memberList ?? [],
             CommandKind.Attach or CommandKind.File => Url,
-            CommandKind.Rooms => new OwnRoomsPage(_rooms ?? [], After ?? 0),
+            CommandKind.Rooms => new RoomListReply(_rooms ?? [], _sameRooms ?? [], After ?? 0),
             CommandKind.Presence => new PresenceReport(_online ?? [], _unknownUsers ?? []),
             CommandKind.Watch => _unknownUsers ?? [],
             CommandKind.Users => _profiles ?? [],
@@ -225,6 +226,7 @@ internal sealed class ServerFrame
         _online = null;
         _memberList = null;
         _rooms = null;
+        _sameRooms = null;
         _foundMessages = null;
         _state = null;
         Id = Seq = TargetSeq = Head = Begins = Before = Members = UnansweredLimit = FrameBytesLimit = 0;
@@ -286,6 +288,8 @@ internal sealed class ServerFrame
             _online = FrameListReader.ReadOnline(ref json);
         else if (json.TryMoveToValue("rooms"u8))
             _rooms = FrameListReader.ReadRooms(ref json);
+        else if (json.TryMoveToValue("same"u8))
+            _sameRooms = FrameListReader.ReadIndexes(ref json);
         else if (json.TryMoveToValue("people"u8))
             FrameListReader.ReadStatuses(ref json, _statuses);
         else if (json.TryMoveToValue("state"u8))

@@ -48,6 +48,7 @@ internal sealed class ChatHostFeature(
                     + "Call services.AddClusterServices()."
             );
         Host.Presence.OtherNodes = OtherNodes;
+        Host.Presence.BatchRecipients = BatchRecipients;
         foreach (var (feature, region) in Regions)
         {
             region.NoHostsWarning = () => feature.NoHostsWarning;
@@ -111,6 +112,13 @@ internal sealed class ChatHostFeature(
             Host.AskForDraft(room, of: 0);
         return NextStep.AfterPeriod;
     }
+
+    private List<string> BatchRecipients() =>
+        [
+            .. node
+                .Snapshot.Members.Where(member => member.Name != node.Name && member.Has(PresenceBatch.Capability))
+                .Select(member => member.Address),
+        ];
 
     /// <summary>Returns the other members that may have client connections.</summary>
     private List<ClientNode> OtherNodes() =>

@@ -44,9 +44,13 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         ReadAsync(async () =>
         {
             var rooms = await journal.Lists.ListAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
-            rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
-            return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
+            return await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
         });
+
+    public Task<IReadOnlyList<StoredMembership>?> MembershipsAsync(
+        string user,
+        IReadOnlyList<(string Room, long After)> cursors
+    ) => ReadAsync(() => journal.Memberships.ReadAsync(user, cursors));
 
     public Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) =>
         LazyInitializer

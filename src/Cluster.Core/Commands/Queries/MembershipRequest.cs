@@ -7,6 +7,9 @@ namespace ActorCluster.Commands;
 /// </summary>
 internal sealed record MembershipRequest(string Room) : Request<MembershipStatus>(Room)
 {
+    /// <summary>The status if it was read from the database, so that only the policy is asked.</summary>
+    public MembershipStatus? Known { get; init; }
+
     public override async Task<Result<MembershipStatus>> HandleAsync(RequestContext context) =>
-        Result.Of(await context.Host.MembershipAsync(Room!, context.Caller.User).ConfigureAwait(false));
+        Result.Of(Known ?? await context.Host.MembershipAsync(Room!, context.Caller.User).ConfigureAwait(false));
 }

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Text.Json.Nodes;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
@@ -11,14 +10,6 @@ namespace ActorCluster.Rooms;
 /// </param>
 /// <param name="Changed">The journal positions of the messages that were edited or deleted in the range.</param>
 internal sealed record MentionChanges(List<JournalMessage> Messages, List<long> Changed);
-
-/// <summary>
-/// A range of a room's events: after one sequence number, up to another. <c>Id</c> is the persistence id.
-/// </summary>
-internal readonly record struct EventSpan(string Id, long After, long Last = long.MaxValue)
-{
-    public long Length => Last - After;
-}
 
 /// <summary>
 /// Reads the messages that may contain mentions from the journal. Thread-safe. Calls throw <see cref="DbException"/> if
@@ -33,9 +24,6 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// The SQL condition that the row <c>j</c> has not expired. It needs the parameter <see cref="Oldest"/>.
     /// </summary>
     public const string IsKept = "NOT j.deleted AND j.created >= @oldest";
-
-    private const string IsInSpan =
-        "persistence_id = w.id AND sequence_number > w.after_seq AND sequence_number <= w.last_seq";
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
@@ -61,54 +49,12 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// <param name="position">Rows up to this position are skipped.</param>
     /// <param name="spans">The events to read.</param>
     /// <param name="isRelevant">Selects the messages by their text.</param>
-    public Task<MentionChanges> ChangesAsync(long position, IEnumerable<EventSpan> spans, Func<string, bool> isRelevant)
-    {
-        // Find the span's last event up to the position. The search runs backwards from the span's end, because only
-        // few events usually follow the position. "+ 0" keeps the database from using the index of positions.
-        var start = $"""
-            coalesce((
-                SELECT sequence_number FROM {_journal}
-                WHERE {IsInSpan} AND ordering + 0 <= @position
-                ORDER BY sequence_number DESC LIMIT 1), w.after_seq)
-            """;
-        var rows = store.Sql.LookUp(
-            _journal,
-            "j",
-            $"j.persistence_id = w.id AND j.sequence_number > {start} AND j.sequence_number <= w.last_seq"
+    public Task<MentionChanges> ChangesAsync(long position, List<EventSpan> spans, Func<string, bool> isRelevant) =>
+        ChangesAsync(
+            $"{JournalBacklog.Rows(store)} WHERE TRUE",
+            JournalBacklog.ValuesOf(store, position, spans),
+            isRelevant
         );
-        return ChangesAsync($"{Spans} {rows} WHERE TRUE", [("position", position), SpansOf(spans)], isRelevant);
-    }
-
-    /// <summary>
-    /// Returns the spans that have an event after a journal position, in the same order. Each is cut to end at its
-    /// newest event.
-    /// </summary>
-    public async Task<List<EventSpan>> ReachingPastAsync(long position, List<EventSpan> spans)
-    {
-        if (spans.Count == 0)
-            return [];
-        var newest = $"(SELECT sequence_number FROM {_journal} WHERE {IsInSpan} ORDER BY sequence_number DESC LIMIT 1)";
-        var rows = store.Sql.LookUp(_journal, "j", $"j.persistence_id = w.id AND j.sequence_number = {newest}");
-        var statement = new StoreStatement(
-            $"SELECT w.id, j.sequence_number FROM {Spans} {rows} WHERE j.ordering + 0 > @position",
-            ("position", position),
-            SpansOf(spans)
-        );
-        var ends = (
-            await reader.ReadAsync(statement, row => (row.GetString(0), row.GetInt64(1))).ConfigureAwait(false)
-        ).ToDictionary();
-        return [.. spans.Where(span => ends.ContainsKey(span.Id)).Select(span => span with { Last = ends[span.Id] })];
-    }
-
-    /// <summary>
-    /// The SQL table <c>w(id, after_seq)</c>, whose rows are pairs of a room's persistence id and a sequence number. It
-    /// needs the parameter from <see cref="WantedOf"/>.
-    /// </summary>
-    public string Wanted =>
-        $"(SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq FROM {store.Sql.JsonElements("wanted")}) w";
-
-    public static (string, object) WantedOf(IEnumerable<(string Id, long Seq)> rooms) =>
-        ("wanted", MentionTables.Json(rooms.Select(room => new JsonArray(room.Id, room.Seq))));
 
     /// <summary>
     /// Returns the messages with these persistence ids and sequence numbers. Other events and expired messages are
@@ -118,26 +64,13 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     {
         if (messages.Count == 0)
             return [];
-        var rows = store.Sql.LookUp(_journal, "j", "j.persistence_id = w.id AND j.sequence_number = w.after_seq");
+        var rows = store.Sql.LookUp(_journal, "j", "j.persistence_id = k.id AND j.sequence_number = k.number1");
         var statement = new StoreStatement(
-            $"SELECT {Columns} FROM {Wanted} {rows} WHERE {IsKept}",
-            WantedOf(messages),
-            Oldest
+            $"SELECT {Columns} FROM {store.Sql.KeyRows} k {rows} WHERE {IsKept}",
+            [.. store.Sql.Keys([.. messages.Select(message => new QueryKey(message.Id, message.Seq))]), Oldest]
         );
         return [.. (await reader.ReadAsync(statement, MessageOf).ConfigureAwait(false)).OfType<JournalMessage>()];
     }
-
-    /// <summary>
-    /// The SQL table <c>w(id, after_seq, last_seq)</c>. It needs the parameter from <see cref="SpansOf"/>.
-    /// </summary>
-    private string Spans =>
-        $"""
-            (SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq, CAST(value->>2 AS BIGINT) AS last_seq
-                FROM {store.Sql.JsonElements("spans")}) w
-            """;
-
-    private static (string, object) SpansOf(IEnumerable<EventSpan> spans) =>
-        ("spans", MentionTables.Json(spans.Select(span => new JsonArray(span.Id, span.After, span.Last))));
 
     private async Task<MentionChanges> ChangesAsync(
         string fromWhere,

@@ -11,6 +11,7 @@ internal sealed class MentionTables(StoreAddress store)
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _members = store.Table(RoomSchema.Members);
+    private readonly string _blocks = store.Table(RoomSchema.Blocks);
 
     /// <summary>
     /// The table with a row for each message and mentioned user. <c>position</c> is the message's position in the
@@ -19,12 +20,7 @@ internal sealed class MentionTables(StoreAddress store)
     /// </summary>
     public string Mentions { get; } = store.Table(Name);
 
-    /// <summary>
-    /// The table with a single row: the journal is processed up to <c>position</c>. <c>token</c> is a random number
-    /// that changes with each batch and each erasure. A writer reads it before a batch, and its commit takes effect
-    /// only if the token is still the same.
-    /// </summary>
-    public string State { get; } = store.Table("ac_mention_state");
+    public JournalProgress Progress { get; } = new(store, $"{Name}_state");
 
     public IReadOnlyList<string> Statements =>
         [
@@ -35,48 +31,46 @@ internal sealed class MentionTables(StoreAddress store)
                 """,
             $"CREATE INDEX IF NOT EXISTS {Name}_user ON {Mentions}(user_name, position)",
             $"CREATE INDEX IF NOT EXISTS {Name}_room ON {Mentions}(user_name, room, seq)",
-                // The column "one" restricts the table to a single row.
-                $"""
-                CREATE TABLE IF NOT EXISTS {State}(
-                    one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)
-                """,
-            $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+            .. Progress.Statements,
         ];
 
     /// <summary>The SQL condition that the mention <c>m</c> was written during the user's current membership.</summary>
     public string IsOfMembership =>
         $"(SELECT since FROM {_members} WHERE user_name = m.user_name AND room = m.room) BETWEEN 1 AND m.written_at";
 
+    /// <summary>The SQL condition that a user has not blocked an author.</summary>
+    public string IsNotBlocked(string user, string author) =>
+        $"NOT EXISTS (SELECT 1 FROM {_blocks} b WHERE b.user_name = {user} AND b.blocked = {author})";
+
+    /// <summary>
+    /// The SQL expression for the positions of the unread mentions of the member <c>m</c>, separated by spaces.
+    /// </summary>
+    /// <param name="firstKept">The expression for the first event that has not expired.</param>
+    public string UnreadOfMember(string firstKept) =>
+        $"""
+            (SELECT coalesce({store.Sql.Concatenate}(CAST(n.position AS TEXT), ' '), '') FROM {Mentions} n
+                WHERE n.user_name = m.user_name AND n.room = m.room AND n.seq > m.read_to AND n.seq + 0 >= {firstKept}
+                    AND {IsNotBlocked("n.user_name", "n.author")})
+            """;
+
     /// <summary>Serializes rows as one parameter for <see cref="SqlDialect.JsonElements"/>.</summary>
     public static string Json(IEnumerable<JsonArray> rows) => new JsonArray([.. rows]).ToJsonString();
 
     /// <summary>Returns the statements of one commit that stores a batch and advances the position.</summary>
-    /// <remarks>
-    /// They change nothing if another writer has committed meanwhile, or if the database has lost the batch's last row.
-    /// </remarks>
-    /// <param name="token">The token that was read before the batch.</param>
-    /// <param name="last">The last row of the batch.</param>
+    /// <param name="range">The rows of the batch.</param>
+    /// <param name="nextToken">A random number.</param>
     /// <param name="changed">The positions of messages whose stored mentions are outdated.</param>
     /// <param name="found">The new mentions.</param>
     public IEnumerable<StoreStatement> Advance(
-        long token,
-        (long Position, long Created) last,
+        JournalRange range,
+        long nextToken,
         IReadOnlyCollection<long> changed,
         IReadOnlyCollection<Mention> found
     )
     {
-        (string, object) next = ("next", Random.Shared.NextInt64());
-        var hasWon = $"EXISTS (SELECT 1 FROM {State} WHERE token = @next)";
-        yield return new(
-            $"""
-            UPDATE {State} SET position = @last, token = @next
-            WHERE token = @token AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @last AND created = @created)
-            """,
-            ("token", token),
-            next,
-            ("last", last.Position),
-            ("created", last.Created)
-        );
+        (string, object) next = ("next", nextToken);
+        var hasWon = Progress.HasAdvanced;
+        yield return Progress.Advance(range, nextToken);
         if (changed.Count > 0)
             yield return new(
                 $"DELETE FROM {Mentions} WHERE position IN ({string.Join(',', changed)}) AND {hasWon}",
@@ -111,10 +105,7 @@ internal sealed class MentionTables(StoreAddress store)
     /// Deletes the mentions of a user and by that user, and fences off a batch in progress that may still contain some.
     /// </summary>
     public StoreStatement[] Forget(string user) =>
-        [
-            new($"UPDATE {State} SET token = @next", ("next", Random.Shared.NextInt64())),
-            new($"DELETE FROM {Mentions} WHERE user_name = @user OR author = @user", ("user", user)),
-        ];
+        [Progress.FenceOff(), new($"DELETE FROM {Mentions} WHERE user_name = @user OR author = @user", ("user", user))];
 
     private static JsonArray RowOf(Mention mention)
     {

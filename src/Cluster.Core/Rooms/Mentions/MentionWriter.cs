@@ -14,7 +14,7 @@ namespace ActorCluster.Rooms;
 /// </remarks>
 /// <param name="journal">The journal to read.</param>
 /// <param name="write">Commits statements, together with the events of rooms.</param>
-internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> write)
+internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> write) : IJournalFollower
 {
     /// <summary>The maximum number of journal positions that one step covers.</summary>
     public const int PositionsPerStep = 5_000;
@@ -34,62 +34,27 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     private int _positionsInNextStep = PositionsPerStep;
     private long _cleanedUpTo;
 
-    /// <summary>Processes the next rows of the journal. Returns true if more may be waiting.</summary>
-    /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<bool> StepAsync(CancellationToken stop)
     {
-        // This query finds only the first and last row of the next range. Neither may be a row of a warm-up or probe,
-        // because such a row is soon deleted, and SQLite then reuses its position.
-        var table = _store.Table(JournalSchema.Journal);
-        var isPermanent = $"{_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1";
-        var last = $"""
-            SELECT ordering FROM {table}
-            WHERE ordering >= s.first_row AND ordering < s.first_row + {_positionsInNextStep} AND {isPermanent}
-            ORDER BY ordering DESC LIMIT 1
-            """;
-        var statement = new StoreStatement(
-            $"""
-            SELECT s.position, s.token, j.ordering, j.created, s.first_row, (SELECT max(ordering) FROM {table})
-            FROM (
-                SELECT position, token, (
-                    SELECT ordering FROM {table}
-                    WHERE ordering > t.position AND {isPermanent}
-                    ORDER BY ordering LIMIT 1) AS first_row
-                FROM {_tables.State} t LIMIT 1) s
-            {_store.Sql.LookUp(table, "j", $"j.ordering = ({last})")}
-            """
-        );
-        var next = await _reader
-            .ReadAsync(statement, row =>
-                (
-                    After: row.GetInt64(0),
-                    Token: row.GetInt64(1),
-                    Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)),
-                    First: row.GetInt64(4),
-                    Newest: row.GetInt64(5)
-                )
-            )
-            .ConfigureAwait(false);
-        if (next is not [var range])
+        if (
+            await _tables.Progress.NextAsync(_reader, _positionsInNextStep, stop).ConfigureAwait(false) is not { } range
+        )
             return false;
-
-        await JournalPositions.SettleAsync(_store, _reader, stop).ConfigureAwait(false);
         var source = new MentionSource(_store, _reader, journal.OldestTicks);
-        var (messages, changed) = await source.ChangesAsync(range.After, range.Last.Position).ConfigureAwait(false);
+        var (messages, changed) = await source.ChangesAsync(range.After, range.Last).ConfigureAwait(false);
         var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
-        var isFull = range.Newest >= range.First + _positionsInNextStep;
 
         // Size the next step so that, at this density of mentions, it finds half of MentionsPerCommit. If this step has
         // found more than MentionsPerCommit, it stores nothing, and is repeated in the smaller size.
-        var covered = range.Last.Position - range.First + 1;
+        var covered = range.Last - range.First + 1;
         _positionsInNextStep = (int)
             Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
         if (found.Count > MentionsPerCommit)
             return true;
 
-        await WriteAsync([.. _tables.Advance(range.Token, range.Last, changed, found)], found.Count, stop)
+        await WriteAsync([.. _tables.Advance(range, Random.Shared.NextInt64(), changed, found)], found.Count, stop)
             .ConfigureAwait(false);
-        return isFull;
+        return range.HasMore;
     }
 
     /// <summary>

@@ -1,6 +1,4 @@
 using System.Data.Common;
-using ActorCluster.Persistence;
-using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
@@ -28,103 +26,44 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// <summary>
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
-/// <remarks>
-/// A long backlog of unprocessed events, as after an upgrade, is read in slices, the newest events first, until
-/// <see cref="TimeLimit"/> has passed. The first slice is always read. It covers as many of the newest events as
-/// <see cref="UnreadCounts"/> searches, which is the range in which release 0.2.1 counted mentions. So an upgrade from
-/// that release hides no mention that was counted before. Of the further slices, only one runs at a time across all
-/// queries, so that many users at once do not overload the database.
-/// </remarks>
 internal sealed class UnresolvedMentions(
-    StoreAddress store,
-    StoreReader reader,
+    JournalBacklog backlog,
     MentionSource source,
     MentionResolver resolver,
-    DisplayNames names,
-    TimeProvider time
+    DisplayNames names
 )
 {
-    private readonly string _journal = store.Table(JournalSchema.Journal);
-    private readonly string _state = new MentionTables(store).State;
-
-    /// <summary>Held while a query reads a slice other than its first.</summary>
-    private readonly SemaphoreSlim _turn = new(1);
-
-    /// <summary>The maximum number of events in one slice.</summary>
-    public int EventsMax { get; set; } = 50_000;
-
-    /// <summary>After this time, a read begins no further slice.</summary>
-    public TimeSpan TimeLimit { get; set; } = TimeSpan.FromSeconds(2);
+    /// <summary>
+    /// With more journal positions than this, the user's names are read first, so that other users' mentions are not
+    /// held in memory. With fewer, they are read only if a message has an at sign.
+    /// </summary>
+    private const int FewPositions = 1_000;
 
     /// <summary>Returns the mentions of a user in the part of the journal that the writer has not processed.</summary>
-    /// <param name="user">The mentioned user.</param>
-    /// <param name="rooms">The events to search: a span for each room, the most active room first.</param>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<MentionTail> FindAsync(string user, List<EventSpan> rooms)
+    public async Task<MentionTail> FindAsync(string user, UnprocessedEvents events)
     {
-        var began = time.GetTimestamp();
-        var progress = new StoreStatement(
-            $"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}"
-        )
-        {
-            IsLookup = true,
-        };
-        var rows = await reader.ReadAsync(progress, row => (row.GetInt64(0), row.GetInt64(1))).ConfigureAwait(false);
-        var (position, backlog) = rows[0];
-        if (backlog <= 0)
-            return new MentionTail(position, [], [], IsPartial: false);
-
-        var ownNames = new MentionNames([
-            (await names.ReadAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, "")),
-        ]);
-        var afterOf = rooms.ToDictionary(room => room.Id, room => room.After);
+        var position = events.Position;
+        var afterOf = events.Spans.ToDictionary(room => room.Id, room => room.After);
+        var ownNames = events.Newest - position > FewPositions ? await NamesOfAsync(user).ConfigureAwait(false) : null;
         Dictionary<long, JournalMessage> found = [];
         HashSet<long> changed = [];
-        List<EventSpan> rest = [];
-        if (backlog <= EventsMax)
-        {
-            await ReadAsync(rooms).ConfigureAwait(false);
-        }
-        else
-        {
-            rest = await source.ReachingPastAsync(position, rooms).ConfigureAwait(false);
-            await ReadSliceAsync(UnreadCounts.WindowOf(rest.ConvertAll(span => span.Length))).ConfigureAwait(false);
-        }
+        var isComplete = await backlog.ReadAsync(events, ReadAsync).ConfigureAwait(false);
+        return new MentionTail(position, [.. found.Values], [.. changed], IsPartial: !isComplete);
 
-        while (rest.Count > 0 && await TakeTurnAsync(began).ConfigureAwait(false))
-        {
-            try
-            {
-                await ReadSliceAsync(SharesOf(rest)).ConfigureAwait(false);
-            }
-            finally
-            {
-                _turn.Release();
-            }
-        }
-
-        return new MentionTail(position, [.. found.Values], [.. changed], IsPartial: rest.Count > 0);
-
-        // Reads the newest lengths[i] events of each remaining span i, and keeps the older events for a later slice.
-        async Task ReadSliceAsync(List<long> lengths)
-        {
-            var slice = rest.Zip(lengths, (span, length) => span with { After = span.Last - length }).ToList();
-            await ReadAsync(slice).ConfigureAwait(false);
-            var older = rest.Select(
-                (span, index) => index < slice.Count ? span with { Last = slice[index].After } : span
-            );
-            rest = await source
-                .ReachingPastAsync(position, [.. older.Where(span => span.Length > 0)])
-                .ConfigureAwait(false);
-        }
+        bool MayMention(string text) =>
+            ownNames is null ? MentionParser.HasAtSign(text) : MentionParser.CandidatesIn(text, ownNames).Any();
 
         async Task ReadAsync(List<EventSpan> spans)
         {
-            var changes = await source
-                .ChangesAsync(position, spans, text => MentionParser.CandidatesIn(text, ownNames).Any())
-                .ConfigureAwait(false);
+            var changes = await source.ChangesAsync(position, spans, MayMention).ConfigureAwait(false);
             changed.UnionWith(changes.Changed.Where(message => message <= position));
-            var messages = changes.Messages.Where(message => message.Item.Seq > afterOf[message.Id]);
+            if (changes.Messages.Count == 0)
+                return;
+            ownNames ??= await NamesOfAsync(user).ConfigureAwait(false);
+            var messages = changes.Messages.Where(message =>
+                message.Item.Seq > afterOf[message.Id] && MayMention(message.Content.Text)
+            );
             foreach (var mention in await resolver.ResolveAsync(messages).ConfigureAwait(false))
             {
                 if (mention.User == user)
@@ -133,13 +72,6 @@ internal sealed class UnresolvedMentions(
         }
     }
 
-    /// <summary>Divides the <see cref="EventsMax"/> events of one slice equally among the spans.</summary>
-    private List<long> SharesOf(List<EventSpan> spans) =>
-        spans.ConvertAll(span => Math.Min(span.Length, Math.Max(1, EventsMax / spans.Count)));
-
-    private async Task<bool> TakeTurnAsync(long began)
-    {
-        var left = TimeLimit - time.GetElapsedTime(began);
-        return left > TimeSpan.Zero && await _turn.WaitAsync(left).ConfigureAwait(false);
-    }
+    private async Task<MentionNames> NamesOfAsync(string user) =>
+        new([(await names.ReadAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))]);
 }

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
@@ -12,7 +11,7 @@ namespace ActorCluster.Rooms;
 internal sealed record MentionPage(IReadOnlyList<JournalMessage> Messages, long Before, bool IsPartial);
 
 /// <summary>
-/// Counts and lists mentions: the stored ones, and those that are not stored yet. It only reads. Thread-safe.
+/// Lists mentions: the stored ones, and those that are not stored yet. It only reads. Thread-safe.
 /// </summary>
 /// <remarks>Calls throw <see cref="DbException"/> if the database fails.</remarks>
 internal sealed class UserMentions
@@ -21,78 +20,29 @@ internal sealed class UserMentions
     private readonly StoreReader _reader;
     private readonly MentionSource _source;
     private readonly string _journal;
-    private readonly string _blocks;
+    private readonly UnresolvedMentions _unresolved;
 
-    public UserMentions(StoreAddress store, Func<long> oldestKeptTicks, TimeProvider time)
+    public UserMentions(StoreAddress store, JournalBacklog backlog, Func<long> oldestKeptTicks, TimeProvider time)
     {
         _store = store;
         _reader = new StoreReader(store);
         _source = new MentionSource(store, _reader, oldestKeptTicks);
         _journal = store.Table(JournalSchema.Journal);
-        _blocks = store.Table(RoomSchema.Blocks);
         Tables = new MentionTables(store);
         Resolver = new MentionResolver(store, _reader, time);
-        Unresolved = new UnresolvedMentions(store, _reader, _source, Resolver, new DisplayNames(store, _reader), time);
+        _unresolved = new UnresolvedMentions(backlog, _source, Resolver, new DisplayNames(store, _reader));
     }
 
     public MentionTables Tables { get; }
 
     public MentionResolver Resolver { get; }
 
-    public UnresolvedMentions Unresolved { get; }
-
     /// <summary>Joins the message <c>j</c> of the stored mention <c>m</c>.</summary>
     private string WithMessage => _store.Sql.LookUp(_journal, "j", "j.ordering = m.position");
 
     /// <summary>The SQL condition that the stored mention <c>m</c> is shown to its user.</summary>
     private string IsShown =>
-        $"{MentionSource.IsKept} AND {Tables.IsOfMembership} AND {IsNotBlocked("m.user_name", "m.author")}";
-
-    /// <summary>Returns the same rooms, each with the number of its unread messages that mention the user.</summary>
-    public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
-    {
-        var unread = rooms
-            .Where(room => room.Unread > 0 && RoomAccess.Of(room).IsMember)
-            .Select(room => new EventSpan(
-                RoomJournal.IdOf(room.Room),
-                Math.Max(room.Read, RoomAccess.Of(room).From - 1)
-            ))
-            .ToList();
-        if (unread.Count == 0)
-            return rooms;
-
-        var tail = await TailAsync(user, unread).ConfigureAwait(false);
-        var mentions = _store.Sql.LookUp(
-            Tables.Mentions,
-            "m",
-            "m.user_name = @user AND m.room = w.id AND m.seq > w.after_seq"
-        );
-        var stored = await _reader
-            .ReadAsync(
-                new(
-                    $"""
-                    SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage}
-                    WHERE {tail.IsCurrent} AND {IsShown}
-                    GROUP BY w.id
-                    """,
-                    ("user", user),
-                    MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))),
-                    _source.Oldest,
-                    ("complete", tail.Position)
-                )
-                {
-                    IsLookup = tail.Changed.Count == 0,
-                },
-                row => KeyValuePair.Create(row.GetString(0), (int)row.GetInt64(1))
-            )
-            .ConfigureAwait(false);
-        var counts = stored
-            .Concat(tail.Found.CountBy(message => message.Id))
-            .ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
-
-        // The count is capped, because a message may have arrived since the list was read.
-        return rooms.ConvertAll(room => room with { Mentions = (int)Math.Min(room.Unread, counts[room.Room].Sum()) });
-    }
+        $"{MentionSource.IsKept} AND {Tables.IsOfMembership} AND {Tables.IsNotBlocked("m.user_name", "m.author")}";
 
     /// <summary>Returns a page of the read and unread messages that mention a user.</summary>
     /// <param name="user">The mentioned user.</param>
@@ -106,8 +56,7 @@ internal sealed class UserMentions
         int limit
     )
     {
-        var tail = await TailAsync(user, [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))])
-            .ConfigureAwait(false);
+        var tail = await TailAsync(user, await UnprocessedAsync(readable).ConfigureAwait(false)).ConfigureAwait(false);
 
         // Concatenating '' to m.room keeps the database from using the index by room, with which it would read all
         // mentions of each room and sort them.
@@ -159,7 +108,7 @@ internal sealed class UserMentions
                 new(
                     $"""
                     SELECT s.position >= j.ordering, m.user_name
-                    FROM {Tables.State} s
+                    FROM {Tables.Progress.Table} s
                     JOIN {_journal} j ON j.persistence_id = @room AND j.sequence_number = @writtenAt
                     LEFT JOIN {Tables.Mentions} m ON m.position = @position
                     """,
@@ -195,7 +144,7 @@ internal sealed class UserMentions
                         SELECT m.user_name FROM {_store.Table(RoomSchema.Members)} m
                         WHERE m.room = @room AND {_store.Sql.Among("m.user_name", "users")}
                             AND m.since > 0 AND m.read_to < @seq
-                            AND {IsNotBlocked("m.user_name", "@author")}
+                            AND {Tables.IsNotBlocked("m.user_name", "@author")}
                         """,
                         ("room", RoomJournal.IdOf(room)),
                         ("users", _store.Sql.List(users)),
@@ -206,13 +155,10 @@ internal sealed class UserMentions
                 )
                 .ConfigureAwait(false);
 
-    private string IsNotBlocked(string user, string author) =>
-        $"NOT EXISTS (SELECT 1 FROM {_blocks} b WHERE b.user_name = {user} AND b.blocked = {author})";
-
     /// <summary>Returns the mentions that are not stored yet, without those by blocked users.</summary>
-    private async Task<MentionTail> TailAsync(string user, List<EventSpan> rooms)
+    public async Task<MentionTail> TailAsync(string user, UnprocessedEvents events)
     {
-        var tail = await Unresolved.FindAsync(user, rooms).ConfigureAwait(false);
+        var tail = await _unresolved.FindAsync(user, events).ConfigureAwait(false);
         if (tail.Found.Count == 0)
             return tail;
         var authors = await _reader
@@ -220,7 +166,7 @@ internal sealed class UserMentions
                 new(
                     $"""
                     SELECT a.author FROM {_store.Sql.Rows("authors", "author")} a
-                    WHERE {IsNotBlocked("@user", "a.author")}
+                    WHERE {Tables.IsNotBlocked("@user", "a.author")}
                     """,
                     ("user", user),
                     ("authors", _store.Sql.List(tail.Found.Select(message => message.Content.User).Distinct()))
@@ -230,5 +176,19 @@ internal sealed class UserMentions
             .ConfigureAwait(false);
         var unblockedAuthors = authors.ToHashSet(StringComparer.Ordinal);
         return tail with { Found = tail.Found.FindAll(message => unblockedAuthors.Contains(message.Content.User)) };
+    }
+
+    private async Task<UnprocessedEvents> UnprocessedAsync(IReadOnlyDictionary<string, long> readable)
+    {
+        List<EventSpan> spans = [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))];
+        var sql = $"SELECT {Tables.Progress.Position}, coalesce((SELECT max(ordering) FROM {_journal}), 0)";
+        var rows = await _reader
+            .ReadAsync(new(sql) { IsLookup = true }, row => new UnprocessedEvents(
+                row.GetInt64(0),
+                row.GetInt64(1),
+                spans
+            ))
+            .ConfigureAwait(false);
+        return rows[0];
     }
 }

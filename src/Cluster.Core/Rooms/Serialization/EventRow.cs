@@ -11,6 +11,9 @@ namespace ActorCluster.Rooms;
 /// <param name="Bytes">The column <c>message</c>, which has the serialized event.</param>
 internal readonly record struct EventRow(string Manifest, byte[] Bytes)
 {
+    private static readonly MessageParser<Wire.EventSummary> s_summaries =
+        Wire.EventSummary.Parser.WithDiscardUnknownFields(true);
+
     /// <summary>Reads <c>manifest</c> from the given column, and <c>message</c> from the next one.</summary>
     public static EventRow At(DbDataReader row, int manifestColumn) =>
         new(row.GetString(manifestColumn), row.GetFieldValue<byte[]>(manifestColumn + 1));
@@ -20,6 +23,19 @@ internal readonly record struct EventRow(string Manifest, byte[] Bytes)
     /// </summary>
     public static EventRow At(DbDataReader row, string manifest, int messageColumn) =>
         new(manifest, row.GetFieldValue<byte[]>(messageColumn));
+
+    /// <summary>Reads an event of any type from a <c>message</c> column; null if that is null or damaged.</summary>
+    public static Wire.EventSummary? SummaryAt(DbDataReader row, int column)
+    {
+        try
+        {
+            return row.GetValue(column) is byte[] bytes ? s_summaries.ParseFrom(bytes.AsSpan()) : null;
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            return null; // See DecodeUnlessDamaged.
+        }
+    }
 
     /// <summary>Decodes the event.</summary>
     /// <exception cref="InvalidDataException">A newer release wrote the event.</exception>

@@ -14,6 +14,8 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
     /// <summary>Reduces a name to one line of at most 100 Unicode code points.</summary>
     public static string Clean(string name)
     {
+        if (name.Length <= CharactersMax && !name.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+            return name.Trim();
         var line = name.EnumerateRunes()
             .Select(rune => Rune.IsControl(rune) ? new Rune(' ') : rune)
             .Take(CharactersMax);

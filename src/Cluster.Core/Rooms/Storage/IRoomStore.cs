@@ -40,6 +40,12 @@ internal interface IRoomStore
     /// </summary>
     Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) => RoomsOfAsync(user, part);
 
+    /// <inheritdoc cref="StoredMemberships.ReadAsync" path="/summary" />
+    Task<IReadOnlyList<StoredMembership>?> MembershipsAsync(
+        string user,
+        IReadOnlyList<(string Room, long After)> cursors
+    ) => Task.FromResult<IReadOnlyList<StoredMembership>?>([]);
+
     /// <summary>
     /// Returns the messages before a journal position that mention a user, in those of their chat rooms that a filter
     /// allows.

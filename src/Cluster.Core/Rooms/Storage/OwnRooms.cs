@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Globalization;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -17,7 +18,14 @@ internal sealed class OwnRooms
     /// <summary>The maximum number of one user's rooms that a search covers.</summary>
     public const int SearchedMax = 10_000;
 
+    /// <summary>
+    /// How many connections a query may use that all clients of a failed node send at once. The others stay free for
+    /// the recovery of that node's rooms.
+    /// </summary>
+    public const int ConnectionsMax = 2;
+
     private readonly StoreAddress _store;
+    private readonly StoreReader _listReader;
     private readonly StoreReader _reader;
     private readonly Func<long> _oldestKeptTicks;
     private readonly string _roomsSql;
@@ -29,26 +37,29 @@ internal sealed class OwnRooms
         _oldestKeptTicks = oldestKeptTicks;
         _store = store;
         _reader = reader;
+        _listReader = new StoreReader(store, ConnectionsMax);
         BlockedInvitations = new BlockedInvitations(store, reader);
         var members = store.Table(RoomSchema.Members);
         var journal = store.Table(JournalSchema.Journal);
+        var uncounted = new UncountedTable(store);
+        var mentions = new MentionTables(store);
+        const string HasUnread = "m.since > 0 AND m.read_to < h.sequence_number";
+        const string IsKeptFromRead = "persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest";
         // The query joins three rows of the journal: h is the room's newest event, and r the first unexpired event from
         // the user's read position on. Row a exists only for a conversation with a blocked user, and is its newest
         // message. It replaces h as the last activity, because the blocked user can still cause other events, such as
         // deletions, which must not move the conversation up the list.
         _roomsSql = $"""
-            SELECT m.room, m.since, m.role, m.read_to, t.title,
-                h.sequence_number, h.manifest, h.message,
-                r.sequence_number, r.manifest, r.message,
-                d.type, a.manifest, a.message
+            SELECT m.room, m.since, m.role, m.read_to, t.title, d.type,
+                h.sequence_number, h.message, a.message,
+                r.sequence_number, r.manifest = '{RoomWire.Message}', r.message,
+                h.ordering, {uncounted.Progress.Position}, {mentions.Progress.Position},
+                CASE WHEN {HasUnread} THEN {uncounted.BlocksOfMember} END,
+                CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END
             FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
-            LEFT JOIN {journal} h ON h.persistence_id = m.room AND h.sequence_number = (
-                SELECT max(sequence_number) FROM {journal} WHERE persistence_id = m.room)
-            LEFT JOIN {journal} r ON r.persistence_id = m.room AND r.sequence_number = (
-                SELECT sequence_number FROM {journal}
-                WHERE persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest
-                ORDER BY sequence_number LIMIT 1)
+            {store.Sql.LeftJoinFirst(journal, "h", "persistence_id = m.room", "sequence_number DESC")}
+            {store.Sql.LeftJoinFirst(journal, "r", $"{HasUnread} AND {IsKeptFromRead}", "sequence_number")}
             LEFT JOIN {journal} a ON a.persistence_id = m.room AND a.sequence_number = CASE
                 WHEN {Conversations.IsWithBlockedUser(store, "m.room")}
                 THEN coalesce(
@@ -83,16 +94,21 @@ internal sealed class OwnRooms
     /// extra entry if another page follows.
     /// </returns>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<List<OwnRoom>> ListAsync(string user, long skip = 0, bool withHidden = false, string? only = null)
+    public async Task<List<ListedRoom>> ListAsync(
+        string user,
+        long skip = 0,
+        bool withHidden = false,
+        string? only = null
+    )
     {
         var rooms = await PageAsync([]).ConfigureAwait(false);
-        if (withHidden || rooms.TrueForAll(room => room.Since > 0))
+        if (withHidden || rooms.TrueForAll(room => room.Entry.Since > 0))
             return rooms;
         var blocked = await BlockedInvitations.FindAsync(user).ConfigureAwait(false);
         return blocked.Count == 0 ? rooms : await PageAsync(blocked).ConfigureAwait(false);
 
-        Task<List<OwnRoom>> PageAsync(List<string> without) =>
-            _reader.ReadAsync(
+        Task<List<ListedRoom>> PageAsync(List<string> without) =>
+            _listReader.ReadAsync(
                 new StoreStatement(
                     _roomsSql,
                     ("user", user),
@@ -143,30 +159,52 @@ internal sealed class OwnRooms
             row => new RoomMember(row.GetString(0), row.GetInt64(1), (RoomRole)row.GetInt32(2))
         );
 
-    private static OwnRoom ReadRoom(DbDataReader row)
+    private static ListedRoom ReadRoom(DbDataReader row)
     {
-        var room = new OwnRoom(RoomJournal.RoomOf(row.GetString(0)), row.GetInt64(1), (RoomRole)row.GetInt32(2))
+        var id = row.GetString(0);
+        var since = row.GetInt64(1);
+        var read = since > 0 ? row.GetInt64(3) : 0;
+        var head = row.GetValue(6) as long? ?? 0;
+        var newest = EventRow.SummaryAt(row, 7);
+        var active = EventRow.SummaryAt(row, 8) ?? newest;
+        var entry = new OwnRoom(RoomJournal.RoomOf(id), since, (RoomRole)row.GetInt32(2))
         {
-            Read = row.GetInt64(1) > 0 ? row.GetInt64(3) : 0,
-            Title = row.IsDBNull(4) ? "" : row.GetString(4),
-            Type = row.IsDBNull(11) ? "" : row.GetString(11),
+            Read = read,
+            Title = row.GetValue(4) as string ?? "",
+            Type = row.GetValue(5) as string ?? "",
+            Head = head,
+            At = active is null ? default : DateTimeOffset.FromUnixTimeMilliseconds(active.AtUnixMs),
         };
-        if (row.IsDBNull(5))
-            return room;
-        var newest = Event(6);
+        if (
+            since == 0
+            || read >= head
+            || newest is null
+            || EventRow.SummaryAt(row, 11) is not { HasMessages: true } first
+        )
+            return new ListedRoom(entry);
+
         // Each event stores the number of messages up to it. If the event at the read position has expired, the first
         // kept one is used instead, and is itself unread if it is a message.
-        var read = row.IsDBNull(8) ? newest : Event(9);
-        var isUnreadMessage = !row.IsDBNull(8) && row.GetInt64(8) != room.Read && read.Event is SaidEvent;
-        var readMessages = read.Messages - (isUnreadMessage ? 1 : 0);
-        var at = DateTimeOffset.FromUnixTimeMilliseconds((row.IsDBNull(12) ? newest : Event(12)).AtUnixMs);
-        return room with
+        var firstSeq = row.GetInt64(9);
+        var readMessages = first.Messages - (firstSeq != read && row.GetBoolean(10) ? 1 : 0);
+        var room = new ListedRoom(entry with { Unread = Math.Max(0, newest.Messages - readMessages) })
         {
-            Head = row.GetInt64(5),
-            At = at,
-            Unread = room.Since > 0 ? Math.Max(0, newest.Messages - readMessages ?? 0) : 0,
+            Unread = new EventSpan(id, Math.Max(read, firstSeq - 1), head),
+            HeadPosition = row.GetInt64(12),
+            UncountedUpTo = row.GetInt64(13),
+            MentionsUpTo = row.GetInt64(14),
+            Mentions = NumbersOf(row.GetString(16)),
         };
-
-        StoredEvent Event(int column) => EventRow.At(row, column).Decode();
+        var blocks = NumbersOf(row.GetString(15));
+        for (var i = 0; i < blocks.Length; i += 2)
+            room.Uncounted.AddBlock(blocks[i], blocks[i + 1]);
+        return room;
     }
+
+    private static long[] NumbersOf(string text) =>
+        string.IsNullOrWhiteSpace(text)
+            ? []
+            : Array.ConvertAll(text.Split(' ', StringSplitOptions.RemoveEmptyEntries), number =>
+                long.Parse(number, CultureInfo.InvariantCulture)
+            );
 }

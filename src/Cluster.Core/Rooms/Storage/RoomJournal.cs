@@ -41,8 +41,10 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Catalog = new RoomCatalog(store, Reader);
         Names = new DisplayNames(store, Reader);
         Conversations = new Conversations(store, Reader);
-        Unread = new UnreadCounts(store, Reader, OldestTicks);
-        Mentions = new UserMentions(store, OldestTicks, clock);
+        Backlog = new JournalBacklog(store, Reader, clock);
+        Mentions = new UserMentions(store, Backlog, OldestTicks, clock);
+        Unread = new UnreadCounts(store, Reader, Backlog, Mentions);
+        Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
@@ -87,6 +89,10 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public DisplayNames Names { get; }
 
     public Conversations Conversations { get; }
+
+    public JournalBacklog Backlog { get; }
+
+    public StoredMemberships Memberships { get; }
 
     public UnreadCounts Unread { get; }
 

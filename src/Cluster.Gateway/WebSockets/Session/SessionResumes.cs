@@ -34,21 +34,18 @@ internal sealed class SessionResumes(GatewaySession session)
     /// </summary>
     public void Begin(IReadOnlyList<ResumedRoom> hello)
     {
-        List<string> rooms;
+        List<ResumedRoom> rooms;
         lock (_lock)
         {
-            rooms = [.. hello.Where(resumed => _rooms.TryAdd(resumed.Room, resumed)).Select(resumed => resumed.Room)];
+            rooms = [.. hello.Where(resumed => _rooms.TryAdd(resumed.Room, resumed))];
             if (rooms.Count == 0)
                 return;
-            _waiting = new(rooms, StringComparer.Ordinal);
+            _waiting = new(rooms.Select(resumed => resumed.Room), StringComparer.Ordinal);
         }
 
-        foreach (var conference in rooms.Where(ConferenceKey.Is))
-            Prioritize(conference);
-        _ = session.Gateway.Resumes.StartAsync(
-            rooms.Select<string, Func<Task>>(room => () => StartAsync(room)),
-            session.Closed
-        );
+        foreach (var conference in rooms.Where(resumed => ConferenceKey.Is(resumed.Room)))
+            Prioritize(conference.Room);
+        _ = ResumeTogetherAsync(rooms.FindAll(resumed => !ConferenceKey.Is(resumed.Room)));
     }
 
     /// <summary>
@@ -105,7 +102,7 @@ internal sealed class SessionResumes(GatewaySession session)
     /// <summary>
     /// Tries to open the room's stream, and retries until there is a definite result or the connection ends.
     /// </summary>
-    public async Task ResumeAsync(ResumedRoom resumed)
+    public async Task ResumeAsync(ResumedRoom resumed, StoredMembership? stored = null)
     {
         var wasRejected = false;
         var failures = 0;
@@ -114,7 +111,7 @@ internal sealed class SessionResumes(GatewaySession session)
             var pause = s_retriedLeaveWait;
             try
             {
-                if (await TryOpenAsync(resumed).ConfigureAwait(false) is not { } rejection)
+                if (await TryOpenAsync(resumed, stored).ConfigureAwait(false) is not { } rejection)
                     return;
 
                 // The first NotInRoom may be due to the client's own leave, whose reply was lost with the previous
@@ -139,12 +136,42 @@ internal sealed class SessionResumes(GatewaySession session)
                 pause = s_firstRetryDelay * (1 << Math.Min(failures++, 3));
             }
 
+            stored = null;
             await Task.Delay(pause, session.Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
+    /// <summary>Reads the memberships by one query. Only the rooms that it does not answer for are asked.</summary>
+    private async Task ResumeTogetherAsync(List<ResumedRoom> rooms)
+    {
+        if (rooms.Count == 0)
+            return;
+        var cursors = rooms.ConvertAll(resumed => (Key: session.Names.KeyOf(resumed.Room)!, resumed.After));
+        var stored = (await TryReadMembershipsAsync(cursors).ConfigureAwait(false)).ToLookup(one =>
+            (one.Room, one.Cursor)
+        );
+        var resumes = rooms.Zip(cursors, Func<Task> (resumed, cursor) =>
+            () => StartAsync(resumed.Room, stored[cursor].FirstOrDefault())
+        );
+        await session.Gateway.Resumes.StartAsync(resumes, session.Closed).ConfigureAwait(false);
+    }
+
+    private async Task<IReadOnlyList<StoredMembership>> TryReadMembershipsAsync(List<(string, long)> cursors)
+    {
+        try
+        {
+            return await session.Gateway.Host.Store.MembershipsAsync(session.User, cursors).ConfigureAwait(false) ?? [];
+        }
+        catch (Exception cause)
+        {
+            if (cause is not CallFailedException)
+                session.Log.SessionFailed(cause, session.User);
+            return []; // Each room is asked, and retried until it replies.
+        }
+    }
+
     /// <summary>Starts resuming a queued room. A second call for the same room does nothing.</summary>
-    private Task StartAsync(string room)
+    private Task StartAsync(string room, StoredMembership? stored = null)
     {
         ResumedRoom resumed;
         lock (_lock)
@@ -157,19 +184,27 @@ internal sealed class SessionResumes(GatewaySession session)
                 return Task.CompletedTask;
         }
 
-        return ResumeAsync(resumed);
+        return ResumeAsync(resumed, stored);
     }
 
-    private async Task<Rejection?> TryOpenAsync(ResumedRoom resumed)
+    private async Task<Rejection?> TryOpenAsync(ResumedRoom resumed, StoredMembership? stored)
     {
         var room = resumed.Room;
         await session.Names.ResolvePartnerAsync(session.Caller, room).ConfigureAwait(false);
+        var key = session.Names.KeyOf(room)!;
         var position =
             resumed.After == 0
                 ? new StreamPosition(StreamPosition.OwnJoin)
                 : new StreamPosition(resumed.After, resumed.At);
         var (start, rejection) = await session
-            .Subscriber.FindStartAsync(session.Names.KeyOf(room)!, position with { Newest = resumed.Newest })
+            .Subscriber.FindStartAsync(
+                key,
+                position with
+                {
+                    Newest = resumed.Newest,
+                },
+                stored?.Room == key ? stored : null
+            )
             .ConfigureAwait(false);
         if (rejection is null && await WasTakenOverAsync(resumed, start).ConfigureAwait(false))
             return Rejections.OtherDevice(room);

@@ -87,7 +87,7 @@ export class Connection {
   #changed(change) {
     const { conversation } = this;
     if (conversation.state === 'ended') return;
-    if (change.state === 'connected') conversation.profiles.expire();
+    if (change.state === 'connected' && this.client.failOvers > 0) this.client.defer(() => conversation.profiles.expire());
     if (change.state === 'connected') conversation.state = 'connected';
     else if (change.state === 'lost') conversation.state = 'reconnecting';
     conversation.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';

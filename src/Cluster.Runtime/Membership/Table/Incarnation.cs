@@ -140,5 +140,15 @@ internal sealed record Incarnation
     public bool Is(UniqueAddress member) => member.Uid == Uid && member.Address.ToString() == Address;
 
     /// <summary>Whether the node has a role, or announces a capability.</summary>
-    public bool Has(string role) => role.Length > 0 && Roles.Split(',', StringSplitOptions.TrimEntries).Contains(role);
+    public bool Has(string role)
+    {
+        var roles = Roles.AsSpan();
+        foreach (var range in roles.Split(','))
+        {
+            if (role.Length > 0 && roles[range].Trim().SequenceEqual(role))
+                return true;
+        }
+
+        return false;
+    }
 }

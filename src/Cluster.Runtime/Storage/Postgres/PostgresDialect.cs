@@ -25,6 +25,10 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string Position => "strpos";
 
+    public override string Concatenate => "string_agg";
+
+    public override string StoredInKey => "";
+
     public override string TableNames => "SELECT tablename FROM pg_tables WHERE schemaname = @schema";
 
     public override string CountNamed => "SELECT count(to_regclass(@name))";
@@ -76,6 +80,9 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string LookUpFirst(string table, string alias, string condition, string order, int rows) =>
         LookUp(table, alias, $"{condition} ORDER BY {order} LIMIT {rows}");
+
+    public override string LeftJoinFirst(string table, string alias, string condition, string order) =>
+        $"LEFT JOIN LATERAL (SELECT * FROM {table} WHERE {condition} ORDER BY {order} LIMIT 1) {alias} ON TRUE";
 
     public override string JsonElements(string parameter) => $"json_array_elements(CAST(@{parameter} AS json))";
 

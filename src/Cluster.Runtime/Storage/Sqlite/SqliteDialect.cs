@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
 
 namespace ActorCluster.Storage;
@@ -26,6 +29,10 @@ internal sealed class SqliteDialect : SqlDialect
     public override string Greatest => "max";
 
     public override string Position => "instr";
+
+    public override string Concatenate => "group_concat";
+
+    public override string StoredInKey => "WITHOUT ROWID";
 
     public override string TableNames => "SELECT name FROM sqlite_master WHERE type = 'table'";
 
@@ -62,19 +69,27 @@ internal sealed class SqliteDialect : SqlDialect
     public override string Rows(string parameter, string column) =>
         $"(SELECT value AS {column} FROM json_each(@{parameter}))";
 
+    /// <remarks>The <c>LIMIT</c> keeps SQLite from parsing a key again for each use of its columns.</remarks>
     public override string KeyRows =>
         """
             (SELECT key AS slot, value ->> 0 AS id, value ->> 1 AS number1, value ->> 2 AS number2
-            FROM json_each(@keys))
+            FROM json_each(@keys) LIMIT -1)
             """;
 
-    public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys) =>
-        [
-            (
-                "keys",
-                new JsonArray([.. keys.Select(key => new JsonArray(key.Id, key.Number1, key.Number2))]).ToJsonString()
-            ),
-        ];
+    public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys)
+    {
+        var json = new StringBuilder("[", 40 * keys.Count);
+        foreach (var (id, number1, number2) in keys)
+        {
+            var separator = json.Length > 1 ? "," : "";
+            json.Append(
+                CultureInfo.InvariantCulture,
+                $"{separator}[\"{JavaScriptEncoder.Default.Encode(id)}\",{number1},{number2}]"
+            );
+        }
+
+        return [("keys", json.Append(']').ToString())];
+    }
 
     public override string LookUp(string table, string alias, string condition) =>
         $"CROSS JOIN {table} {alias} ON {condition}";
@@ -85,6 +100,10 @@ internal sealed class SqliteDialect : SqlDialect
             alias,
             $"{alias}.rowid IN (SELECT rowid FROM {table} {alias} WHERE {condition} ORDER BY {order} LIMIT {rows})"
         );
+
+    public override string LeftJoinFirst(string table, string alias, string condition, string order) =>
+        $"LEFT JOIN {table} {alias} ON {alias}.rowid = "
+        + $"(SELECT rowid FROM {table} WHERE {condition} ORDER BY {order} LIMIT 1)";
 
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
 

@@ -52,6 +52,8 @@ internal sealed class SqliteEngine : StoreEngine
     ) =>
         Task.Run(async () =>
         {
+            if (statement.IsLookup)
+                return await store.SqliteLookups.RunAsync(statement, read).ConfigureAwait(false);
             await using var connection = new SqliteConnection(store.ConnectionString);
             connection.Open();
             SqliteDurability.Apply(connection);

@@ -19,8 +19,7 @@ public sealed record OwnRoom(string Room, long Since, RoomRole Role)
     public long Read { get; init; }
 
     /// <summary>
-    /// The number of messages after the user's read position. Their own and deleted messages are left out, except in
-    /// the older part of a very long backlog.
+    /// The number of messages after the user's read position, without their own and deleted ones.
     /// </summary>
     public long Unread { get; init; }
 

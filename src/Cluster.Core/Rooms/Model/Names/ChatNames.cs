@@ -131,7 +131,7 @@ internal static class ChatNames
         ArgumentNullException.ThrowIfNull(name);
         if (name.Length == 0)
             return $"{noun} name '' has 0 characters; use 1 to {CharactersMax}.";
-        if (name.Any(char.IsControl))
+        if (name.AsSpan().ContainsAnyInRange('\0', '\u001f') || name.AsSpan().ContainsAnyInRange('\u007f', '\u009f'))
             return $"{noun} name '{name}' has a control character; remove it.";
         if (HasUnpairedSurrogate(name))
             return $"{noun} name '{name}' has half a surrogate pair; use only whole characters.";

@@ -17,5 +17,9 @@ internal static class EnumNames
     /// </summary>
     public static T? Find<T>(string name)
         where T : struct, Enum =>
-        name.Trim().All(char.IsAsciiLetter) && Enum.TryParse<T>(name, ignoreCase: true, out var value) ? value : null;
+        name.Length > 0
+        && name.Trim().All(char.IsAsciiLetter)
+        && Enum.TryParse<T>(name, ignoreCase: true, out var value)
+            ? value
+            : null;
 }

@@ -1,4 +1,7 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using Akka.Actor;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
 
@@ -13,6 +16,7 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
             new(3, () => OnAsync<RoomModel>(room => SearchAsync(room, Member(room)))),
             new(3, () => SearchAsync(null, Dice.Of(Users))),
             new(5, () => CallAsync(Dice.Of(Users), "rooms")),
+            new(2, RecountAsync),
             new(2, () => CallAsync(Dice.Of(Users), "mentions", fields: Page())),
             new(3, () =>
                 OnAsync<ChatModel>(room => CallAsync(Dice.Of(UsersOf(room)), Dice.Of("info", "pinnedMessages"), room))
@@ -76,5 +80,16 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
         if (room?.Log.Find(entry => entry.Reply > 0) is { } reply && Dice.Chance(30))
             fields["reply"] = reply.Reply;
         return Scene.CallAsync(new Call(user, "search", room) { Fields = fields });
+    }
+
+    /// <summary>Lists right after the stored counts have caught up, so that later steps change what is stored.</summary>
+    private async Task RecountAsync()
+    {
+        var store = JournalStore.Of(Scene.Node.Get<ActorSystem>());
+        var writer = new UncountedWriter(store.Address, store.WriteAsync);
+        await writer.StepAsync(default);
+        await writer.CleanUpAsync(default);
+        foreach (var user in Accounts)
+            await CallAsync(user, "rooms");
     }
 }

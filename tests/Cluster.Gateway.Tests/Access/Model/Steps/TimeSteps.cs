@@ -83,7 +83,7 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
         foreach (var room in World.Rooms)
             room.ExpiredUpTo = room.Head;
 
-        // The node looks four times a second for expired items in its memory.
+        // The node looks every second for expired items in its memory.
         var memory = Scene.Node.Get<ClusterGateway>().Fanouts;
         foreach (var room in World.Rooms.FindAll(room => room.Head > 0))
         {

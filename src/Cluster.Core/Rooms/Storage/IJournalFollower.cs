@@ -1,0 +1,13 @@
+using System.Data.Common;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Derives a table from the journal. Calls throw <see cref="DbException"/> if the database fails.</summary>
+internal interface IJournalFollower
+{
+    /// <summary>Processes the next rows of the journal. Returns true if more may be waiting.</summary>
+    Task<bool> StepAsync(CancellationToken stop);
+
+    /// <summary>Deletes the obsolete rows in the next slice of the table.</summary>
+    Task CleanUpAsync(CancellationToken stop);
+}

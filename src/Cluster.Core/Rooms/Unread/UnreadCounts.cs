@@ -1,0 +1,80 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Storage;
+using Google.Protobuf;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Counts the unread messages and mentions of a list's entries, as of each entry's head. Thread-safe.</summary>
+/// <remarks>
+/// It reads only the events that the background tasks have not processed yet, which are normally those of the last
+/// second.
+/// </remarks>
+internal sealed class UnreadCounts(
+    StoreAddress store,
+    StoreReader reader,
+    JournalBacklog backlog,
+    UserMentions mentions
+)
+{
+    // Other fields may contain the author's bytes, so the rows that match are parsed to make sure.
+    private readonly string _uncountedSql = $"""
+        SELECT {UncountedMessage.Columns} FROM {JournalBacklog.Rows(store)}
+        WHERE j.manifest = '{RoomWire.Deleted}'
+            OR (j.manifest = '{RoomWire.Message}' AND {store.Sql.HasBytes("j.message", "author")})
+        """;
+
+    /// <summary>Returns whether a message after a user's read position counts as unread.</summary>
+    public static bool Counts(SaidEvent message, string user) => !message.IsDeleted && message.User != user;
+
+    /// <summary>Returns the entries with their counts.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<OwnRoom>> WithCountsAsync(string user, List<ListedRoom> rooms)
+    {
+        if (rooms.FindAll(room => room.Entry.Unread > 0) is not [var any, ..] unread)
+            return rooms.ConvertAll(room => room.Entry);
+        await AddUncountedAsync(user, unread, any.UncountedUpTo).ConfigureAwait(false);
+        var tail = await mentions
+            .TailAsync(user, UnprocessedOf(unread.FindAll(HasMentions), any.MentionsUpTo))
+            .ConfigureAwait(false);
+        var found = tail.Found.ToLookup(message => message.Id);
+        var changed = tail.Changed.ToHashSet();
+        return rooms.ConvertAll(room =>
+        {
+            var count = Math.Max(0, room.Entry.Unread - room.Uncounted.CountAfter(room.Unread.After));
+            var mentioned =
+                room.Mentions.Count(position => !changed.Contains(position)) + found[room.Unread.Id].Count();
+            return room.Entry with { Unread = count, Mentions = (int)Math.Min(count, mentioned) };
+        });
+    }
+
+    private static bool HasMentions(ListedRoom room) => RoomAccess.Of(room.Entry).IsMember;
+
+    private static UnprocessedEvents UnprocessedOf(List<ListedRoom> rooms, long position)
+    {
+        var active = rooms.FindAll(room => room.HeadPosition > position);
+        var newest = active.Count == 0 ? position : active.Max(room => room.HeadPosition);
+        return new(position, newest, active.ConvertAll(room => room.Unread));
+    }
+
+    private Task<bool> AddUncountedAsync(string user, List<ListedRoom> rooms, long position) =>
+        backlog.ReadAsync(UnprocessedOf(rooms, position), async spans =>
+        {
+            var author = new Wire.RoomEvent { User = user }.ToByteArray();
+            (string, object)[] values = [.. JournalBacklog.ValuesOf(store, position, spans), ("author", author)];
+            var candidates = await reader
+                .ReadAsync(new StoreStatement(_uncountedSql, values) { IsLookup = true }, row =>
+                    UncountedMessage.Of(row, withLaterDeletion: false)
+                )
+                .ConfigureAwait(false);
+            var messages = candidates
+                .OfType<UncountedMessage>()
+                .Where(message => message.User == user || message.User == UncountedMessage.Everyone)
+                .ToLookup(message => message.Id);
+            foreach (var room in rooms)
+            {
+                foreach (var message in messages[room.Unread.Id])
+                    room.Uncounted.Add(message.Seq);
+            }
+        });
+}

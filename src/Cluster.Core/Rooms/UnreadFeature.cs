@@ -1,0 +1,86 @@
+using ActorCluster.Background;
+using ActorCluster.Common;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Runs the background tasks from which unread messages and mentions are counted, each on the oldest available member
+/// that has rooms and knows the task.
+/// </summary>
+internal sealed class UnreadFeature(
+    NodeState node,
+    RoomJournal journal,
+    JournalStore store,
+    RoomKindFeature chat,
+    RoomKindFeature conferences
+) : NodeFeature
+{
+    private const string MentionsTask = "mentions";
+    private const string CountsTask = "unread-counts";
+    private static readonly TimeSpan s_pollEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_cleanUpEvery = TimeSpan.FromSeconds(30);
+
+    private bool HasRooms => chat.Plan is not null || conferences.Plan is not null;
+
+    public override void Configure(NodeContext context)
+    {
+        if (chat.Plan is not null)
+            node.Capabilities.Add(CapabilityOf(MentionsTask));
+        if (HasRooms)
+            node.Capabilities.Add(CapabilityOf(CountsTask));
+    }
+
+    public override void Serve(NodeContext context, MembershipAgent membership)
+    {
+        if (HasRooms)
+            context.Run(
+                TaskOf(CountsTask, "Unread counts are not stored", new UncountedWriter(journal.Store, WriteAsync))
+            );
+        if (chat.Plan is null)
+            return;
+        context.Run(TaskOf(MentionsTask, "Mentions are not stored", new MentionWriter(journal, WriteAsync)));
+        context.WhileServing.Start(DropOutdatedNamesAsync, context.Log);
+
+        Task WriteAsync(StoreWork work) => store.DisposeWith(context.System).WriteAsync(work);
+    }
+
+    private static string CapabilityOf(string task) => $"actorcluster:{task}";
+
+    /// <summary>
+    /// Evicts expired member names from this node's cache. It is separate from the writer's task, because every node
+    /// has such a cache, and because that task pauses while the database is unavailable.
+    /// </summary>
+    private async Task DropOutdatedNamesAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            await Task.Delay(TimerAlignment.UntilNextTick(s_pollEvery), stop).ConfigureAwait(false);
+            journal.Mentions.Resolver.DropOutdatedNames();
+        }
+    }
+
+    private BackgroundTask TaskOf(string name, string consequence, IJournalFollower follower)
+    {
+        var cleanedUpAt = node.Clock.GetTimestamp();
+        return new(name, consequence, s_pollEvery, StepAsync)
+        {
+            ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, CapabilityOf(name))),
+            IsPaused = () => journal.IsUnavailable(),
+        };
+
+        async Task<NextStep> StepAsync(CancellationToken stop)
+        {
+            var hasMore = await follower.StepAsync(stop).ConfigureAwait(false);
+            if (node.Clock.GetElapsedTime(cleanedUpAt) >= s_cleanUpEvery)
+            {
+                await follower.CleanUpAsync(stop).ConfigureAwait(false);
+                cleanedUpAt = node.Clock.GetTimestamp();
+            }
+
+            return NextStep.SoonIf(hasMore);
+        }
+    }
+}

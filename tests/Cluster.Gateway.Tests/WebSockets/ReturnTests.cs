@@ -1,0 +1,237 @@
+using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
+using ActorCluster.Client;
+using ActorCluster.Commands;
+using ActorCluster.Users;
+using Microsoft.AspNetCore.Builder;
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>A device comes back to a real node. Each test has rooms and users of its own.</summary>
+public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTests.Node>
+{
+    private readonly IChatRooms _rooms = node.Running.Get<IChatRooms>();
+
+    [Theory]
+    [InlineData("ann", 3, 1)]
+    [InlineData("bob", 30, 20)]
+    public async Task A_return_takes_the_same_statements_and_calls_however_many_rooms_and_unread_messages_there_are(
+        string user,
+        int count,
+        int unread
+    )
+    {
+        List<string> rooms =
+        [
+            RoomName.Direct(user, "zed"),
+            RoomName.Private(user),
+            .. Enumerable.Range(2, count - 2).Select(number => $"{user}{number}"),
+        ];
+        await _rooms.CreateAsync(rooms[1], "zed");
+        await _rooms.DoAsync(rooms[1], "zed", RoomAct.Invite, user);
+        foreach (var room in rooms)
+        {
+            await _rooms.JoinAsync(room, "zed");
+            await _rooms.JoinAsync(room, user);
+            await Task.WhenAll(Enumerable.Range(0, unread).Select(_ => _rooms.SayAsync(room, "zed", $"@{user}")));
+        }
+
+        // Another device keeps the rooms' newest items in this node's memory.
+        await SayInAllAsync();
+        await using var other = await RawClient.GreetAsync(
+            node.Running.Url,
+            user,
+            HelloOf(await ListAsync(user), missed: 1)
+        );
+        await ReceiveInAllAsync(other);
+        var hello = HelloOf(await ListAsync(user));
+        await SayInAllAsync();
+        await ReceiveInAllAsync(other);
+        await node.UntilCountedAsync();
+        var calls = ((ChatHost)node.Running.Get<IChatHost>()).Entities.Calls;
+        var before = (node.Statements, Call: calls.NextNumber());
+
+        await using var device = await RawClient.GreetAsync(node.Running.Url, user, hello);
+        await ReceiveInAllAsync(device);
+        var list = (await device.AskAsync(1, """ "cmd":"rooms" """))["rooms"]!.AsArray();
+
+        Assert.Equal((2, 0), (node.Statements - before.Statements, calls.NextNumber() - 1 - before.Call));
+        Assert.Equal(
+            Enumerable.Repeat((unread + 2, unread), count),
+            list.Select(entry => ((int)entry!["unread"]!, (int)entry["mentions"]!))
+        );
+
+        Task SayInAllAsync() => Task.WhenAll(rooms.Select(room => _rooms.SayAsync(room, "zed", "news")));
+
+        async Task ReceiveInAllAsync(RawClient client)
+        {
+            for (var left = count; left > 0; )
+                left -= (await client.NextAsync())!["items"]?.AsArray().Count ?? 0;
+        }
+    }
+
+    [Fact]
+    public async Task Only_the_entries_that_differ_are_sent_whatever_has_changed_in_them()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        foreach (var room in (string[])["same", "titled", "promoted", "read", "banned", "mentioned"])
+        {
+            await _rooms.CreateAsync(room, "own", "Größe 🙂");
+            await _rooms.JoinAsync(room, "cem");
+            await _rooms.SayAsync(room, "own", room == "mentioned" ? "@cem" : "hello");
+        }
+
+        await _rooms.SayAsync(RoomName.Direct("cem", "山田"), "山田", "@cem");
+        await _rooms.CreateAsync(RoomName.Private("invited"), "山田");
+        await _rooms.DoAsync(RoomName.Private("invited"), "山田", RoomAct.Invite, "cem");
+        await using var user = await ChatUser.ConnectAsync("cem", node.Running.Url);
+        var known = await user.Client.RoomsAsync(cancel);
+        await _rooms.DoAsync("titled", "own", RoomAct.Title, text: "New");
+        await _rooms.DoAsync("promoted", "own", RoomAct.Moderator, "cem");
+        await _rooms.DoAsync("banned", "own", RoomAct.Ban, "cem");
+        await _rooms.ReadUpToAsync("read", "cem", 3);
+        await _rooms.BlockAsync("cem", "own");
+        await _rooms.JoinAsync("joined", "cem");
+
+        // An offset is no part of a fingerprint, so it shows which entries the client has kept.
+        var marked = known.Select(entry => entry with { At = entry.At!.Value.ToOffset(TimeSpan.FromHours(1)) });
+        var page = await user.Client.RefreshRoomsAsync(marked, cancel: cancel);
+
+        Assert.Equal((await user.Client.RoomsAsync(cancel)).ToHashSet(), page.Rooms.ToHashSet());
+        Assert.Equal(
+            ["invited", "same", "山田"],
+            page.Rooms.Where(entry => entry.At!.Value.Offset != TimeSpan.Zero)
+                .Select(entry => RoomAddress.NameOf(entry.Room))
+                .Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("7")]
+    [InlineData("""{"a":1}""")]
+    [InlineData("""["0","ffffffffffffffff","","xyz","12345678901234567",null,5,[]]""")]
+    public async Task An_invented_state_gets_the_full_list(string known)
+    {
+        await _rooms.JoinAsync("invented", "dan");
+        await using var device = await RawClient.GreetAsync(node.Running.Url, "dan");
+
+        var reply = await device.AskAsync(1, $""" "cmd":"rooms","known":{known}""");
+
+        Assert.Equal("invented", (string?)Assert.Single(reply["rooms"]!.AsArray())!["room"]);
+        Assert.Empty(reply["same"]?.AsArray() ?? []);
+    }
+
+    [Fact]
+    public void The_fingerprint_of_the_manuals_example_is_as_stated()
+    {
+        var entry = new ActorCluster.ChatRooms.OwnRoom("raku", 12, RoomRole.Member)
+        {
+            Head = 530,
+            Read = 500,
+            Unread = 21,
+            At = DateTimeOffset.FromUnixTimeMilliseconds(1641305640000),
+        };
+
+        Assert.Equal(0xbefa0984c183988aUL, RoomListDelta.FingerprintOf(entry, "ann"));
+    }
+
+    [Theory]
+    [InlineData("banned")]
+    [InlineData("erased")]
+    [InlineData("readmitted")]
+    public async Task A_device_gets_nothing_from_the_time_in_which_its_user_was_no_member(string user)
+    {
+        var room = RoomName.Private(user);
+        await _rooms.CreateAsync(room, "own");
+        await AdmitAsync();
+        var hello = HelloOf(await ListAsync(user));
+        if (user == "erased")
+            await node.Running.Get<IUserData>().EraseAsync(user);
+        else
+            await _rooms.DoAsync(room, "own", user == "banned" ? RoomAct.Ban : RoomAct.Remove, user);
+        await _rooms.SayAsync(room, "own", "secret");
+        if (user == "readmitted")
+            await AdmitAsync();
+
+        await using var device = await RawClient.GreetAsync(node.Running.Url, user, hello);
+        var frame = await device.NextAsync();
+        while ((string?)frame!["op"] == "rooms")
+            frame = await device.NextAsync();
+
+        Assert.Equal(
+            user == "readmitted" ? "joined" : "NotInRoom",
+            (string?)(frame["code"] ?? frame["items"]![0]!["kind"])
+        );
+
+        async Task AdmitAsync()
+        {
+            await _rooms.DoAsync(room, "own", RoomAct.Invite, user);
+            await _rooms.JoinAsync(room, user);
+        }
+    }
+
+    private static string HelloOf(JsonArray list, int missed = 0)
+    {
+        foreach (var entry in list)
+        {
+            entry!["after"] = (long)entry["head"]! - missed;
+            if (missed > 0)
+                entry["at"] = 0;
+        }
+
+        return $$"""{"op":"hello","v":1,"rooms":{{list.ToJsonString()}}}""";
+    }
+
+    private async Task<JsonArray> ListAsync(string user)
+    {
+        await using var device = await RawClient.GreetAsync(node.Running.Url, user);
+        return (await device.AskAsync(1, """ "cmd":"rooms" """))["rooms"]!.AsArray();
+    }
+
+    public sealed class Node : IAsyncLifetime
+    {
+        private readonly TempFolder _folder = new();
+        private readonly AsyncLocal<bool> _isOfAConnection = new();
+        private int _statements;
+
+        /// <summary>The statements that connections have caused, without those of background tasks.</summary>
+        public int Statements => _statements;
+
+        internal RealNode Running { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() =>
+            Running = await RealNode.StartAsync(
+                _folder,
+                map: app =>
+                    app.Use(
+                        async (context, next) =>
+                        {
+                            _isOfAConnection.Value = true;
+                            await next(context);
+                        }
+                    ),
+                configure: options =>
+                    options.Store.BeforeAccess = () =>
+                        Task.FromResult(Interlocked.Add(ref _statements, _isOfAConnection.Value ? 1 : 0))
+            );
+
+        public Task UntilCountedAsync()
+        {
+            const string Backlog = """
+                SELECT (SELECT max(ordering) FROM ac_journal) - min(u.position, m.position)
+                FROM ac_uncounted_state u, ac_mention_state m
+                """;
+            return Eventually.IsAsync(
+                "no backlog",
+                () => _folder.Execute(Backlog) is 0L,
+                () => $"{_folder.Execute(Backlog)}"
+            );
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Running.DisposeAsync();
+            _folder.Dispose();
+        }
+    }
+}
