@@ -20,7 +20,7 @@ internal sealed class MentionTables(StoreAddress store)
     /// </summary>
     public string Mentions { get; } = store.Table(Name);
 
-    public JournalProgress Progress { get; } = new(store, $"{Name}_state");
+    public JournalProgress Progress { get; } = new(store, "ac_mention_state");
 
     public IReadOnlyList<string> Statements =>
         [

@@ -40,7 +40,7 @@ internal sealed class UncountedTable(StoreAddress store)
 
     public string Table { get; } = store.Table(Name);
 
-    public JournalProgress Progress { get; } = new(store, $"{Name}_state");
+    public JournalProgress Progress { get; } = new(store, "ac_uncounted_state");
 
     public IReadOnlyList<string> Statements =>
         [
