@@ -71,7 +71,7 @@ async function start(options, welcome) {
 const cases = {
   async 'a list is completed with the known entries that the server confirms'() {
     const { socket, client } = await start({}, {});
-    const raku = { room: 'raku', role: 'member', since: 12, head: 530, read: 500, unread: 21, at: 1641305640000 };
+    const raku = { room: 'raku', role: 'member', since: 12, head: 530, read: 500, unread: '21', at: 1641305640000 };
     const listing = client.rooms({ known: [{ room: 'gone' }, raku] });
     raku.unread++;
     assert.equal(socket.sent.at(-1).known[1], 'befa0984c183988a');

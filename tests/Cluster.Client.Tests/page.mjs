@@ -66,3 +66,18 @@ client.join = async () => ({ members: 2, head: head = 5 });
 await rooms.refresh();
 assert.equal((await rooms.open('hall')).unread, 1);
 console.log('ok a message between the list and the join is unread');
+
+const hall = rooms.all.get('hall');
+rooms.onNews = () => {};
+client.onItems('hall', [{ seq: ++head, kind: 'message', user: 'eve', text: '@ann Lee', at: 9 }]);
+assert.equal(hall.mentions, 1);
+await new Promise(resolve => { rooms.onList = resolve; });
+assert.deepEqual([hall.unread, hall.mentions], [2, 0]);
+console.log('ok the server decides whom a message mentions');
+
+let joins = 0;
+client.join = async () => ({ members: ++joins, head });
+client.onRoomEnded('hall', 'TooManyRooms', '');
+await rooms.refresh();
+assert.deepEqual([rooms.list, joins], [[hall], 0]);
+console.log('ok a room beyond the limit of streams stays listed, and is not joined again');

@@ -45,7 +45,7 @@ internal sealed class BenchPages
                 .. frame["rooms"]!.AsArray().Select(room => $"resume {FieldsOf(room!.AsObject())}"),
             ],
 
-            // The page asks once, when it is loaded.
+            // These are rare: the page asks when it is loaded, and for blocks also when they may have changed.
             "directory" or "blocked" => [],
 
             // How many names share a query depends on timing, and the page also asks for its own user.

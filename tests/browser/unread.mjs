@@ -32,7 +32,7 @@ function play(seed) {
     write, write, stream, stream, stream,
     () => lists.push(recount(items, items.length, read)),
     () => lists.length > 0 && counts.learn(lists.splice(below(lists.length), 1)[0]),
-    () => (below(4) === 0 ? counts.skip(streamed = items.length) : read += below(items.length - read + 1) >> 1),
+    () => (below(4) === 0 ? counts.doubt(streamed = items.length) : read += below(items.length - read + 1) >> 1),
   ];
   for (let step = 0; step < 200; step++) {
     steps[below(steps.length)]();

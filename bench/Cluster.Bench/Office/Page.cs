@@ -27,6 +27,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private const int NamesFreshMs = 120_000;
     private const int NamesPerQuery = 100;
     private const int RoomsKept = 10;
+    private const int RecountAfterMs = 1_500;
     private const int DeferMaxMs = 8_000;
     private const int DeferSpreads = 12;
 
@@ -40,6 +41,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private string? _token;
     private string _user = "";
     private long _refreshAtMs = long.MaxValue;
+    private long _recountAtMs = long.MaxValue;
     private long _lastId;
     private long _nowMs;
     private long _namedSinceMs;
@@ -148,6 +150,12 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     public void Tick(long nowMs)
     {
         _nowMs = nowMs;
+        if (nowMs >= _recountAtMs)
+        {
+            _recountAtMs = long.MaxValue;
+            List();
+        }
+
         if (_isUp && nowMs >= _refreshAtMs)
             RefreshPeople();
         Look();
@@ -214,7 +222,11 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         _refreshAtMs = long.MaxValue;
         Watch();
         if (kind == PageKind.Present)
+        {
+            Ask("blocked", null);
             _named.Clear();
+        }
+
         Draw();
     }
 
@@ -252,7 +264,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             if (item.GetProperty("kind").ValueEquals("message"))
             {
                 Delivered++;
-                room.Count(item, _user);
+                if (room.Count(item, _user) && kind == PageKind.Present && !OnlyListens)
+                    _recountAtMs = Math.Min(_recountAtMs, _nowMs + RecountAfterMs);
             }
             if (room != _open)
                 continue;

@@ -63,15 +63,16 @@ internal sealed class PageRoom(string name)
         };
     }
 
-    /// <summary>Counts the message at <see cref="Head"/>.</summary>
-    public void Count(JsonElement message, string user)
+    /// <summary>Counts the message at <see cref="Head"/>. Returns whether it mentions the user.</summary>
+    public bool Count(JsonElement message, string user)
     {
         if (Head <= Entry.Head || message.GetProperty("user").ValueEquals(user))
-            return;
+            return false;
         var isMention =
             message.GetProperty("text").GetString() is ['@', ..] text
             && text.StartsWith($"@{user} ", StringComparison.Ordinal);
         Entry = Entry with { Unread = Entry.Unread + 1, Mentions = Entry.Mentions + (isMention ? 1 : 0) };
+        return isMention;
     }
 
     public void ReadAll()

@@ -42,6 +42,9 @@ internal sealed record StreamStart(RoomAccess Access, long After, int Rechecks)
     /// </summary>
     public StreamPosition? Rewind { get; init; }
 
-    /// <summary>True if items were omitted because of <see cref="StreamPosition.Newest"/>.</summary>
+    /// <summary>
+    /// True if items were omitted because of <see cref="StreamPosition.Newest"/>, or because they precede a renewed
+    /// membership of a chat room.
+    /// </summary>
     public bool Skips { get; init; }
 }

@@ -85,7 +85,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             {
                 At = after == from.After ? from.At : membership.TimeOf(after),
                 Rewind = lastCommon < requested ? new StreamPosition(lastCommon, membership.TimeOf(lastCommon)) : null,
-                Skips = after > readable,
+                Skips = after > (ConferenceKey.Is(room) ? readable : lastCommon),
             }
         );
     }

@@ -10,8 +10,10 @@ export const KNOWN_MAX = 1000;
  * @param {OwnRoom} entry
  * @returns {OwnRoom}
  */
-export const copyOf = ({ room, title = '', type = '', role = '', since = 0, head = 0, read = 0, unread = 0, mentions = 0, at = 0 }) =>
-  ({ room, title, role, invited: since === 0, type, since, head, read, unread, at, ...(mentions && { mentions }) });
+export const copyOf = ({ room, title, type, role, since = 0, head = 0, read = 0, unread = 0, mentions = 0, at = 0 }) => ({
+  room, title: `${title ?? ''}`, role: role ?? '', invited: +since === 0, type: `${type ?? ''}`,
+  since: +since, head: +head, read: +read, unread: +unread, at: +at, ...(+mentions > 0 && { mentions: +mentions }),
+});
 
 /**
  * @param {{kind: string, name: string}} address

@@ -71,9 +71,12 @@ export class About {
 
   /** Something has happened in the room. */
   take(items) {
-    if (!$('about').hidden && items.some(item => ['joined', 'left', 'digest', 'did', 'blocked', 'erased'].includes(item.kind))) this.#read();
+    if (items.some(item => ['joined', 'left', 'digest', 'did', 'blocked', 'erased'].includes(item.kind))) this.reload();
     this.draw();
   }
+
+  /** Reads the members again, if they are shown. */
+  reload() { if (!$('about').hidden) this.#read(); }
 
   /** Its head, and the people if they are shown. */
   draw() {

@@ -58,7 +58,7 @@ export class Room {
   /** The stream continues after this item. */
   skip(after) {
     this.head = after;
-    this.counts.skip(after);
+    this.counts.doubt(after);
   }
 
   /** The server's database went back: the room ends with this item. */

@@ -46,7 +46,10 @@ export class Rooms {
       this.all.get(key)?.rewind(after);
       client.onSkipped(key, after);
     };
-    client.onRooms = () => this.refresh().catch(() => {});
+    client.onRooms = () => {
+      this.learnBlocked();
+      this.refresh().catch(() => {});
+    };
     client.onRead = position => {
       const room = this.all.get(position.room);
       if (!room || position.read <= room.read) return;
@@ -56,6 +59,11 @@ export class Rooms {
     };
     client.onRoomEnded = (key, code, message) => {
       const room = this.all.get(key);
+      if (room && code === 'TooManyRooms') { // The user is still a member, so the entry stays, without a stream.
+        Object.assign(room, { isFollowed: false, isOverLimit: true });
+        this.onEnded(room, message, code);
+        return;
+      }
       this.all.delete(key);
       if (room) this.onEnded(room, message, code);
       this.onList();
@@ -93,7 +101,7 @@ export class Rooms {
     for (const entry of own) {
       const room = this.#of(entry.room);
       room.list(entry);
-      if (!room.isInvited && !room.isFollowed) this.#follow(room).catch(() => {}); // Whoever opens it hears why.
+      if (!room.isInvited && !room.isFollowed && !room.isOverLimit) this.#follow(room).catch(() => {}); // Whoever opens it hears why.
     }
     if (own.every(entry => this.#of(entry.room).counts.isExact)) this.#recount.afterMs = RECOUNT_AFTER_MS;
     else this.#recountLater();
@@ -160,7 +168,7 @@ export class Rooms {
       room.counted(members, head);
       room.isInvited = false;
       room.head = Math.max(room.head, head);
-      room.counts.skip(head);
+      room.counts.doubt(head);
       if (hasMissed) room.counting = this.refresh().catch(() => {});
     } catch (error) {
       room.isFollowed = false;
@@ -175,6 +183,9 @@ export class Rooms {
     room.take(item, this.#client.user);
     if (isUnread(item, room.read, this.#client.user)) room.counts.add(item.seq, this.#mentions(item));
     if (['edited', 'deleted'].includes(item.kind) && item.text !== null) room.counts.change(item, this.#mentions(item));
+    // The page knows only some members' names, and its list of blocked users may be old.
+    const isNewText = ['message', 'edited'].includes(item.kind) && (item.of ?? item.seq) > room.read && !isOwn;
+    if (isNewText && item.text && this.mentionsMe(item.text)) room.counts.doubt(item.seq);
     if (!room.counts.isExact) this.#recountLater();
     if (item.kind === 'blocked' && isOwn) this.learnBlocked();
     const isNews = item.stream ? item.kind === 'edited' : isNew; // A streamed message is told once it has its text.

@@ -134,7 +134,8 @@ function showItems(room, items) {
   if (room === current) about.take(items);
 }
 
-function describe(room, { topic, admin }) {
+function describe(room, { topic, admin, members, head }) {
+  if (head >= room.countedTo) room.counted(members, head);
   Object.assign(room, { topic, isAdmin: admin === true });
   if (room === current) about.draw();
 }
@@ -173,7 +174,10 @@ async function showFound(key, { seq }) {
 async function start() {
   client = await connect({ newestMax: 100, reads: true }, () => {
     rooms?.refresh().catch(() => {}); // What somebody changed meanwhile, nobody has told.
-    if (people) client.defer(() => watch({ again: true }));
+    if (people) client.defer(() => {
+      watch({ again: true });
+      rooms.learnBlocked();
+    });
   });
   if (!client) return;
   $('chat').hidden = false;
@@ -215,7 +219,10 @@ async function start() {
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
   client.onGrowth = key => key === current?.key && messages.update();
   rooms.onNews = (room, item) => notify(room, item, client.user);
-  rooms.onRestarted = (room, after) => messages.restart(room, after);
+  rooms.onRestarted = (room, after) => {
+    messages.restart(room, after);
+    if (room === current) about.reload();
+  };
   client.focus();
   offerNotifications();
   if (!isTouched) $('room-name').focus();

@@ -157,6 +157,11 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         var frame = await device.NextAsync();
         while ((string?)frame!["op"] == "rooms")
             frame = await device.NextAsync();
+        if (user == "readmitted")
+        {
+            Assert.Equal("skip", (string?)frame["op"]);
+            frame = await device.NextAsync("items");
+        }
 
         Assert.Equal(
             user == "readmitted" ? "joined" : "NotInRoom",

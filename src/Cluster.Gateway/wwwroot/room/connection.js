@@ -72,6 +72,18 @@ export class Connection {
     conversation.start(after, entry);
   }
 
+  /** Reads again what the stream does not bring after a reconnect. */
+  async #refresh() {
+    const { client, conversation } = this;
+    const { role } = conversation;
+    client.defer(() => conversation.profiles.expire());
+    const entry = await this.#ownEntry().catch(() => undefined); // After a failure, the element keeps what it has.
+    if (!entry) return;
+    if (conversation.role === role) conversation.role = entry.role;
+    conversation.position.learn(entry.read);
+    conversation.changed();
+  }
+
   async #ownEntry() {
     let after;
     for (let pages = 0; pages < LIST_PAGES_MAX; pages++) {
@@ -87,7 +99,7 @@ export class Connection {
   #changed(change) {
     const { conversation } = this;
     if (conversation.state === 'ended') return;
-    if (change.state === 'connected' && this.client.failOvers > 0) this.client.defer(() => conversation.profiles.expire());
+    if (change.state === 'connected' && this.client.failOvers > 0) this.#refresh();
     if (change.state === 'connected') conversation.state = 'connected';
     else if (change.state === 'lost') conversation.state = 'reconnecting';
     conversation.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';

@@ -82,10 +82,10 @@ export class UnreadCounts {
     this.mentions = Math.min(this.unread, Math.max(0, this.mentions - mentions));
   }
 
-  /** @param {number} after The stream leaves out the items up to this one. */
-  skip(after) {
-    this.#needsFrom = Math.max(this.#needsFrom, after);
-    if (after > this.#countedTo) this.isExact = false;
+  /** @param {number} seq Only the server can count up to this item, for example because the stream has left some out. */
+  doubt(seq) {
+    this.#needsFrom = Math.max(this.#needsFrom, seq);
+    if (seq > this.#countedTo) this.isExact = false;
   }
 
   /** @param {number} after The server's database has lost the items after this one. */
