@@ -709,7 +709,7 @@ public sealed class ClusterClient : IAsyncDisposable
         _queries.RoomsPageAsync([], after, cancel);
 
     /// <summary>
-    /// Returns the same complete page as <see cref="RoomsPageAsync"/>, but transfers only the entries that have changed.
+    /// Returns the same complete page as <see cref="RoomsPageAsync"/>, but transfers only the entries that differ.
     /// </summary>
     /// <param name="known">The entries that the caller has. The first 1,000 are compared.</param>
     /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>

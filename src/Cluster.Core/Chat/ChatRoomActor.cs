@@ -20,7 +20,9 @@ internal sealed class ChatRoomActor : RoomActor
     private readonly ChatRoom _room;
     private RoomDrafts? _drafts;
 
-    /// <summary>Runs while a message is open. With <see cref="IWithTimers"/>, each room would pay for a scheduler.</summary>
+    /// <summary>
+    /// Runs while a message is open. With <see cref="IWithTimers"/>, each room would pay for a scheduler.
+    /// </summary>
     private ICancelable? _reviews;
 
     public ChatRoomActor(string room, RoomActorSetup setup)

@@ -141,7 +141,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 EnsureSweepTimer();
                 break;
             case RoomsChangedNotice notice:
-                foreach (var node in _directory.NodesOf(notice.User).Union(_awaitedNodes))
+                foreach (var node in _directory.NodesOf(notice.User))
                     Context.ActorSelection(PresenceRegion.InboxPath(node.Address)).Tell(notice);
                 break;
             case Loaded { Statuses: { } statuses }:

@@ -7,7 +7,9 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>Leaves out of a room list the entries that the client already has. See docs/client-protocol.md.</summary>
-/// <remarks>A fingerprint only replaces an entry that would be sent anyway, so an invented one reveals nothing.</remarks>
+/// <remarks>
+/// A fingerprint only replaces an entry that would be sent anyway, so an invented one reveals nothing.
+/// </remarks>
 internal static class RoomListDelta
 {
     /// <summary>Reads the field <c>known</c>, as the index of each fingerprint. Other values match no entry.</summary>

@@ -105,7 +105,9 @@ internal sealed class MembershipChange
         });
     }
 
-    /// <summary>Returns the time of the newest event, which a room lacks if it was loaded from a snapshot alone.</summary>
+    /// <summary>
+    /// Returns the time of the newest event, which a room lacks if it was loaded from a snapshot alone.
+    /// </summary>
     private async Task<long> TimeOfAsync(long head)
     {
         if (await TryGetMembershipAsync().ConfigureAwait(false) is not { } status || status.Head != head)

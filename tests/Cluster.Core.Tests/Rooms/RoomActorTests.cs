@@ -414,7 +414,9 @@ public sealed class RoomActorTests : TestKit
             name is null ? null : $"{name}-{++_number}"
         );
 
-    /// <summary>Holds the turnstile, with the writer busy, event 2 waiting for it, and events 3 and 4 decided.</summary>
+    /// <summary>
+    /// Holds the turnstile, with the writer busy, event 2 waiting for it, and events 3 and 4 decided.
+    /// </summary>
     private async Task<IActorRef> StartWithJoinedEventsAsync()
     {
         var room = Start();

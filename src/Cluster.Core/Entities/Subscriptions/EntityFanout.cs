@@ -106,7 +106,9 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
         fanouts.Subscriptions.Unsubscribe(key, this);
     }
 
-    /// <summary>Shrinks the window, and repeats an unacknowledged subscription. See <see cref="RequestTick"/>.</summary>
+    /// <summary>
+    /// Shrinks the window, and repeats an unacknowledged subscription. See <see cref="RequestTick"/>.
+    /// </summary>
     /// <param name="entities">The number of entities that this node subscribes to.</param>
     public virtual void Tick(int entities)
     {

@@ -137,7 +137,8 @@ internal sealed class RecoveryQueries
             store,
             $"""
             j.persistence_id = k.id AND j.sequence_number > (
-                SELECT CASE WHEN sequence_number - {ShortTailMax} > k.number1 THEN sequence_number - 1 ELSE k.number1 END
+                SELECT CASE WHEN sequence_number - {ShortTailMax} > k.number1
+                    THEN sequence_number - 1 ELSE k.number1 END
                 FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = k.id
                 ORDER BY sequence_number DESC LIMIT 1)
             """

@@ -12,7 +12,9 @@ namespace ActorCluster.Rooms;
 /// <param name="CursorAt">The time of that event; 0 if there is none, or if it is the newest.</param>
 internal sealed record StoredMembership(string Room, MembershipStatus Status, long Cursor, long CursorAt);
 
-/// <summary>Reads a user's memberships in many chat rooms by one query, without calling the rooms. Thread-safe.</summary>
+/// <summary>
+/// Reads a user's memberships in many chat rooms by one query, without calling the rooms. Thread-safe.
+/// </summary>
 /// <remarks>
 /// A membership's row is committed with its event. So the event that ends it comes after the head that is read here,
 /// and the stream stops there.

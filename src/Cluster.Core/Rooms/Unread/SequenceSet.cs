@@ -10,7 +10,9 @@ internal sealed class SequenceSet
 
     private readonly Dictionary<long, long> _blocks = [];
 
-    /// <summary>The bitmaps by the number of their block. The lowest bit is the block's first sequence number.</summary>
+    /// <summary>
+    /// The bitmaps by the number of their block. The lowest bit is the block's first sequence number.
+    /// </summary>
     public IReadOnlyDictionary<long, long> Blocks => _blocks;
 
     public void Add(long seq) => AddBlock(seq / BlockLength, 1L << (int)(seq % BlockLength));

@@ -13,7 +13,9 @@ internal readonly record struct UncountedMessage(string User, string Id, long Se
 {
     public const string Everyone = "";
 
-    /// <summary>The columns of the journal row <c>j</c>, a message or a deletion, that <see cref="Of"/> reads.</summary>
+    /// <summary>
+    /// The columns of the journal row <c>j</c>, a message or a deletion, that <see cref="Of"/> reads.
+    /// </summary>
     public const string Columns = $"j.persistence_id, j.sequence_number, j.manifest = '{RoomWire.Deleted}', j.message";
 
     /// <summary>Returns the message that a row takes out of an unread count; null for none.</summary>

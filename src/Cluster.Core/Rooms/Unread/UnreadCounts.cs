@@ -5,7 +5,9 @@ using Google.Protobuf;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Counts the unread messages and mentions of a list's entries, as of each entry's head. Thread-safe.</summary>
+/// <summary>
+/// Counts the unread messages and mentions of a list's entries, as of each entry's head. Thread-safe.
+/// </summary>
 /// <remarks>
 /// It reads only the events that the background tasks have not processed yet, which are normally those of the last
 /// second.

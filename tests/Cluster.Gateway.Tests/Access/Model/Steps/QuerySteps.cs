@@ -82,7 +82,9 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
         return Scene.CallAsync(new Call(user, "search", room) { Fields = fields });
     }
 
-    /// <summary>Lists right after the stored counts have caught up, so that later steps change what is stored.</summary>
+    /// <summary>
+    /// Lists right after the stored counts have caught up, so that later steps change what is stored.
+    /// </summary>
     private async Task RecountAsync()
     {
         var store = JournalStore.Of(Scene.Node.Get<ActorSystem>());
