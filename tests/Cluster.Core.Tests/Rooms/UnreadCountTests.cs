@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
-using ActorCluster.Tests.Shared;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Rooms;
