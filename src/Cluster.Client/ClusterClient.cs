@@ -314,7 +314,16 @@ public sealed class ClusterClient : IAsyncDisposable
     /// </exception>
     /// <exception cref="ClientResetException">The outcome is unknown; joining again is safe.</exception>
     public Task<Joined> JoinNewestAsync(string room, int newest, CancellationToken cancel = default) =>
-        _commands.JoinNewestAsync(room, newest, cancel);
+        _commands.JoinNewestAsync(room, newest, ifMember: false, cancel);
+
+    /// <summary>
+    /// Works like <see cref="JoinNewestAsync"/> for a chat room of the user's list, but never makes the user a member.
+    /// So it cannot undo a leave on another device. A server before 0.4.0 treats it as a join.
+    /// </summary>
+    /// <inheritdoc cref="JoinNewestAsync" path="/param|/returns" />
+    /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotInRoom"/>.</exception>
+    public Task<Joined> SubscribeAsync(string room, int newest = 0, CancellationToken cancel = default) =>
+        _commands.JoinNewestAsync(room, newest, ifMember: true, cancel);
 
     /// <summary>
     /// Ends the user's membership and the subscription to the room. It also succeeds if the user is not a member.

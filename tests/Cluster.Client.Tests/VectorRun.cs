@@ -108,34 +108,30 @@ internal sealed class VectorRun(JsonObject script)
             .Select(f => (string?)step[f.Key] is { } name ? f.Value(name) : null)
             .FirstOrDefault(r => r is not null)
             ?? "";
-        var command = new PendingCommand(
+        var command = PendingCommand.Of(
             kind,
             room,
-            ClientFrames.Body(
-                kind,
-                room,
-                new()
-                {
-                    Seq = (long?)step["seq"],
-                    Text = (string?)step["text"],
-                    Reply = (long?)step["reply"],
-                    Off = (bool?)step["off"] ?? false,
-                    Title = (string?)step["title"],
-                    Topic = (string?)step["topic"],
-                    Act = (string?)step["act"],
-                    Whom = (string?)step["whom"],
-                    After = (long?)step["after"],
-                    Before = (long?)step["before"],
-                    Behind = (string?)step["behind"],
-                    Limit = (int?)step["limit"],
-                    Newest = (int?)step["newest"],
-                    Name = (string?)step["name"],
-                    Bytes = (long?)step["bytes"],
-                    File = (string?)step["file"],
-                    Files = step["files"]?.AsArray().Select(f => (string)f!).ToList(),
-                    Users = step["users"]?.AsArray().Select(u => (string)u!).ToList(),
-                }
-            )
+            new()
+            {
+                Seq = (long?)step["seq"],
+                Text = (string?)step["text"],
+                Reply = (long?)step["reply"],
+                Off = (bool?)step["off"] ?? false,
+                Title = (string?)step["title"],
+                Topic = (string?)step["topic"],
+                Act = (string?)step["act"],
+                Whom = (string?)step["whom"],
+                After = (long?)step["after"],
+                Before = (long?)step["before"],
+                Behind = (string?)step["behind"],
+                Limit = (int?)step["limit"],
+                Newest = (int?)step["newest"],
+                Name = (string?)step["name"],
+                Bytes = (long?)step["bytes"],
+                File = (string?)step["file"],
+                Files = step["files"]?.AsArray().Select(f => (string)f!).ToList(),
+                Users = step["users"]?.AsArray().Select(u => (string)u!).ToList(),
+            }
         );
         _names.Add(command, (string)step["command"]!);
         return command;

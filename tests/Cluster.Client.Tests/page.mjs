@@ -12,6 +12,7 @@ const { Conversation } = await import(new URL('room/conversation.js', url).href)
 
 const messages = (...texts) => texts.map((text, i) => ({ from: i + 1, seq: i + 1, kind: 'message', user: 'bob', text, at: i + 1 }));
 let stored = messages('kept', 'lost', 'lost');
+const sentReads = [];
 const client = {
   user: 'ann',
   rooms: async () => ({ rooms: [{ room: 'yard', head: stored.length, read: 0, unread: stored.length }] }),
@@ -20,6 +21,7 @@ const client = {
   historyBefore: async (_, before) => ({ items: stored.filter(item => item.seq < before), begins: 0 }),
   pinnedMessages: async () => ({ found: [], before: 0 }),
   info: async () => ({}),
+  read: (...position) => sentReads.push(position),
 };
 const rooms = new Rooms(client);
 const conversation = new Conversation(client, 'yard', null);
@@ -62,7 +64,7 @@ console.log('ok a blocked user mentions nobody');
 
 let head = 4;
 client.rooms = async () => ({ rooms: [{ room: 'hall', head, read: 4, unread: head - 4 }] });
-client.join = async () => ({ members: 2, head: head = 5 });
+client.subscribe = async () => ({ members: 2, head: head = 5 });
 await rooms.refresh();
 assert.equal((await rooms.open('hall')).unread, 1);
 console.log('ok a message between the list and the join is unread');
@@ -76,8 +78,32 @@ assert.deepEqual([hall.unread, hall.mentions], [2, 0]);
 console.log('ok the server decides whom a message mentions');
 
 let joins = 0;
-client.join = async () => ({ members: ++joins, head });
+client.subscribe = async () => ({ members: ++joins, head });
 client.onRoomEnded('hall', 'TooManyRooms', '');
 await rooms.refresh();
 assert.deepEqual([rooms.list, joins], [[hall], 0]);
 console.log('ok a room beyond the limit of streams stays listed, and is not joined again');
+
+client.rooms = async () => ({ rooms: [{ room: 'left', head: 7 }] });
+client.join = async () => ({ members: ++joins, head: 9 });
+client.subscribe = () => Promise.reject({ code: 'NotInRoom' });
+await rooms.refresh();
+await new Promise(setImmediate);
+assert.deepEqual([rooms.list, joins], [[], 0]);
+console.log('ok a list that is older than a leave makes nobody a member');
+
+client.subscribe = async () => ({ members: 2, head: 8 });
+for (const read of [8, 5]) {
+  client.rooms = async () => ({ rooms: [{ room: 'restored', head: 8, read, unread: 8 - read }] });
+  await rooms.refresh();
+}
+assert.deepEqual(sentReads, [['restored', 8]]);
+console.log('ok a read position that the server has lost is sent again');
+
+stored = messages(...Array(300).fill('missed'));
+conversation.restart(200);
+conversation.open();
+conversation.take(stored.slice(200));
+conversation.learnPosition(280);
+assert.deepEqual([conversation.newAfter, conversation.pager.target], [280, { kind: 'unread', seq: 281 }]);
+console.log('ok after a gap, the room opens where the user has stopped reading on another device');

@@ -241,7 +241,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Entries++;
             if (!isNew)
                 continue;
-            Ask("join", room, ",\"newest\":0", joined =>
+            var ifMember = kind == PageKind.Present ? ",\"ifMember\":true" : "";
+            Ask("join", room, $",\"newest\":0{ifMember}", joined =>
             {
                 room.Head = Math.Max(room.Head, joined.GetProperty("head").GetInt64());
                 room.IsFollowed = true;
@@ -365,7 +366,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             return;
         room.ReadAll();
         room.ReadAtMs = _nowMs;
-        Ask("read", room, $",\"seq\":{room.Head}");
+        var asOf =
+            kind == PageKind.Present && room.At > 0 ? $$""","asOf":{"seq":{{room.Head}},"at":{{room.At}}}""" : "";
+        Ask("read", room, $",\"seq\":{room.Head}{asOf}");
     }
 
     private void Watch() => Ask("watch", null, UsersField(OnlyListens ? [] : watched));

@@ -24,16 +24,13 @@ internal sealed class PresenceHost : IPresenceHost
         entities.Ticked += Announce;
     }
 
-    /// <summary>
-    /// Raised when the room list of a user who is connected to this node has changed; see
-    /// <see cref="NotifyRoomsChanged"/>.
-    /// </summary>
+    /// <inheritdoc cref="IRoomHost.RoomsChanged" />
     public event Action<string>? RoomsChanged;
 
     /// <inheritdoc cref="IRoomHost.MarkedRead" />
     public event Action<ReadPositionUpdate>? MarkedRead;
 
-    /// <summary>Returns the nodes that are notified of the read positions that this node stores.</summary>
+    /// <summary>Returns the nodes that are notified of read positions and changed room lists.</summary>
     public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
 
     /// <summary>Returns the addresses of the other members that understand a <see cref="PresenceBatch"/>.</summary>
@@ -59,11 +56,15 @@ internal sealed class PresenceHost : IPresenceHost
             MarkedRead?.Invoke(position);
     }
 
-    /// <summary>
-    /// Notifies the nodes to which a user is connected that the user's room list has changed. Delivery is not
-    /// guaranteed.
-    /// </summary>
-    public void NotifyRoomsChanged(string user) => Tell(new RoomsChangedNotice(PresenceRegion.BucketOf(user), user));
+    /// <summary>Notifies all nodes that a user's room list has changed. Delivery is not guaranteed.</summary>
+    /// <remarks>The user's bucket would miss a new connection, and all connections while it moves.</remarks>
+    public void NotifyRoomsChanged(string user)
+    {
+        var notice = new RoomsChangedNotice(PresenceRegion.BucketOf(user), user);
+        foreach (var node in OtherNodes())
+            TellNode(node.Address, notice);
+        RoomsChanged?.Invoke(user);
+    }
 
     public void Connected(string user) => Change(user, +1);
 

@@ -63,7 +63,7 @@ internal sealed record PresenceUpdate(string Bucket, long BucketRunId, IReadOnly
         IDeadLetterSuppression;
 
 /// <summary>
-/// Reports that a user's room list has changed. The bucket forwards it to the nodes to which the user is connected.
+/// Reports that a user's room list has changed. An older release sends it to the bucket, which forwards it.
 /// </summary>
 internal sealed record RoomsChangedNotice(string Bucket, string User) : IPresenceMessage;
 

@@ -46,7 +46,11 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         subscription.Open();
         try
         {
-            yield return StreamEvent.Control(start.Rewind is null ? "ready" : "rewind", start.After, start.At);
+            yield return start.Rewind is { } rewind
+                ? StreamEvent.Control("rewind", rewind.After, rewind.At)
+                : StreamEvent.Control("ready", start.After, start.At);
+            if (start.Skips && from.After > 0)
+                yield return StreamEvent.Control("skip", start.After, start.At);
             await foreach (var next in subscription.EventsAsync(stop).ConfigureAwait(false))
                 yield return next;
         }

@@ -114,7 +114,14 @@ internal abstract record ClientFrame
     /// </summary>
     /// <exception cref="InvalidOperationException">A string contains an unpaired surrogate.</exception>
     public static ClientFrame Parse(JsonElement fields, string name, string? address) =>
-        ParseFields(fields, long.MaxValue, name, address);
+        ParseFields(fields, long.MaxValue, name, address) switch
+        {
+            Command { Fields: { IfMember: true } or { AsOf: not null } } => new BadCommand(
+                long.MaxValue,
+                $"{name}: ifMember and asOf work only on a WebSocket."
+            ),
+            var parsed => parsed,
+        };
 
     /// <summary>
     /// Returns the rejection for a frame that is valid JSON but nested too deeply. Call it only after normal parsing

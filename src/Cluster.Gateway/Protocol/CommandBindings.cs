@@ -26,7 +26,7 @@ internal static class CommandBindings
         ["join"] = new RoomBinding(
             AddressRequirement.Room,
             (user, _) => new JoinCommand(user) { IsAttended = true },
-            frame => frame.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null
+            RequireValidJoin
         ),
         ["leave"] = new RoomBinding(AddressRequirement.Room, (user, _) => new LeaveCommand(user)),
         ["say"] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
@@ -287,6 +287,14 @@ internal static class CommandBindings
         if (page.Next.Length > 0)
             json.WriteString("behind", page.Next);
     }
+
+    private static string? RequireValidJoin(ClientFrame.Command frame) =>
+        frame.Fields switch
+        {
+            { Newest: > GatewayLimits.ListMax } => $"a newest of {GatewayLimits.ListMax} at most",
+            { IfMember: true } when ConferenceKey.Is(frame.Room!) => "a chat room for ifMember",
+            _ => null,
+        };
 
     private static string? RequireSeq(ClientFrame.Command frame) =>
         frame.Fields.Seq == 0 ? "the seq of a message" : null;

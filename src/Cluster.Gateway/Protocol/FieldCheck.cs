@@ -30,7 +30,7 @@ internal sealed class FieldCheck
     private static readonly Dictionary<string, string[]> s_fields = new(StringComparer.Ordinal)
     {
         ["create"] = ["title", "topic", "type", "data"],
-        ["join"] = ["newest"],
+        ["join"] = ["newest", "ifMember"],
         ["leave"] = [],
         ["say"] = ["text", "reply", "files", "type", "data", "streamed"],
         ["append"] = ["seq", "piece", "text", "last"],
@@ -156,8 +156,8 @@ internal sealed class FieldCheck
         (name, _sentFields[name].ValueKind) switch
         {
             ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text must be a string.",
-            ("off" or "invited" or "streamed" or "last" or "onlyMessages", not JsonValueKind.True) when IsSet(name) =>
-                $"{name} must be true or false.",
+            ("off" or "invited" or "streamed" or "last" or "onlyMessages" or "ifMember", not JsonValueKind.True)
+                when IsSet(name) => $"{name} must be true or false.",
             ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>
                 InputMistakes.CheckTimestamp(name, number),
             _ => null,

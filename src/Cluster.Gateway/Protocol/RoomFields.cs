@@ -26,6 +26,12 @@ internal sealed record RoomFields
     /// </summary>
     public long Reply { get; init; }
 
+    /// <summary>The item as of which the client means <see cref="Seq"/> or <see cref="Reply"/>; null if absent.</summary>
+    public StreamPosition? AsOf { get; init; }
+
+    /// <summary>For <c>join</c>: true to only subscribe, which fails for a user who is not a member.</summary>
+    public bool IfMember { get; init; }
+
     /// <summary>For <c>join</c>: how many of the newest items the stream starts with; -1 if absent.</summary>
     public long Newest { get; init; } = -1;
 
@@ -124,6 +130,8 @@ internal sealed record RoomFields
         {
             Seq = Number("seq", 0, ref error),
             Reply = Number("reply", 0, ref error),
+            AsOf = Position("asOf", ref error),
+            IfMember = Flag("ifMember"),
             Newest = Number("newest", -1, ref error),
             Before = Number("before", 0, ref error),
             Piece = Number("piece", 0, ref error),
@@ -162,6 +170,20 @@ internal sealed record RoomFields
                 return number;
             error = $"{name} must be an integer of 0 or more.";
             return absent;
+        }
+
+        StreamPosition? Position(string name, ref string error)
+        {
+            if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
+                return null;
+            if (
+                value.ValueKind == JsonValueKind.Object
+                && ClientFrame.NumberOf(value, "seq", 0) is > 0 and var seq
+                && ClientFrame.NumberOf(value, "at", 0) is > 0 and var at
+            )
+                return new StreamPosition(seq, at);
+            error = $"{name} must be an object with the seq and at of an item.";
+            return null;
         }
 
         IReadOnlyList<string> FileIds(ref string error)

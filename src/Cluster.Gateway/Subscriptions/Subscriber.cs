@@ -80,15 +80,23 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
                     .ConfigureAwait(false);
         var readable = access.Clamp(lastCommon);
         var after = from.Newest < 0 ? readable : Math.Max(readable, membership.Head - from.Newest);
+        var at = after == from.After ? from.At : await TimeOfAsync(room, after, membership).ConfigureAwait(false);
         return Result.Of(
             new StreamStart(access, after, rechecks)
             {
-                At = after == from.After ? from.At : membership.TimeOf(after),
-                Rewind = lastCommon < requested ? new StreamPosition(lastCommon, membership.TimeOf(lastCommon)) : null,
+                At = at,
+                Rewind = lastCommon < requested ? new StreamPosition(lastCommon, lastCommon == after ? at : 0) : null,
                 Skips = after > (ConferenceKey.Is(room) ? readable : lastCommon),
             }
         );
     }
+
+    /// <summary>
+    /// Like <see cref="MembershipStatus.TimeOf"/>, also for a room that was loaded from a snapshot alone.
+    /// </summary>
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
+    public ValueTask<long> TimeOfAsync(string room, long seq, MembershipStatus status) =>
+        seq == status.Head && status.HeadAt == 0 ? new(Fanouts.TimeOfCursorAsync(room, seq)) : new(status.TimeOf(seq));
 
     /// <summary>
     /// Returns the user's membership status in a room, or a rejection if the policy does not let them read it.

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
@@ -51,6 +52,21 @@ internal sealed class MembershipChange
     public Task<byte[]> AcceptAsync(RoomReply reply) =>
         _pending.IsLeave ? AcceptLeaveAsync(reply) : AcceptJoinAsync(reply);
 
+    /// <summary>Prepares the stream of an existing membership, and returns the encoded reply.</summary>
+    /// <exception cref="CallFailedException">The room or the policy did not reply.</exception>
+    public async Task<byte[]> SubscribeAsync()
+    {
+        var (status, rejection) = await _session.Subscriber.MembershipAsync(_key).ConfigureAwait(false);
+        if (rejection is not null || status.JoinedSeq == 0)
+            return ServerFrames.Error(_command.Id, rejection ?? Rejections.Of(RoomRefusal.NotInRoom, Room));
+        var membership = new RoomReply(RoomRefusal.None, status.JoinedSeq, status.Members)
+        {
+            Head = status.Head,
+            ReadsFrom = status.ReadsFrom,
+        };
+        return await AcceptJoinAsync(membership, status).ConfigureAwait(false);
+    }
+
     /// <summary>Sends the reply once all earlier membership commands for this room have been replied to.</summary>
     public void Complete(byte[] replyFrame) => Subscriptions.MembershipReplies.Complete(Room, _pending, () =>
         {
@@ -81,7 +97,7 @@ internal sealed class MembershipChange
         return ServerFrames.Ok(_command.Id, json => json.WriteNumber("seq", reply.Seq));
     }
 
-    private async Task<byte[]> AcceptJoinAsync(RoomReply reply)
+    private async Task<byte[]> AcceptJoinAsync(RoomReply reply, MembershipStatus? status = null)
     {
         var access = RoomAccess.Of(Room, reply);
 
@@ -91,7 +107,7 @@ internal sealed class MembershipChange
             _command.Fields.Newest < 0 || Subscriptions.Has(Room)
                 ? null
                 : access.Clamp(reply.Head - _command.Fields.Newest);
-        var at = newestAfter == reply.Head ? await TimeOfAsync(reply.Head).ConfigureAwait(false) : 0;
+        var at = newestAfter == reply.Head ? await TimeOfAsync(reply.Head, status).ConfigureAwait(false) : 0;
         _streamStart = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
         return ServerFrames.Ok(_command.Id, json =>
         {
@@ -105,18 +121,12 @@ internal sealed class MembershipChange
         });
     }
 
-    /// <summary>
-    /// Returns the time of the newest event, which a room lacks if it was loaded from a snapshot alone.
-    /// </summary>
-    private async Task<long> TimeOfAsync(long head)
+    private async Task<long> TimeOfAsync(long head, MembershipStatus? status)
     {
-        if (await TryGetMembershipAsync().ConfigureAwait(false) is not { } status || status.Head != head)
-            return 0;
+        status ??= await TryGetMembershipAsync().ConfigureAwait(false);
         try
         {
-            return status.HeadAt > 0
-                ? status.HeadAt
-                : await _session.Subscriber.Fanouts.TimeOfCursorAsync(_key, head).ConfigureAwait(false);
+            return status is null ? 0 : await _session.Subscriber.TimeOfAsync(_key, head, status).ConfigureAwait(false);
         }
         catch (CallFailedException)
         {

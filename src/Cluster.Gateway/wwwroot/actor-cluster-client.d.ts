@@ -57,6 +57,12 @@ export interface ClusterClientOptions extends SessionOptions {
   WebSocket?: new (url: string, protocols?: string[]) => object;
 }
 
+/** For a reply or an edit that is sent long after the user has chosen its message. */
+export interface Targeted {
+  /** That message. If a rollback of the database has lost it, the command fails with `NoSuchMessage`. */
+  asOf?: { seq: number; at: number };
+}
+
 /** The application's own type and data of a message or room. */
 export interface MessageContent {
   /** At most 64 characters. */
@@ -241,6 +247,8 @@ export class ClusterClient {
   create(room: Room, options?: MessageContent & { title?: string; topic?: string }): Promise<Joined>;
   /** `newest`: how many earlier items the stream starts with, 0 to 500. Without it, it starts at the user's first join. */
   join(room: Room, options?: { newest?: number }): Promise<Joined>;
+  /** Like `join`, but fails with `NotInRoom` instead of making the user a member. `newest` is 0 by default. */
+  subscribe(room: Room, options?: { newest?: number }): Promise<Joined>;
   leave(room: Room): Promise<Sequenced>;
   do(room: Room, act: RoomAction, options?: { whom?: string; text?: string }): Promise<Sequenced>;
   /** Replaces the room's type and data. An omitted field is cleared. */
@@ -265,9 +273,13 @@ export class ClusterClient {
   blocked(): Promise<{ users: string[] }>;
 
   /** Resolves when the message is on stable storage. */
-  say(room: Room, text: string, options?: MessageContent & { reply?: number; files?: readonly { id: string }[] }): Promise<Sequenced>;
+  say(
+    room: Room,
+    text: string,
+    options?: MessageContent & Targeted & { reply?: number; files?: readonly { id: string }[] },
+  ): Promise<Sequenced>;
   /** Without `data`, the message keeps its data. */
-  edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'>): Promise<Sequenced>;
+  edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'> & Targeted): Promise<Sequenced>;
   delete(room: Room, seq: number): Promise<Sequenced>;
   react(room: Room, seq: number, emoji: string, options?: { off?: boolean }): Promise<Sequenced>;
   /** Ends a streamed message with its text so far. Users may end their own messages and replies to them; moderators may end any. */

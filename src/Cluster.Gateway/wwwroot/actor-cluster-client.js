@@ -24,6 +24,7 @@ const DEFER_SPREADS = 12;
 
 /** Options that were not given are no fields. */
 const given = fields => Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+const positionOf = item => (item ? { seq: item.seq, at: item.at } : undefined);
 
 export class ClusterClient {
   #session;
@@ -117,12 +118,16 @@ export class ClusterClient {
    */
   join(room, { newest } = {}) { return this.#run('join', room, given({ newest })); }
 
+  /** The same for a chat room of the user's list, but it never makes the user a member. */
+  subscribe(room, { newest = 0 } = {}) { return this.#run('join', room, { newest, ifMember: true }); }
+
   /** {seq}: ends the membership and forgets the room. */
   leave(room) { return this.#run('leave', room); }
 
   /** {seq} of the message, which comes in the stream as well. reply: the seq of the message that it answers. files: 10 at most, as attach() gave them. */
-  say(room, text, { reply, files = [], type, data } = {}) {
-    return this.#run('say', room, { text, ...given({ reply, type, data }), ...(files.length > 0 && { files: files.map(f => f.id) }) });
+  say(room, text, { reply, files = [], type, data, asOf } = {}) {
+    const fields = given({ reply, type, data, asOf: positionOf(asOf) });
+    return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) });
   }
 
   /** {id, name, type, bytes}: brings a File, or a Blob with a name, to a room; within a day a message of the user there may carry it. */
@@ -132,7 +137,7 @@ export class ClusterClient {
   file(room, id) { return this.#addressOf('file', room, { file: id }); }
 
   /** {seq} of the change. `seq` is that of the user's own message. Without `data` the message keeps its data. */
-  edit(room, seq, text, { data } = {}) { return this.#run('edit', room, { seq, text, ...given({ data }) }); }
+  edit(room, seq, text, { data, asOf } = {}) { return this.#run('edit', room, { seq, text, ...given({ data, asOf: positionOf(asOf) }) }); }
 
   /** {seq} of the change. */
   delete(room, seq) { return this.#run('delete', room, { seq }); }

@@ -151,6 +151,12 @@ export class RoomStreams {
     }));
   }
 
+  /** By the cursor, the server can tell whether a rollback has given the number of a command's target to another item. */
+  addCursorTo({ room, fields }) {
+    const { cursor, cursorAt } = this.rooms.get(room) ?? {};
+    if ((fields.seq || fields.reply) && cursorAt > 0) fields.asOf ??= { seq: cursor, at: cursorAt };
+  }
+
   interrupt() { for (const room of this.rooms.values()) room.interrupt(); }
 
   /** A join whose fate is unknown follows nothing; a leave's room is followed until the server says otherwise. */

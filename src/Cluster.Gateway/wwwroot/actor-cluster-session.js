@@ -139,7 +139,10 @@ export class ClientSession {
       effects.push({ giveUp: 'Unreachable', message: `No host welcomed this client in ${this.connectRoundsMax} rounds; the last, ${this.hosts.current}, failed with: ${reason}` });
   }
 
-  submit(command, effects) { this.commands.submit(command, effects); }
+  submit(command, effects) {
+    this.rooms.addCursorTo(command);
+    this.commands.submit(command, effects);
+  }
 
   /** Nothing is sent or answered any more; returns the commands that will never be answered. */
   end() {

@@ -140,10 +140,10 @@ internal sealed class NodeState : INodeView
     {
         get
         {
-            if (System is null || _membership is null)
+            if (System is not { } system || _membership is null)
                 return [];
             var rows = Participants.ToList();
-            var upMembers = Cluster.Get(System).State.Members.Where(m => m.Status == MemberStatus.Up);
+            var upMembers = Cluster.Get(system).State.Members.Where(m => m.Status == MemberStatus.Up);
             return
             [
                 .. from member in upMembers.Order(Member.AgeOrdering)

@@ -78,7 +78,7 @@ export class Messages {
     const conversation = room && this.#conversations.get(room);
     if (!conversation) return;
     conversation.role = room.role;
-    conversation.position.learn(room.read);
+    conversation.learnPosition(room.read);
     this.#view.update();
   }
 

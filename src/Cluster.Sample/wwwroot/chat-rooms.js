@@ -2,12 +2,13 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
-import { isUnread } from './room/read-position.js';
+import { isUnread, lacksPosition } from './room/read-position.js';
 
 const ROOMS_MAX = 5000;
 /** By then the server has resolved the mentions of an edited message. */
 const RECOUNT_AFTER_MS = 1500;
 const RECOUNT_AFTER_MAX_MS = 60000;
+const GONE = 'You are no longer in this room.';
 const formOf = key => key.normalize('NFC').replace(/(?![\u200c\u200d])\p{Cf}/gu, '').replace(/[^\S\n]+/gu, ' ').trim();
 
 export class Rooms {
@@ -64,8 +65,7 @@ export class Rooms {
         this.onEnded(room, message, code);
         return;
       }
-      this.all.delete(key);
-      if (room) this.onEnded(room, message, code);
+      if (room) this.#drop(room, message, code);
       this.onList();
       this.refresh().catch(() => {});
     };
@@ -90,6 +90,7 @@ export class Rooms {
   async #ask() {
     const rooms = [];
     const known = this.list.map(room => room.entry);
+    const settled = this.list.filter(room => !room.isJoining); // The reply may be older than a later join.
     let after;
     do {
       const page = await this.#client.rooms({ after, known: known.slice(rooms.length) });
@@ -97,11 +98,15 @@ export class Rooms {
       after = page.after;
     } while (after && rooms.length < ROOMS_MAX);
     const own = rooms.filter(entry => addressOf(entry.room).kind !== 'conference');
-    for (const key of this.all.keys()) if (!own.some(entry => entry.room === key) && !this.all.get(key).isJoining) this.all.delete(key);
+    const listed = new Set(own.map(entry => entry.room));
+    for (const room of settled) if (!listed.has(room.key) && !room.isJoining) this.#drop(room, GONE, 'NotInRoom');
+    const readWhenAsked = new Map(known.map(entry => [entry.room, entry.read]));
     for (const entry of own) {
       const room = this.#of(entry.room);
       room.list(entry);
-      if (!room.isInvited && !room.isFollowed && !room.isOverLimit) this.#follow(room).catch(() => {}); // Whoever opens it hears why.
+      if (!room.isInvited && !room.isFollowed && !room.isOverLimit) this.#subscribe(room);
+      const read = Math.min(readWhenAsked.get(room.key) ?? 0, room.read);
+      if (!room.isOverLimit && lacksPosition(entry, read)) this.#client.read(room.key, read);
     }
     if (own.every(entry => this.#of(entry.room).counts.isExact)) this.#recount.afterMs = RECOUNT_AFTER_MS;
     else this.#recountLater();
@@ -114,7 +119,7 @@ export class Rooms {
     const room = this.#of(key);
     if (!room.isFollowed || room.isInvited) {
       try {
-        await this.#follow(room);
+        await this.#follow(room, this.#client.join(key, { newest: 0 }));
       } catch (error) {
         if (!room.isInvited) this.all.delete(key);
         throw error;
@@ -136,8 +141,13 @@ export class Rooms {
   }
 
   async leave(room) {
-    await this.#client.leave(room.key);
-    await this.#running?.catch(() => {}); // A list that was read before the leave would make this page join the room again.
+    room.isLeaving = true;
+    try {
+      await this.#client.leave(room.key);
+      await this.#running?.catch(() => {}); // A list that was read before the leave would show the room again.
+    } finally {
+      room.isLeaving = false;
+    }
     this.all.delete(room.key);
     this.onList();
   }
@@ -159,11 +169,26 @@ export class Rooms {
     return this.all.get(key);
   }
 
-  async #follow(room) {
+  #drop(room, message, code) {
+    if (this.all.get(room.key) !== room) return;
+    this.all.delete(room.key);
+    if (!room.isLeaving) this.onEnded(room, message, code);
+  }
+
+  /** A join would undo a leave or a removal that is newer than the list. */
+  #subscribe(room) {
+    this.#follow(room, this.#client.subscribe(room.key)).catch(({ code }) => {
+      if (code !== 'NotInRoom') return; // The user gets the reason when they open the room.
+      this.#drop(room, GONE, code);
+      this.onList();
+    });
+  }
+
+  async #follow(room, joined) {
     room.isFollowed = room.isJoining = true;
     try {
-      room.joined = this.#client.join(room.key, { newest: 0 });
-      const { members, head } = await room.joined;
+      room.joined = joined;
+      const { members, head } = await joined;
       const hasMissed = room.counts.isExact && !room.isInvited && head > room.head; // It came between the list and the join.
       room.counted(members, head);
       room.isInvited = false;

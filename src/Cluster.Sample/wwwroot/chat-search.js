@@ -10,6 +10,7 @@ import { named } from './shell/names.js';
 const FOUND_MAX = 50;
 const EMPTY_PAGES_MAX = 20;
 const LISTED_MAX = 1000;
+const REVISE_AFTER_MS = 1000;
 const BEFORE = 30;
 const SHOWN = 120;
 
@@ -18,6 +19,10 @@ export class Search {
   #stop;
   #turn = 0;
   #next = null;
+  #again = null;
+  #revision = 0;
+  /** The listed messages: {room, item}. */
+  #listed = [];
 
   /** parts: {form, input, facts, list, rooms}: what is found takes the place of the rooms. labelOf(key): what a room is called; choose(room, item): one was pressed; roomNow(): the key of the open room. */
   constructor(client, parts, { labelOf, choose, roomNow }) {
@@ -50,6 +55,7 @@ export class Search {
   /** ask(before): a page. text: what is looked for; empty for mentions. after: where the page before ended. */
   async #find(ask, text, labelOf, choose, after) {
     const turn = ++this.#turn;
+    this.#again = () => this.#find(ask, text, labelOf, choose);
     let page = { before: after };
     // A page may be empty and not the last, above all while the server builds its index.
     for (let asked = 0; asked < EMPTY_PAGES_MAX; asked++) {
@@ -62,6 +68,7 @@ export class Search {
     this.#show(true, text === '');
     if (!after) list.replaceChildren();
     list.append(...found.map(({ room, item }) => entryOf(labelOf(room), item, text, () => choose(room, item))));
+    this.#listed = [...(after ? this.#listed : []), ...found];
     this.#stop();
     const count = list.childElementCount;
     this.#next = () => this.#find(ask, text, labelOf, choose, before);
@@ -70,8 +77,19 @@ export class Search {
     if (partial || (count === 0 && before)) facts.append(` ${t('(Older messages were not searched.)')}`);
   }
 
+  /** Searches again if these items of a room change a listed message. Without items, any of its messages may have changed. */
+  revise(key, items = null) {
+    const changes = message => items?.some(({ kind, of }) => kind === 'erased' || (of === message.seq && ['edited', 'deleted'].includes(kind))) ?? true;
+    if (!this.#listed.some(({ room, item }) => room === key && changes(item))) return;
+    this.#revision ||= setTimeout(() => {
+      this.#revision = 0;
+      if (this.#listed.length > 0) attempt(this.#again);
+    }, REVISE_AFTER_MS);
+  }
+
   /** The rooms are shown again. */
   end() {
+    this.#listed = [];
     this.#turn++;
     this.#parts.input.value = '';
     this.#show(false);

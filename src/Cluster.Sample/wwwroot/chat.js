@@ -21,10 +21,10 @@ import { Finder } from './rooms/finder.js';
 import { copyLink } from './shell/controls.js';
 import { knownProfiles, nameOf, names } from './shell/names.js';
 
-/** There a keyboard would come up with the focus, over half of the page. */
 /** From so many rooms on, the list is not drawn for each change. */
 const LONG_LIST = 100;
 const LONG_LIST_EVERY_MS = 250;
+/** There a keyboard would come up with the focus, over half of the page. */
 const isTouched = matchMedia('(hover: none)').matches;
 
 let client;
@@ -131,6 +131,7 @@ async function leave(room) {
 
 function showItems(room, items) {
   messages.take(room, items);
+  search.revise(room.key, items);
   if (room === current) about.take(items);
 }
 
@@ -215,12 +216,16 @@ async function start() {
   };
   rooms.onList = () => (rooms.all.size < LONG_LIST ? showList() : showListSoon());
   rooms.onItems = showItems;
-  rooms.onEnded = (room, message, code) => { if (room === current) notice(`${room.label}: ${explain({ code, message })}`); };
+  rooms.onEnded = (room, message, code) => {
+    search.revise(room.key);
+    if (room === current) notice(`${room.label}: ${explain({ code, message })}`);
+  };
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
   client.onGrowth = key => key === current?.key && messages.update();
   rooms.onNews = (room, item) => notify(room, item, client.user);
   rooms.onRestarted = (room, after) => {
     messages.restart(room, after);
+    search.revise(room.key);
     if (room === current) about.reload();
   };
   client.focus();

@@ -175,6 +175,68 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         }
     }
 
+    [Theory]
+    [InlineData("delete", "seq")]
+    [InlineData("edit", "seq")]
+    [InlineData("react", "seq")]
+    [InlineData("pinMessage", "seq")]
+    [InlineData("read", "seq")]
+    [InlineData("say", "reply")]
+    public async Task A_command_from_before_a_rollback_acts_only_on_a_message_that_was_kept(string cmd, string field)
+    {
+        var name = $"restored-{cmd}";
+        await _rooms.CreateAsync(name, name);
+        var kept = (await _rooms.SayAsync(name, name, "kept")).Seq;
+        var lostAt = (long)(await ListAsync(name))[0]!["at"]!;
+        SpinWait.SpinUntil(() => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() > lostAt);
+        var reused = (await _rooms.SayAsync(name, name, "another")).Seq;
+        await using var device = await RawClient.GreetAsync(node.Running.Url, name);
+        var command = $$""" "cmd":"{{cmd}}","room":"{{name}}","text":"👍","asOf":{"seq":{{reused}},"at":{{lostAt}}}""";
+
+        var onReused = await device.AskAsync(1, $"{command},\"{field}\":{reused}");
+        var onKept = await device.AskAsync(2, $"{command},\"{field}\":{kept},\"prev\":1");
+
+        Assert.Equal(("NoSuchMessage", "ok"), ((string?)onReused["code"], (string?)onKept["op"]));
+    }
+
+    [Fact]
+    public async Task A_subscription_streams_a_room_of_the_list_and_undoes_no_leave()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        await using var user = await ChatUser.ConnectAsync("fay", node.Running.Url);
+        var client = user.Client;
+        var received = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        client.ItemsReceived += batch => received.TrySetResult(batch.Items[0].Text);
+        await _rooms.JoinAsync("stays", "fay");
+        await _rooms.JoinAsync("leaves", "fay");
+        await _rooms.SayAsync(RoomName.Direct("fay", "gus"), "gus", "hello");
+        await client.LeaveAsync(RoomAddress.Direct("gus"), cancel);
+
+        await client.SubscribeAsync(RoomAddress.Direct("gus"), cancel: cancel);
+        await Task.WhenAll(client.SubscribeAsync("stays", cancel: cancel), client.SayAsync("stays", "first", cancel));
+        await client.SayAsync("stays", "first", cancel);
+        var rejection = await Assert.ThrowsAsync<CommandRefusedException>(() =>
+            Task.WhenAll(client.LeaveAsync("leaves", cancel), client.SubscribeAsync("leaves", cancel: cancel))
+        );
+
+        Assert.Equal(
+            ("NotInRoom", "first"),
+            (rejection.Code, await received.Task.WaitAsync(TimeSpan.FromSeconds(30), cancel))
+        );
+        Assert.Equal(["stays"], (await client.RoomsAsync(cancel)).Select(entry => entry.Room));
+    }
+
+    [Fact]
+    public async Task A_node_hears_of_a_changed_list_before_presence_knows_of_the_connection()
+    {
+        var heard = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.Running.Get<IChatHost>().RoomsChanged += user => _ = user == "hal" && heard.TrySetResult();
+
+        await _rooms.SayAsync(RoomName.Direct("hal", "gus"), "gus", "hello");
+
+        await heard.Task.WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+    }
+
     private static string HelloOf(JsonArray list, int missed = 0)
     {
         foreach (var entry in list)

@@ -30,6 +30,36 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
     }
 
     [Fact]
+    public async Task Clients_reload_their_lists_after_a_node_has_left()
+    {
+        var cluster = shared.Node.Cluster;
+        var nodes = cluster.Nodes;
+        cluster.Nodes = nodes.Add(new("failing", ""));
+        await using var reader = await RawClient.GreetAsync(shared.Url, "ida");
+        await using var tab = await RawClient.GreetAsync(shared.Url, "ida");
+        // The second frame is sent by a tick of the gateway, which has then seen the node.
+        for (var seq = 1; seq <= 2; seq++)
+            await AskAsync(reader, $""" "cmd":"read","room":"calm","seq":{seq}""");
+        shared.Node.Host.Time.Advance(ReadPositionsUpdate.ListReloadInterval);
+        await tab.NextAsync("rooms");
+        await tab.NextAsync("rooms");
+
+        cluster.Nodes = nodes;
+
+        var frame = reader.NextAsync();
+        await Eventually.IsAsync(
+            "a frame",
+            () =>
+            {
+                shared.Node.Host.Time.Advance(TimeSpan.FromSeconds(1));
+                return frame.IsCompleted;
+            },
+            () => "none"
+        );
+        Assert.Equal("rooms", (string?)(await frame)!["op"]);
+    }
+
+    [Fact]
     public async Task A_connection_with_a_focus_gets_the_typing_of_that_room_alone()
     {
         await using var typist = await RawClient.GreetAsync(shared.Url, "bob");

@@ -19,16 +19,7 @@ internal sealed class CommandSender(ClientDriver driver, ClusterClientOptions op
         string room,
         CommandFields fields,
         CancellationToken cancel
-    ) =>
-        SubmitAndWaitAsync(
-            new PendingCommand(kind, room, ClientFrames.Body(kind, room, fields))
-            {
-                Entity = kind is CommandKind.EntityCommand or CommandKind.EntityState
-                    ? $"{fields.Kind?.ToLowerInvariant()}/{fields.Entity}"
-                    : null,
-            },
-            cancel
-        );
+    ) => SubmitAndWaitAsync(PendingCommand.Of(kind, room, fields), cancel);
 
     /// <summary>
     /// Sends a command to a room and returns the sequence number in the reply. All errors, including an empty room

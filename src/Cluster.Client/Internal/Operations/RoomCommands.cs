@@ -41,14 +41,14 @@ internal sealed class RoomCommands(CommandSender sender)
     public Task<Joined> JoinAsync(string room, CancellationToken cancel) =>
         sender.SendForResultAsync<Joined>(CommandKind.Join, Require.Room(room), default, cancel);
 
-    public Task<Joined> JoinNewestAsync(string room, int newest, CancellationToken cancel)
+    public Task<Joined> JoinNewestAsync(string room, int newest, bool ifMember, CancellationToken cancel)
     {
         if (newest is < 0 or > Require.ListMax)
             throw new ArgumentOutOfRangeException(nameof(newest), newest, $"Give 0 to {Require.ListMax} items.");
         return sender.SendForResultAsync<Joined>(
             CommandKind.Join,
             Require.Room(room),
-            new() { Newest = newest },
+            new() { Newest = newest, IfMember = ifMember },
             cancel
         );
     }

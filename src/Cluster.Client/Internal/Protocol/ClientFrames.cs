@@ -93,6 +93,8 @@ internal static class ClientFrames
             WriteNumber(json, "since"u8, ToUnixMs(fields.Since));
             WriteNumber(json, "until"u8, ToUnixMs(fields.Until));
             WriteList(json, "known"u8, fields.Known);
+            if (fields.IfMember)
+                json.WriteBoolean("ifMember"u8, true);
             if (fields.OnlyMessages)
                 json.WriteBoolean("onlyMessages"u8, true);
             if (fields.Invited)
@@ -126,6 +128,19 @@ internal static class ClientFrames
         header[..length].CopyTo(frame);
         body.AsSpan(1).CopyTo(frame.AsSpan(length));
         return frame;
+    }
+
+    /// <summary>Returns a body with the field <c>asOf</c> added.</summary>
+    public static byte[] WithAsOf(byte[] body, long seq, long atUnixMs)
+    {
+        var field = Write(json =>
+        {
+            json.WriteStartObject("asOf"u8);
+            json.WriteNumber("seq"u8, seq);
+            json.WriteNumber("at"u8, atUnixMs);
+            json.WriteEndObject();
+        });
+        return [.. body.AsSpan(..^1), (byte)',', .. field.AsSpan(1)];
     }
 
     /// <summary>Writes a string field.</summary>

@@ -39,6 +39,9 @@ internal readonly record struct CommandFields
 
     /// <summary>For <c>join</c>: the number of earlier items with which the room's stream begins.</summary>
     public int? Newest { get; init; }
+
+    /// <summary>For <c>join</c>: true only subscribes.</summary>
+    public bool IfMember { get; init; }
     public IReadOnlyCollection<string>? Users { get; init; }
 
     /// <summary>The name of an uploaded file, or of an entity's command.</summary>

@@ -157,7 +157,11 @@ internal sealed class ClientSession
     public bool HasCapacity(int waitingMax) => _commands.HasCapacity(waitingMax);
 
     /// <inheritdoc cref="CommandWindow.Submit" />
-    public void Submit(PendingCommand command, List<ClientEffect> effects) => _commands.Submit(command, effects);
+    public void Submit(PendingCommand command, List<ClientEffect> effects)
+    {
+        _rooms.AddCursorTo(command, FrameBytesMax - ClientFrames.HeaderBytesMax);
+        _commands.Submit(command, effects);
+    }
 
     /// <summary>Ends the session permanently, and returns the commands that will never get a reply.</summary>
     public IReadOnlyList<PendingCommand> End()

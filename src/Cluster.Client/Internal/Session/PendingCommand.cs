@@ -92,7 +92,10 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     public int Overtakers { get; set; }
 
     /// <summary>The frame without <c>op</c>, <c>id</c> and <c>prev</c>, which are added for each send.</summary>
-    public byte[] Body { get; } = body;
+    public byte[] Body { get; set; } = body;
+
+    /// <summary>Whether the command names an item by its sequence number.</summary>
+    public bool HasTarget { get; init; }
 
     /// <summary>
     /// The command's id. It is 0 until the command enters the <see cref="CommandWindow"/>'s unanswered list.
@@ -120,4 +123,14 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
         get => _abandoned;
         set => _abandoned = value;
     }
+
+    /// <inheritdoc cref="ClientFrames.Body" path="/exception" />
+    public static PendingCommand Of(CommandKind kind, string room, CommandFields fields) =>
+        new(kind, room, ClientFrames.Body(kind, room, fields))
+        {
+            HasTarget = fields.Seq > 0 || fields.Reply > 0,
+            Entity = kind is CommandKind.EntityCommand or CommandKind.EntityState
+                ? $"{fields.Kind?.ToLowerInvariant()}/{fields.Entity}"
+                : null,
+        };
 }

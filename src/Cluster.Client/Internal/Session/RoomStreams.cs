@@ -12,6 +12,19 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// <summary>The active subscriptions, which the <c>hello</c> frame resumes.</summary>
     public IEnumerable<RoomSubscription> Active => _rooms.Values.Where(r => r.IsActive);
 
+    /// <summary>
+    /// Adds the room's cursor to a command with a target, if it fits. The server can then tell whether a rollback has
+    /// given the target's sequence number to another item.
+    /// </summary>
+    public void AddCursorTo(PendingCommand command, int bodyBytesMax)
+    {
+        if (!command.HasTarget || _rooms.GetValueOrDefault(command.Room) is not { CursorAt: > 0 } room)
+            return;
+        var body = ClientFrames.WithAsOf(command.Body, room.Cursor, room.CursorAt);
+        if (body.Length <= bodyBytesMax)
+            command.Body = body;
+    }
+
     /// <summary>Discards each room's buffered items and pending gap fill when the connection ends.</summary>
     public void Interrupt()
     {

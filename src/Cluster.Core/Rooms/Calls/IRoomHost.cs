@@ -82,8 +82,7 @@ internal interface IRoomHost : IEntitySubscriptions
     void AskForDraft(string room, long messageSeq);
 
     /// <summary>
-    /// Raised for a user who is connected to this node and whose list of rooms has changed. A notification may get
-    /// lost.
+    /// Raised for a user whose list of rooms has changed, wherever they are connected. A notification may get lost.
     /// </summary>
     event Action<string>? RoomsChanged;
 

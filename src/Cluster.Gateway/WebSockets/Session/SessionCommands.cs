@@ -21,6 +21,8 @@ internal sealed class SessionCommands(GatewaySession session)
     private volatile Dictionary<long, long>? _prevOfRejected;
     private int _pendingCount;
 
+    private SessionTargets Targets { get; } = new(session);
+
     /// <summary>Returns the error message for a command whose feature is not enabled on this server.</summary>
     public static string NotHostedMessage(string? room)
     {
@@ -70,9 +72,12 @@ internal sealed class SessionCommands(GatewaySession session)
         if (command.Room is { } room)
             session.Subscriptions.Resumes.Prioritize(room);
         Interlocked.Increment(ref _pendingCount);
-        _ = binding is RoomBinding change
-            ? ExecuteRoomCommandAsync(command, key!, change.CreateCommand(session.User, command))
-            : ExecuteUnorderedAsync(command, binding!, key);
+        _ = binding switch
+        {
+            _ when command is { Name: "join", Fields.IfMember: true } => SubscribeAsync(command, key!),
+            RoomBinding change => ExecuteRoomCommandAsync(command, key!, change.CreateCommand(session.User, command)),
+            _ => ExecuteUnorderedAsync(command, binding!, key),
+        };
     }
 
     public void Reject(ClientFrame.Command command, Rejection rejection)
@@ -117,7 +122,10 @@ internal sealed class SessionCommands(GatewaySession session)
     {
         try
         {
-            await SessionQueries.ExecuteAsync(session, command, binding, key).ConfigureAwait(false);
+            if (await Targets.CheckAsync(key, command.Fields).ConfigureAwait(false) is { } lost)
+                SendReply(ServerFrames.Error(command.Id, lost));
+            else
+                await SessionQueries.ExecuteAsync(session, command, binding, key).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (session.Closed.IsCancellationRequested)
         {
@@ -127,6 +135,28 @@ internal sealed class SessionCommands(GatewaySession session)
         {
             SendReply(EncodeError(command, cause));
         }
+    }
+
+    /// <summary>Handles a join that only subscribes. Like a rejected command, it never reaches the room.</summary>
+    private async Task SubscribeAsync(ClientFrame.Command command, string key)
+    {
+        NoteRejected(command.Id, command.Prev);
+        var change = new MembershipChange(session, command, key, isLeave: false);
+        byte[] replyFrame;
+        try
+        {
+            // An unanswered earlier command may change the membership.
+            if (PrevOf(command) > 0)
+                throw new CallFailedException(CallFailure.OutOfOrder, "An earlier command has no reply yet.");
+            replyFrame = await change.SubscribeAsync().ConfigureAwait(false);
+        }
+        catch (Exception cause)
+        {
+            replyFrame = EncodeError(command, cause);
+        }
+
+        Interlocked.Decrement(ref _pendingCount);
+        change.Complete(replyFrame);
     }
 
     private async Task ExecuteRoomCommandAsync(ClientFrame.Command command, string key, RoomCommand roomCommand)
@@ -154,12 +184,14 @@ internal sealed class SessionCommands(GatewaySession session)
                 // to the socket.
                 ContinuesInline = roomCommand is SayCommand && session.Gateway.Dispatcher.Filters is null,
             };
-            (reply, var rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
+            var rejection = await Targets.CheckAsync(key, command.Fields).ConfigureAwait(false);
+            if (rejection is null)
+                (reply, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
             if (rejection is { RetryAfterMs: null })
                 NoteRejected(command.Id, command.Prev);
             if (rejection is not null)
                 replyFrame = ServerFrames.Error(command.Id, rejection);
-            else if (reply.Refusal != RoomRefusal.None)
+            else if (reply!.Refusal != RoomRefusal.None)
                 replyFrame = ServerFrames.Error(command.Id, Rejections.Of(reply, command.Room!));
             else if (membershipChange is null)
                 replyFrame = EncodeOk(command.Id, reply.Seq);

@@ -211,7 +211,7 @@ internal sealed class SessionResumes(GatewaySession session)
         if (rejection is null)
             session.Subscriptions.Open(room, start, resumed);
         return rejection is { Code: nameof(RoomRefusal.NotInRoom) }
-            ? Rejections.Of(RoomRefusal.NotInRoom, room)
+            ? new Rejection(rejection.Code, $"You are no longer in {RoomKey.Describe(room)}.")
             : rejection;
     }
 

@@ -83,6 +83,13 @@ internal sealed class SessionRoomList(GatewaySession session)
             ReadEntry(position.Room);
     }
 
+    /// <summary>Sends a <c>rooms</c> frame at the given time, unless one is sent earlier.</summary>
+    public void RequestReloadBy(TimeSpan dueAt)
+    {
+        lock (session.Lock)
+            Volatile.Write(ref _reloadDueAt, Math.Min(_reloadDueAt, dueAt.Ticks));
+    }
+
     /// <summary>Sends a delayed <c>rooms</c> frame once it is due.</summary>
     public void Tick(TimeSpan now)
     {
@@ -109,7 +116,7 @@ internal sealed class SessionRoomList(GatewaySession session)
     private void RequestReloadAtMostEvery(TimeSpan interval)
     {
         lock (session.Lock)
-            Volatile.Write(ref _reloadDueAt, Math.Min(_reloadDueAt, (_lastDelayedReloadAt + interval).Ticks));
+            RequestReloadBy(_lastDelayedReloadAt + interval);
         Tick(session.Now);
     }
 

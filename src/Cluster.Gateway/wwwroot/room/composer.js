@@ -80,14 +80,14 @@ export class Composer {
   reload() { this.#reload(this.#key); }
 
   /** @param {Item} message A reply to a reply joins the thread of the first message. */
-  startReply({ seq, reply, user }) {
-    this.#change({ reply: { seq: reply || seq, user }, edit: null });
+  startReply({ seq, at, reply, user }) {
+    this.#change({ reply: { seq: reply || seq, user, asOf: { seq, at } }, edit: null });
     this.focus();
   }
 
   /** @param {Item} message */
-  startEdit({ seq, text }) {
-    this.#change({ edit: { seq, text: text ?? '' } });
+  startEdit({ seq, at, text }) {
+    this.#change({ edit: { seq, text: text ?? '', asOf: { seq, at } } });
     this.focus();
   }
 
@@ -183,12 +183,14 @@ export class Composer {
     if (this.#input.readOnly || this.#send.disabled || (text === '' && (edit || files.length === 0))) return;
     this.focus();
     if (edit) {
-      this.#save(edit.seq, text);
+      this.#save(edit, text);
       return;
     }
     this.#change(NOTHING);
     if (rejected) this.#conversation?.outbox.discard(rejected);
-    this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), files }, reply?.user ?? '');
+    const root = this.#conversation?.find(this.#thread);
+    const asOf = root ? { seq: root.seq, at: root.at } : reply?.asOf;
+    this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), files, asOf }, reply?.user ?? '');
   }
 
   /**
@@ -202,7 +204,7 @@ export class Composer {
     const key = this.#key;
     const author = drafts.user;
     const user = repliedTo || (conversation?.find(draft.reply)?.user ?? '');
-    const reply = draft.reply && !this.#thread ? { seq: draft.reply, user } : null;
+    const reply = draft.reply && !this.#thread ? { seq: draft.reply, user, asOf: draft.asOf } : null;
     notify('');
     sending();
     try {
@@ -219,17 +221,17 @@ export class Composer {
 
   /**
    * The text stays in the box until the server has accepted it.
-   * @param {number} seq
+   * @param {NonNullable<Unsent['edit']>} edit
    * @param {string} text
    */
-  async #save(seq, text) {
+  async #save({ seq, asOf }, text) {
     const { drafts, notify } = this.#options;
     const conversation = this.#conversation;
     const key = this.#key;
     notify('');
     this.#isSaving = true;
     this.draw();
-    const isSaved = await conversation?.attempt(conversation.client.edit(conversation.room, seq, text));
+    const isSaved = await conversation?.attempt(conversation.client.edit(conversation.room, seq, text, { asOf }));
     this.#isSaving = false;
     if (isSaved && drafts.get(key).edit?.seq === seq) drafts.set(key, { ...drafts.get(key), edit: null });
     this.#reload(key);

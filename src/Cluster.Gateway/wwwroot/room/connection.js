@@ -2,6 +2,7 @@
 
 import { Conversation, failureOf } from './conversation.js';
 import { Profiles } from './profiles.js';
+import { lacksPosition } from './read-position.js';
 import { tokenUrlFaultIn } from './settings.js';
 
 /** @import { ClusterClient, ConnectionChange, Item } from '../actor-cluster-client.js' */
@@ -42,7 +43,7 @@ export class Connection {
     client.onTyping = (key, user) => key === room && conversation.showTyping(user);
     client.onRead = position => {
       if (position.room !== room) return;
-      conversation.position.learn(position.read);
+      conversation.learnPosition(position.read);
       conversation.changed();
     };
     client.onRoomEnded = (key, code, message) => key === room && this.#end({ code, message });
@@ -80,7 +81,9 @@ export class Connection {
     const entry = await this.#ownEntry().catch(() => undefined); // After a failure, the element keeps what it has.
     if (!entry) return;
     if (conversation.role === role) conversation.role = entry.role;
-    conversation.position.learn(entry.read);
+    const { seq } = conversation.position;
+    if (lacksPosition(entry, seq)) client.read(conversation.room, seq);
+    conversation.learnPosition(entry.read);
     conversation.changed();
   }
 

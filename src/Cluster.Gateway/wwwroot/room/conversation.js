@@ -51,6 +51,8 @@ export class Conversation {
   watcher = null;
   #owner;
   #isDescribed = false;
+  /** After a gap in the stream, the room reopens before the read position of the user's other devices is known. */
+  #mayLackPosition = false;
   /** The message to open as soon as the conversation has started. */
   #wanted = 0;
 
@@ -97,6 +99,7 @@ export class Conversation {
     this.outbox.advance(this.pager.head);
     this.position.learn(unread > 0 ? Math.max(read, since) : after);
     this.isStarted = true;
+    this.#mayLackPosition = false;
     this.changed();
   }
 
@@ -106,8 +109,20 @@ export class Conversation {
     this.position.rewind(after);
     this.outbox.advance(after);
     this.#isDescribed = false;
-    if (this.panel?.root) this.openThread(this.panel.root);
+    this.#mayLackPosition = this.isChatRoom;
+    const root = this.panel?.root ?? 0;
+    this.pins.items = [];
+    if (root) this.panel = null; // Its messages may have changed.
+    if (root && root <= after) this.openThread(root);
     this.changed();
+  }
+
+  /** @param {number} seq The user has read up to here on another device. */
+  learnPosition(seq) {
+    if (seq <= this.position.seq) return;
+    this.position.learn(seq);
+    if (this.#mayLackPosition) this.open();
+    this.#mayLackPosition = false;
   }
 
   /** @param {Item[]} items The next items of the stream. */
@@ -128,7 +143,7 @@ export class Conversation {
     if (!this.isStarted) return;
     if (this.isChatRoom && !this.#isDescribed) this.#describe();
     if (!this.isChatRoom) this.position.learn(this.pager.head);
-    this.newAfter = this.position.seq < this.pager.head ? this.position.seq : Infinity;
+    this.newAfter = this.position.seq < this.pager.head || this.#mayLackPosition ? this.position.seq : Infinity;
     this.pager.open(seq ? { kind: 'message', seq } : { kind: 'unread', seq: this.position.seq + 1 });
   }
 

@@ -1,10 +1,11 @@
 // What the user has written and not sent, for each room and thread.
 
+/** @import { Targeted } from '../actor-cluster-client.js' */
 /**
  * @typedef {object} Unsent
  * @property {string} text
- * @property {{seq: number, user: string} | null} reply The first message of the thread, and the user who is replied to.
- * @property {{seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
+ * @property {Targeted & {seq: number, user: string} | null} reply The first message of the thread, and the user who is replied to.
+ * @property {Targeted & {seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
  * @property {File[]} files
  * @property {import('./outbox.js').Draft | null} rejected The rejected message that the user is revising.
  */

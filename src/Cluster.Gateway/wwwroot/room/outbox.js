@@ -2,8 +2,8 @@
 
 import { ClusterClientError } from '../actor-cluster-client.js';
 
-/** @import { ClusterClient, Item, MessageContent } from '../actor-cluster-client.js' */
-/** @typedef {MessageContent & {text: string, reply: number, files: File[]}} Draft */
+/** @import { ClusterClient, Item, MessageContent, Targeted } from '../actor-cluster-client.js' */
+/** @typedef {MessageContent & Targeted & {text: string, reply: number, files: File[]}} Draft */
 /**
  * @typedef {object} Outgoing
  * @property {Draft} draft
@@ -48,10 +48,10 @@ export class Outbox {
     const entry = { draft, at: Date.now(), seq: 0, rejection: null };
     this.entries.push(entry);
     try {
-      const { text, reply, type, data } = draft;
+      const { text, reply, type, data, asOf } = draft;
       const uploads = draft.files.map(file => this.#client.attach(this.#room, file));
       const files = uploads.length > 0 ? await Promise.all(uploads) : [];
-      const result = await this.#client.say(this.#room, text, { reply: reply || undefined, files, type, data });
+      const result = await this.#client.say(this.#room, text, { reply: reply || undefined, files, type, data, asOf });
       entry.seq = result.seq;
       this.advance(this.#head);
       return result;

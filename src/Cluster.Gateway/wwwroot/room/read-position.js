@@ -38,6 +38,13 @@ export function positionAfter(timeline, position, shown, me) {
   return Math.max(position, next ? next.seq - 1 : timeline.to);
 }
 
+/**
+ * Whether the server counts messages that this device knows to be read, as it does after a restore.
+ * @param {{read: number, unread: number}} entry The room's entry in the user's room list.
+ * @param {number} position
+ */
+export const lacksPosition = ({ read, unread }, position) => unread > 0 && read < position;
+
 export class ReadPosition {
   seq = 0;
   #send;

@@ -80,7 +80,7 @@ export default {
   'error NobodyThere': 'Niemand mit diesem Namen ist hier oder wartet.',
   'error NotAllowed': 'Dazu fehlt Ihnen die Berechtigung.',
   'error NotHost': 'Das darf nur ein Gastgeber.',
-  'error NotInRoom': 'Sie sind nicht in diesem Raum. Treten Sie zuerst bei.',
+  'error NotInRoom': 'Sie sind nicht in diesem Raum.',
   'error NotInvited': 'Diesen Raum gibt es nicht, oder Sie sind nicht eingeladen.',
   'error NotSupported': 'Das geht erst, wenn alle Server aktualisiert sind.',
   'error Removed': 'Sie wurden entfernt.',

@@ -81,7 +81,7 @@ export default {
   'error NobodyThere': 'Personne de ce nom n’est présent ni en attente.',
   'error NotAllowed': 'Vous n’avez pas le droit de le faire.',
   'error NotHost': 'Seul un hôte peut le faire.',
-  'error NotInRoom': 'Vous n’êtes pas dans ce salon. Rejoignez-le d’abord.',
+  'error NotInRoom': 'Vous n’êtes pas dans ce salon.',
   'error NotInvited': 'Ce salon n’existe pas, ou vous n’y avez pas d’invitation.',
   'error NotSupported': 'Ce sera possible quand tous les serveurs seront à jour.',
   'error Removed': 'On vous a retiré l’accès.',

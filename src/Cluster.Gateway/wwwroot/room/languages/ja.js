@@ -79,7 +79,7 @@ export default {
   'error NobodyThere': 'その名前の人は参加も待機もしていません。',
   'error NotAllowed': 'この操作を行う権限がありません。',
   'error NotHost': 'この操作はホストのみ行えます。',
-  'error NotInRoom': 'このルームに参加していません。先に参加してください。',
+  'error NotInRoom': 'このルームに参加していません。',
   'error NotInvited': 'ルームが存在しないか、招待されていません。',
   'error NotSupported': 'すべてのサーバーの更新が終わると利用できます。',
   'error Removed': '参加者から外されました。',
