@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 const url = pathToFileURL(resolve(process.argv[2]));
 const { Rooms } = await import(url.href);
 const { Conversation } = await import(new URL('room/conversation.js', url).href);
+const { Drafts, NOTHING } = await import(new URL('room/drafts.js', url).href);
 
 const messages = (...texts) => texts.map((text, i) => ({ from: i + 1, seq: i + 1, kind: 'message', user: 'bob', text, at: i + 1 }));
 let stored = messages('kept', 'lost', 'lost');
@@ -78,11 +79,16 @@ assert.deepEqual([hall.unread, hall.mentions], [2, 0]);
 console.log('ok the server decides whom a message mentions');
 
 let joins = 0;
-client.subscribe = async () => ({ members: ++joins, head });
+const others = Array.from({ length: 1000 }, (_, index) => ({ room: `other${index}` }));
+client.subscribe = async key => ({ members: key === 'hall' ? ++joins : 1, head: 0 });
+client.rooms = async () => ({ rooms: [{ room: 'hall', head: 4, read: 1, unread: 3 }, ...others] });
 client.onRoomEnded('hall', 'TooManyRooms', '');
 await rooms.refresh();
-assert.deepEqual([rooms.list, joins], [[hall], 0]);
-console.log('ok a room beyond the limit of streams stays listed, and is not joined again');
+assert.deepEqual([rooms.all.get('hall'), hall.unread, joins, sentReads], [hall, 3, 0, []]);
+others.pop();
+await rooms.refresh();
+assert.equal(joins--, 1);
+console.log('ok a room beyond the limit of streams has the counts of the server, and gets a stream that becomes free');
 
 client.rooms = async () => ({ rooms: [{ room: 'left', head: 7 }] });
 client.join = async () => ({ members: ++joins, head: 9 });
@@ -107,3 +113,12 @@ conversation.take(stored.slice(200));
 conversation.learnPosition(280);
 assert.deepEqual([conversation.newAfter, conversation.pager.target], [280, { kind: 'unread', seq: 281 }]);
 console.log('ok after a gap, the room opens where the user has stopped reading on another device');
+
+const drafts = new Drafts();
+const unsent = ['first', 'second', 'third'].map(text => ({ text, reply: 0, files: [] }));
+client.say = () => Promise.reject({ code: 'NotInRoom' });
+await Promise.allSettled(unsent.map(draft => conversation.send(draft)));
+drafts.set('yard', { ...NOTHING, text: 'first', rejected: unsent[0] });
+drafts.keepRejected(conversation);
+assert.equal(drafts.get('yard').text, 'first\nsecond\nthird');
+console.log('ok the draft keeps each rejected message of a room that has ended');

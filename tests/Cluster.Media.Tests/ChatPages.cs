@@ -232,7 +232,7 @@ internal static class ChatPages
     {
         var archive = ann.Room("archive");
         await ann.ChooseAsync("lobby");
-        await eve.SayAsync("archive", "First, @ann");
+        var first = await eve.SayAsync("archive", "First, @ann");
         await Task.WhenAll(Enumerable.Range(1, 60).Select(i => eve.SayAsync("archive", $"Straw {i}")));
         await eve.SayAsync("archive", "**Last**, @ann");
         await Expect(archive.Locator(".mentions")).ToHaveTextAsync("@2");
@@ -244,6 +244,8 @@ internal static class ChatPages
         await ann.Locator("#found button").First.ClickAsync();
         await Expect(ann.Line("Last, @ann")).ToBeFocusedAsync();
         await ann.LooksGoodAsync("the mentions");
+        await eve.DeleteAsync("archive", first);
+        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann"]);
         await ann.ClickAsync("#mentions");
         await Expect(archive.Locator(".mark")).ToBeVisibleAsync(); // She has skipped the straw.
         await ann.GetByText("Mark as read").ClickAsync();

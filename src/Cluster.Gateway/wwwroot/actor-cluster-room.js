@@ -117,6 +117,7 @@ export class ActorClusterRoom extends Base {
   #restart() {
     clearTimeout(this.#restartTimer);
     this.#view?.show(null);
+    if (this.#connection) this.#drafts.keepRejected(this.#connection.conversation);
     this.#connection?.close();
     this.#connection = null;
     if (!this.isConnected) return;

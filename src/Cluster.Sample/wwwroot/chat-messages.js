@@ -3,6 +3,7 @@
 import { offerDrop } from './chat-files.js';
 import { callOf } from './chat-lines.js';
 import { draftStoreOf } from './chat-writer.js';
+import { t } from './language.js';
 import { $, notice } from './page.js';
 import { Conversation } from './room/conversation.js';
 import { Drafts } from './room/drafts.js';
@@ -14,17 +15,27 @@ import { roomViewIn } from './shell/room-view.js';
 /**
  * @typedef {object} Listener
  * @property {(room: Room, seq: number, messages: Item[]) => void} read
+ * @property {(room: Room) => void} sent
  * @property {(room: Room, info: RoomInfo) => void} described
  * @property {(room: Room, seq: number) => unknown} link
  */
 
 /** This many rooms are cached, so that returning to them needs no query. Rooms with unsent messages are kept as well. */
 const KEPT_MAX = 10;
+const QUOTED_MAX = 1000;
+
+/** @param {Conversation} [conversation] */
+function rejectedIn(conversation) {
+  const drafts = conversation?.outbox.entries.filter(entry => entry.rejection).map(entry => entry.draft) ?? [];
+  const texts = drafts.map(({ text, files }) => `“${text || files[0]?.name}”`).join(', ');
+  return texts.length > QUOTED_MAX ? `${texts.slice(0, QUOTED_MAX)}…` : texts;
+}
 
 export class Messages {
   #client;
   #listener;
   #view;
+  #drafts;
   /** The most recently shown comes last. @type {Map<Room, Conversation>} */
   #conversations = new Map();
   /** @type {Room | null} */
@@ -37,7 +48,7 @@ export class Messages {
   constructor(client, listener) {
     this.#client = client;
     this.#listener = listener;
-    const drafts = new Drafts(draftStoreOf(client.user ?? ''));
+    const drafts = this.#drafts = new Drafts(draftStoreOf(client.user ?? ''));
     this.#view = roomViewIn($('log'), {
       drafts,
       link: seq => this.#shown && listener.link(this.#shown, seq),
@@ -48,7 +59,8 @@ export class Messages {
     offerDrop($('log'), files => this.#view.addFiles(files));
     addEventListener('popstate', () => history.state?.isPanel || this.#view.closePanel());
     addEventListener('beforeunload', event => {
-      if (drafts.hasUnstored || [...this.#conversations.values()].some(({ outbox }) => outbox.isSending)) event.preventDefault();
+      const hasUnsent = [...this.#conversations.values()].some(({ outbox, isClosed }) => outbox.entries.length > 0 && !isClosed);
+      if (drafts.hasUnstored || hasUnsent) event.preventDefault();
     });
   }
 
@@ -92,7 +104,23 @@ export class Messages {
    * @param {Room} room
    * @param {number} after
    */
-  restart(room, after) { this.#conversations.get(room)?.restart(after); }
+  restart(room, after) {
+    const conversation = this.#conversations.get(room);
+    conversation?.restart(after);
+    conversation?.position.rewind(Math.max(room.read, room.since));
+  }
+
+  /**
+   * The room has left the user's list. Messages that were not sent stay in its draft.
+   * @param {Room} room
+   * @param {string} reason Empty if it needs no notice.
+   */
+  end(room, reason) {
+    const conversation = this.#conversations.get(room);
+    if (reason && (room === this.#shown || rejectedIn(conversation))) this.#tell(room, reason, conversation);
+    if (conversation) this.#close(conversation);
+    this.#conversations.delete(room);
+  }
 
   /**
    * @param {Room} room
@@ -100,12 +128,33 @@ export class Messages {
    */
   showTyping(room, user) { this.#conversations.get(room)?.showTyping(user); }
 
+  /**
+   * @param {Room} room
+   * @param {string} reason
+   * @param {Conversation} [conversation]
+   */
+  #tell(room, reason, conversation) {
+    const texts = rejectedIn(conversation);
+    notice(`${room.label}: ${reason}${texts && ` ${t('Not sent: {texts}', { texts })}`}`);
+  }
+
+  /** @param {Conversation} conversation */
+  #close(conversation) {
+    conversation.isClosed = true;
+    this.#drafts.keepRejected(conversation);
+  }
+
   /** @param {Room} room */
   #conversationOf(room) {
+    /** @type {Conversation} */
     const conversation = this.#conversations.get(room) ?? new Conversation(this.#client, room.key, knownProfiles(), {
       read: (seq, messages) => this.#listener.read(room, seq, messages),
       described: info => this.#listener.described(room, info),
-      failed: failure => room === this.#shown || notice(`${room.label}: ${words.explain(failure)}`),
+      failed: failure => {
+        if (room !== this.#shown) this.#tell(room, words.explain(failure), conversation);
+        if (['NoUser', 'OtherUser'].includes(failure.code)) this.#close(conversation); // Signing in leaves the page.
+      },
+      sent: () => this.#listener.sent(room),
     });
     conversation.state = 'connected'; // The page's header shows the connection.
     this.#conversations.delete(room);

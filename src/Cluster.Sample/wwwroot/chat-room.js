@@ -38,7 +38,10 @@ export class Room {
   list(entry) {
     const { title = '', type = '', role = 'member', invited, at = 0, since = this.since, head = 0 } = entry;
     Object.assign(this, { type, isInvited: invited === true, since, at: Math.max(this.at, at) });
-    if (!this.isFollowed) this.#titleAt = this.#roleAt = this.head = head;
+    if (!this.isFollowed) { // Without a stream, the page does not learn of a rollback.
+      this.#titleAt = this.#roleAt = this.head = head;
+      Object.assign(this, { at, counts: new UnreadCounts() });
+    }
     if (head >= this.#titleAt) [this.title, this.#titleAt] = [title, head];
     if (head >= this.#roleAt) [this.role, this.#roleAt] = [role, head];
     this.counts.learn(entry);

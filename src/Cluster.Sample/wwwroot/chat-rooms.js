@@ -5,6 +5,7 @@ import { Room } from './chat-room.js';
 import { isUnread, lacksPosition } from './room/read-position.js';
 
 const ROOMS_MAX = 5000;
+const STREAMS_MAX = 1000;
 /** By then the server has resolved the mentions of an edited message. */
 const RECOUNT_AFTER_MS = 1500;
 const RECOUNT_AFTER_MAX_MS = 60000;
@@ -99,14 +100,17 @@ export class Rooms {
     } while (after && rooms.length < ROOMS_MAX);
     const own = rooms.filter(entry => addressOf(entry.room).kind !== 'conference');
     const listed = new Set(own.map(entry => entry.room));
-    for (const room of settled) if (!listed.has(room.key) && !room.isJoining) this.#drop(room, GONE, 'NotInRoom');
+    for (const room of settled) if (!listed.has(room.key) && !room.isJoining) this.#drop(room);
     const readWhenAsked = new Map(known.map(entry => [entry.room, entry.read]));
     for (const entry of own) {
       const room = this.#of(entry.room);
+      const hasMissed = room.isOverLimit && (entry.head !== room.head || entry.at !== room.at);
       room.list(entry);
+      if (hasMissed) this.onRestarted(room, room.head);
+      if (own.length <= STREAMS_MAX) room.isOverLimit = false;
       if (!room.isInvited && !room.isFollowed && !room.isOverLimit) this.#subscribe(room);
       const read = Math.min(readWhenAsked.get(room.key) ?? 0, room.read);
-      if (!room.isOverLimit && lacksPosition(entry, read)) this.#client.read(room.key, read);
+      if (lacksPosition(entry, read)) this.#client.read(room.key, read);
     }
     if (own.every(entry => this.#of(entry.room).counts.isExact)) this.#recount.afterMs = RECOUNT_AFTER_MS;
     else this.#recountLater();
@@ -169,7 +173,8 @@ export class Rooms {
     return this.all.get(key);
   }
 
-  #drop(room, message, code) {
+  /** A conversation is missing from the list if the user has hidden it, which needs no message. */
+  #drop(room, message = room.kind === 'direct' ? '' : GONE, code = 'NotInRoom') {
     if (this.all.get(room.key) !== room) return;
     this.all.delete(room.key);
     if (!room.isLeaving) this.onEnded(room, message, code);
@@ -179,7 +184,7 @@ export class Rooms {
   #subscribe(room) {
     this.#follow(room, this.#client.subscribe(room.key)).catch(({ code }) => {
       if (code !== 'NotInRoom') return; // The user gets the reason when they open the room.
-      this.#drop(room, GONE, code);
+      this.#drop(room);
       this.onList();
     });
   }

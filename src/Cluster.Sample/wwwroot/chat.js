@@ -188,6 +188,7 @@ async function start() {
   about = new About(client, people, { talk: user => choose(() => rooms.open(directRoom(user))), leave });
   messages = new Messages(client, {
     read: (room, seq, read) => rooms.markRead(room, seq, read), described: describe, link: (room, seq) => copyLink(linkTo(room.key, seq)),
+    sent: room => room.isOverLimit && attempt(() => rooms.refresh()),
   });
   for (const id of ['whom', 'author']) new Completion($(id), async text => (await client.searchUsers(text)).profiles, t('People'));
   directory = new Directory(client, go);
@@ -218,7 +219,8 @@ async function start() {
   rooms.onItems = showItems;
   rooms.onEnded = (room, message, code) => {
     search.revise(room.key);
-    if (room === current) notice(`${room.label}: ${explain({ code, message })}`);
+    if (code !== 'TooManyRooms') messages.end(room, message && explain({ code, message }));
+    else if (room === current) notice(`${room.label}: ${explain({ code, message })}`);
   };
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
   client.onGrowth = key => key === current?.key && messages.update();

@@ -200,6 +200,19 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
     }
 
     [Fact]
+    public async Task A_device_discards_all_items_if_older_ones_have_replaced_its_own()
+    {
+        await _rooms.JoinAsync("twice", "ivy");
+        await _rooms.SayAsync("twice", "ivy", "from the newer backup");
+        var list = await ListAsync("ivy");
+        list[0]!["at"] = (long)list[0]!["at"]! + 60_000;
+
+        await using var device = await RawClient.GreetAsync(node.Running.Url, "ivy", HelloOf(list));
+
+        Assert.Equal(0, (long)(await device.NextAsync("rewind"))["after"]!);
+    }
+
+    [Fact]
     public async Task A_subscription_streams_a_room_of_the_list_and_undoes_no_leave()
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -33,8 +33,15 @@ internal static class StreamRewind
             return Math.Min(after, bounds.Head);
         if (after == bounds.Head && at == bounds.HeadAt)
             return after;
-        if (after <= bounds.Head && (await timeOf(after).ConfigureAwait(false) ?? at) == at)
-            return after;
+        if (after <= bounds.Head)
+        {
+            var storedAt = await timeOf(after).ConfigureAwait(false) ?? at;
+            if (storedAt == at)
+                return after;
+            // A second restore has brought back events that the first had lost. Times cannot tell where they begin.
+            if (storedAt < at)
+                return bounds.First - 1;
+        }
 
         // Binary search for the newest event whose time is not later than that of the reader's last event.
         var shared = bounds.First - 1;

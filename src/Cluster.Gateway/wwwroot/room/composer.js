@@ -2,7 +2,7 @@
 
 import { Completion } from './completion.js';
 import { button, element, isComposing, isTouchScreen, isolated, setText } from './dom.js';
-import { NOTHING, isEmpty } from './drafts.js';
+import { FILES_MAX, NOTHING, isEmpty } from './drafts.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { Conversation } from './conversation.js' */
@@ -20,7 +20,6 @@ import { NOTHING, isEmpty } from './drafts.js';
  * @property {() => Item[]} items Returns the items of the list above the composer.
  */
 
-const FILES_MAX = 10;
 const TEXT_MAX = 8000;
 
 export class Composer {
@@ -214,7 +213,7 @@ export class Composer {
       if (draft.type !== undefined || draft.data !== undefined || (author !== '' && author !== drafts.user)) return;
       const begun = drafts.get(key);
       if (isEmpty(begun)) drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rejected: draft });
-      else if (conversation?.isClosed) drafts.set(key, joined(begun, draft));
+      else if (conversation?.isClosed) drafts.append(key, draft);
       drafts.changed();
     }
   }
@@ -273,13 +272,6 @@ export class Composer {
     }, { 'aria-label': label }));
   }
 }
-
-/**
- * @param {Unsent} unsent
- * @param {Draft} draft
- */
-const joined = (unsent, { text, files }) =>
-  ({ ...unsent, text: [unsent.text, text].filter(Boolean).join('\n'), files: [...unsent.files, ...files].slice(0, FILES_MAX) });
 
 /**
  * The first of several lines keeps its indentation, which matters in code.

@@ -15,6 +15,7 @@ import { Typing } from './typing.js';
 /**
  * @typedef {object} Owner
  * @property {(failure: Failure) => void} [failed]
+ * @property {() => void} [sent]
  * @property {(info: RoomInfo) => void} [described]
  * @property {(seq: number, messages: Item[]) => void} [read] `messages` are the newly read ones, as far as they are loaded.
  */
@@ -185,7 +186,9 @@ export class Conversation {
   async send(draft) {
     this.typing.sent();
     try {
-      return await this.outbox.send(draft);
+      const result = await this.outbox.send(draft);
+      this.#owner.sent?.();
+      return result;
     } catch (error) {
       if (this.isClosed) this.#owner.failed?.(failureOf(error));
       else this.#report(error, this.outbox.entries.some(entry => entry.draft === draft));

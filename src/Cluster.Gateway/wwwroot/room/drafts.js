@@ -16,6 +16,7 @@
  * @property {(changed: () => void) => void} watch Registers a callback for changes that other tabs write.
  */
 
+export const FILES_MAX = 10;
 const KEPT_MAX = 100;
 
 /** @type {Unsent} */
@@ -27,6 +28,8 @@ export const isEmpty = ({ text, reply, edit, files }) => text === '' && !reply &
 export class Drafts {
   /** @type {Map<string, {unsent: Unsent, isStored: boolean}>} */
   #kept = new Map();
+  /** @type {WeakSet<import('./outbox.js').Draft>} */
+  #appended = new WeakSet();
   #store;
   #user = '';
   /** Makes the text boxes show the drafts as they are now. */
@@ -72,6 +75,30 @@ export class Drafts {
     this.#kept.delete(key);
     if (!isEmpty(unsent)) this.#kept.set(key, { unsent, isStored });
     for (const oldest of [...this.#kept.keys()].slice(0, -KEPT_MAX)) this.#kept.delete(oldest);
+  }
+
+  /**
+   * @param {string} key
+   * @param {import('./outbox.js').Draft} draft
+   */
+  append(key, draft) {
+    if (this.#appended.has(draft)) return;
+    this.#appended.add(draft);
+    const { text, files } = draft;
+    const unsent = this.get(key);
+    const texts = [unsent.text, text].filter(Boolean);
+    this.set(key, { ...unsent, text: texts.join('\n'), files: [...unsent.files, ...files].slice(0, FILES_MAX) });
+  }
+
+  /**
+   * Adds the rejected messages of a conversation that will not be shown again. A draft cannot hold a type or data.
+   * @param {import('./conversation.js').Conversation} conversation
+   */
+  keepRejected({ room, outbox }) {
+    for (const { draft, rejection } of outbox.entries) {
+      const isKept = [...this.#kept.values()].some(({ unsent }) => unsent.rejected === draft);
+      if (rejection && !isKept && draft.type === undefined && draft.data === undefined) this.append(room, draft);
+    }
   }
 }
 

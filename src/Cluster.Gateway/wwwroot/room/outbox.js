@@ -33,8 +33,6 @@ export class Outbox {
     this.#changed = changed;
   }
 
-  get isSending() { return this.entries.some(entry => entry.rejection === null); }
-
   /** Whether a message still awaits the server's reply. */
   get isWaiting() { return this.entries.some(entry => entry.rejection === null && entry.seq === 0); }
 

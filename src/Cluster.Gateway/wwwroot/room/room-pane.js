@@ -61,6 +61,7 @@ export class RoomPane {
     const { conversation, words: { t } } = context;
     const { pager, pins, outbox } = conversation;
     const { list } = this.#pane;
+    if (!pager.timeline || pager.target) this.#wasAllRead = false; // Opening places the divider.
     if (!pager.timeline && conversation.state !== 'ended') conversation.open();
     const count = pins.items.filter(item => !item.deleted).length;
     this.#pins.hidden = count === 0;

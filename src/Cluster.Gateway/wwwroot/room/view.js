@@ -199,7 +199,6 @@ function statusOf({ state, ending, tokenUrlFault }, { t, explain }) {
   if (state === 'connecting') return t('Connecting…');
   if (state === 'reconnecting') return t('Connection lost. Reconnecting…');
   switch (ending?.code) {
-    case 'NoUser': return t('You are not signed in.');
     case 'Expired': return t('Your sign-in has expired.');
     case 'OtherUser': return t('Another user has signed in.');
     case 'Unreachable': return t('The chat server cannot be reached.');

@@ -66,7 +66,7 @@ export function wordsFor(tag) {
    * The server's messages are English, so other languages translate the error's code.
    * @param {{code: string, message: string}} failure
    */
-  const explain = ({ code, message }) => catalog.get(`error ${code}`) ?? message;
+  const explain = ({ code, message }) => (code === 'NoUser' ? t('You are not signed in.') : catalog.get(`error ${code}`) ?? message);
 
   const formats = {
     day: new Intl.DateTimeFormat(locale, { dateStyle: 'full' }),
