@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 const url = pathToFileURL(resolve(process.argv[2]));
 const { Rooms } = await import(url.href);
 const { Conversation } = await import(new URL('room/conversation.js', url).href);
-const { Drafts, NOTHING } = await import(new URL('room/drafts.js', url).href);
+const { Drafts, NOTHING, draftKeyOf } = await import(new URL('room/drafts.js', url).href);
 
 const messages = (...texts) => texts.map((text, i) => ({ from: i + 1, seq: i + 1, kind: 'message', user: 'bob', text, at: i + 1 }));
 let stored = messages('kept', 'lost', 'lost');
@@ -122,3 +122,12 @@ drafts.set('yard', { ...NOTHING, text: 'first', rejected: unsent[0] });
 drafts.keepRejected(conversation);
 assert.equal(drafts.get('yard').text, 'first\nsecond\nthird');
 console.log('ok the draft keeps each rejected message of a room that has ended');
+
+drafts.set('yard', NOTHING);
+drafts.set(draftKeyOf('yard', 250), { ...NOTHING, text: 'a reply' });
+client.thread = client.pinnedMessages;
+conversation.watcher = { changed() {}, threadLost: root => drafts.detach('yard', root) };
+await conversation.openThread(250);
+conversation.restart(240);
+assert.deepEqual([conversation.panel, drafts.get('yard').text, drafts.get(draftKeyOf('yard', 250)).text], [null, 'a reply', '']);
+console.log('ok the draft of a lost thread moves to its room');

@@ -181,6 +181,7 @@ internal static class ChatPages
         await bob.PressAsync("#new-topic", "Enter");
         await Expect(ann.Locator("#title")).ToHaveTextAsync("Budget 2027");
         await Expect(ann.Locator("#topic")).ToHaveTextAsync("What we may spend");
+        await Expect(ann.Locator("#new-title")).ToHaveValueAsync("Budget 2027");
         await menu.Locator("summary").ClickAsync();
         await menu.GetByText("Remove").ClickAsync();
         await ann.LooksGoodAsync("a question");
@@ -246,6 +247,8 @@ internal static class ChatPages
         await ann.LooksGoodAsync("the mentions");
         await eve.DeleteAsync("archive", first);
         await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann"]);
+        await eve.SayAsync("archive", "Later, @ann");
+        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Later, @ann", "Last, @ann"]);
         await ann.ClickAsync("#mentions");
         await Expect(archive.Locator(".mark")).ToBeVisibleAsync(); // She has skipped the straw.
         await ann.GetByText("Mark as read").ClickAsync();

@@ -173,6 +173,8 @@ internal static class Offices
         await day.ListenAsync(onlyListen: false).ConfigureAwait(false);
         var victim = options.Kill > 0 ? (options.Kill - 1) % cluster.Nodes.Count : cluster.Nodes.Count - 1;
         var hit = day.Devices.Where(device => device.Node == victim).ToList();
+        if (hit.Count == 0)
+            throw new InvalidOperationException("The node to kill has already lost its clients. Is the machine busy?");
         List<double> waits = [];
         await WhileWorkingAsync(day, async () =>
             {

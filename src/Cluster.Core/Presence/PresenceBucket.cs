@@ -34,6 +34,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     /// <summary>Identifies this run of the bucket, so that watchers notice a restart.</summary>
     private readonly long _runId = Random.Shared.NextInt64(1, long.MaxValue);
     private readonly PresenceDirectory _directory = new();
+    private readonly AppliedStatuses _applied = new();
     private readonly Dictionary<string, StoredStatus> _statuses = new(StringComparer.Ordinal);
     private readonly Dictionary<IActorRef, Watcher> _watchers = [];
     private readonly Cluster _cluster = Cluster.Get(Context.System);
@@ -119,6 +120,9 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                     _erasedOnline.Add(command.User);
                 Write(command, StoredStatus.Default, _store.Delete(command.User));
                 break;
+            case SetStatus command when _applied.Covers(command.Id):
+                Sender.Tell(new PresenceReply(command.Number, []));
+                break;
             case SetStatus command:
                 var before = _statuses.GetValueOrDefault(command.User, StoredStatus.Default);
                 var status = before with { Show = command.Show, Text = command.Text };
@@ -130,6 +134,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 break;
             case Written { Status: { } saved } written:
                 _statuses[written.Command.User] = saved;
+                _applied.Add(written.Command.Id);
                 Sender.Tell(new PresenceReply(written.Command.Number, []));
                 NotifyWatchers([written.Command.User]);
                 break;

@@ -82,9 +82,9 @@ internal sealed class PresenceHost : IPresenceHost
         ];
     }
 
-    public async Task<bool> SetPresenceAsync(string user, Availability show, string text)
+    public async Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id = default)
     {
-        await SendAsync(CreateSetStatus(user, show, text)).ConfigureAwait(false);
+        await SendAsync(CreateSetStatus(user, show, text) with { Id = id }).ConfigureAwait(false);
         return true;
     }
 

@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using Akka.Actor;
 using Akka.Cluster;
@@ -38,6 +39,9 @@ internal sealed record SetStatus(string Bucket, long Number, string User, Availa
     /// Whether to delete all that is stored about the user instead. A node of an older release only sets the status.
     /// </summary>
     public bool Erases { get; init; }
+
+    /// <summary>The id by which a client's retry is recognized; the default for none.</summary>
+    public CommandId Id { get; init; }
 }
 
 /// <summary>The reply to a <see cref="PresenceLookup"/> or a <see cref="SetStatus"/>.</summary>

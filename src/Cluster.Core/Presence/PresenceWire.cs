@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using Akka.Actor;
@@ -39,10 +40,14 @@ internal static class PresenceWire
                 Show = (int)message.Show,
                 Text = message.Text,
                 Erases = message.Erases,
+                ClientHigh = ClientWire.High(message.Id.Client),
+                ClientLow = ClientWire.Low(message.Id.Client),
+                ClientSeq = message.Id.Sequence,
             },
             wire => new SetStatus(wire.Bucket, wire.Number, wire.User, (Availability)wire.Show, wire.Text)
             {
                 Erases = wire.Erases,
+                Id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
             }
         ),
         WireType.Of<PresenceReply, Wire.PresenceReply>(

@@ -28,7 +28,9 @@ internal static class CommandBindings
             (user, _) => new JoinCommand(user) { IsAttended = true },
             RequireValidJoin
         ),
-        ["leave"] = new RoomBinding(AddressRequirement.Room, (user, _) => new LeaveCommand(user)),
+        ["leave"] = new RoomBinding(AddressRequirement.Room, (user, frame) =>
+            new LeaveCommand(user) { HidesUpTo = frame.Fields.UpTo }
+        ),
         ["say"] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
             frame.Text is null && !frame.Fields.IsStreamed ? "a text, which may be empty" : null
         ),

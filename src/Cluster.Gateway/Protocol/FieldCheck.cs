@@ -31,7 +31,7 @@ internal sealed class FieldCheck
     {
         ["create"] = ["title", "topic", "type", "data"],
         ["join"] = ["newest", "ifMember"],
-        ["leave"] = [],
+        ["leave"] = ["upTo"],
         ["say"] = ["text", "reply", "files", "type", "data", "streamed"],
         ["append"] = ["seq", "piece", "text", "last"],
         ["stopMessage"] = ["seq"],

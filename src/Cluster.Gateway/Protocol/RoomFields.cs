@@ -32,6 +32,9 @@ internal sealed record RoomFields
     /// <summary>For <c>join</c>: true to only subscribe, which fails for a user who is not a member.</summary>
     public bool IfMember { get; init; }
 
+    /// <summary>For <c>leave</c>: the newest item of a conversation that the user has seen.</summary>
+    public long UpTo { get; init; } = long.MaxValue;
+
     /// <summary>For <c>join</c>: how many of the newest items the stream starts with; -1 if absent.</summary>
     public long Newest { get; init; } = -1;
 
@@ -132,6 +135,7 @@ internal sealed record RoomFields
             Reply = Number("reply", 0, ref error),
             AsOf = Position("asOf", ref error),
             IfMember = Flag("ifMember"),
+            UpTo = Number("upTo", long.MaxValue, ref error),
             Newest = Number("newest", -1, ref error),
             Before = Number("before", 0, ref error),
             Piece = Number("piece", 0, ref error),

@@ -249,7 +249,8 @@ export class ClusterClient {
   join(room: Room, options?: { newest?: number }): Promise<Joined>;
   /** Like `join`, but fails with `NotInRoom` instead of making the user a member. `newest` is 0 by default. */
   subscribe(room: Room, options?: { newest?: number }): Promise<Joined>;
-  leave(room: Room): Promise<Sequenced>;
+  /** A direct conversation is only hidden, and with `upTo` only if it has no message after that item. */
+  leave(room: Room, options?: { upTo?: number }): Promise<Sequenced>;
   do(room: Room, act: RoomAction, options?: { whom?: string; text?: string }): Promise<Sequenced>;
   /** Replaces the room's type and data. An omitted field is cleared. */
   setData(room: Room, content?: MessageContent): Promise<Sequenced>;

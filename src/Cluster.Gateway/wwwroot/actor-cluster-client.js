@@ -122,7 +122,7 @@ export class ClusterClient {
   subscribe(room, { newest = 0 } = {}) { return this.#run('join', room, { newest, ifMember: true }); }
 
   /** {seq}: ends the membership and forgets the room. */
-  leave(room) { return this.#run('leave', room); }
+  leave(room, { upTo } = {}) { return this.#run('leave', room, given({ upTo })); }
 
   /** {seq} of the message, which comes in the stream as well. reply: the seq of the message that it answers. files: 10 at most, as attach() gave them. */
   say(room, text, { reply, files = [], type, data, asOf } = {}) {

@@ -154,7 +154,7 @@ export class RoomStreams {
   /** By the cursor, the server can tell whether a rollback has given the number of a command's target to another item. */
   addCursorTo({ room, fields }) {
     const { cursor, cursorAt } = this.rooms.get(room) ?? {};
-    if ((fields.seq || fields.reply) && cursorAt > 0) fields.asOf ??= { seq: cursor, at: cursorAt };
+    if ((fields.seq || fields.reply || fields.upTo) && cursorAt > 0) fields.asOf ??= { seq: cursor, at: cursorAt };
   }
 
   interrupt() { for (const room of this.rooms.values()) room.interrupt(); }

@@ -9,6 +9,8 @@ import { nameOf, named } from './shell/names.js';
 const MEMBERS_MAX = 500;
 const ACTS = { moderator: t('Make moderator'), owner: t('Make owner'), member: t('Make plain member'), guest: t('Make guest'), remove: t('Remove'), ban: t('Ban') };
 const ROLE_WORDS = { guest: t('guest'), moderator: t('moderator'), owner: t('owner') };
+const NAMING = ['title', 'topic'];
+const isEdited = field => $(`new-${field}`).value.trim() !== $(`new-${field}`).dataset.stored;
 
 export class About {
   #client;
@@ -37,10 +39,10 @@ export class About {
     });
     $('naming').addEventListener('submit', event => {
       event.preventDefault();
-      const [room, title, topic] = [this.#room, $('new-title').value.trim(), $('new-topic').value.trim()];
+      const { key } = this.#room;
+      const changes = NAMING.filter(isEdited).map(field => [field, $(`new-${field}`).value.trim()]);
       attempt(async () => {
-        if (title !== room.title) await client.do(room.key, 'title', { text: title });
-        if (topic !== room.topic) await client.do(room.key, 'topic', { text: topic });
+        for (const [field, text] of changes) await client.do(key, field, { text });
       });
     });
     $('leave').addEventListener('click', () => attempt(() => leave(this.#room)));
@@ -84,6 +86,12 @@ export class About {
     if (!room) return;
     $('title').replaceChildren(apart(room.label));
     $('topic').replaceChildren(apart(room.kind === 'direct' ? this.#people.of(room.name).words : room.topic));
+    for (const field of NAMING) {
+      const input = $(`new-${field}`);
+      const stored = room[field].replace(/[\r\n]/g, '').trim(); // As an input holds it.
+      if (stored !== input.dataset.stored && !isEdited(field)) input.value = stored;
+      input.dataset.stored = stored;
+    }
     const isDirect = room.kind === 'direct';
     $('more').textContent = isDirect ? t('More') : room.members === null ? t('People') : t('{count} member|{count} members', { count: room.members });
     for (const part of document.querySelectorAll('#about .for-moderators')) part.hidden = !mayModerate(room.kind, room.permissions);
@@ -109,7 +117,8 @@ export class About {
       this.onMembers();
       return;
     }
-    [$('new-title').value, $('new-topic').value] = [this.#room.title, this.#room.topic];
+    for (const field of NAMING) $(`new-${field}`).value = this.#room[field];
+    this.draw();
     this.#read();
   }
 

@@ -147,13 +147,15 @@ export class Rooms {
   async leave(room) {
     room.isLeaving = true;
     try {
-      await this.#client.leave(room.key);
+      await this.#client.leave(room.key, { upTo: room.kind === 'direct' ? room.head : undefined });
       await this.#running?.catch(() => {}); // A list that was read before the leave would show the room again.
     } finally {
       room.isLeaving = false;
     }
     this.all.delete(room.key);
+    this.onEnded(room, '', 'NotInRoom');
     this.onList();
+    await this.refresh(); // A newer message, or a join on another device, keeps it listed.
   }
 
   /** The user has seen a room up to an item. messages: those that were unread until now. */

@@ -1,8 +1,8 @@
 // Finds messages in all rooms of whoever uses the chat page: by their words, or those that mention the user.
 
 import { byArrows } from './chat-keys.js';
-import { locale, t } from './language.js';
-import { $, apart, attempt, button, element, timeOf } from './page.js';
+import { explain, locale, t } from './language.js';
+import { $, apart, attempt, button, element, notice, timeOf } from './page.js';
 import { unformatted } from './room/text.js';
 import { isComposing } from './shell/controls.js';
 import { named } from './shell/names.js';
@@ -80,10 +80,16 @@ export class Search {
   /** Searches again if these items of a room change a listed message. Without items, any of its messages may have changed. */
   revise(key, items = null) {
     const changes = message => items?.some(({ kind, of }) => kind === 'erased' || (of === message.seq && ['edited', 'deleted'].includes(kind))) ?? true;
-    if (!this.#listed.some(({ room, item }) => room === key && changes(item))) return;
+    if (this.#listed.some(({ room, item }) => room === key && changes(item))) this.#reviseSoon();
+  }
+
+  /** There may be new mentions. */
+  reviseMentions() { if ($('mentions').ariaPressed === 'true') this.#reviseSoon(); }
+
+  #reviseSoon() {
     this.#revision ||= setTimeout(() => {
       this.#revision = 0;
-      if (this.#listed.length > 0) attempt(this.#again);
+      if (!this.#parts.list.hidden) this.#again().catch(error => notice(explain(error)));
     }, REVISE_AFTER_MS);
   }
 

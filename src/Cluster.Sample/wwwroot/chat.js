@@ -132,6 +132,7 @@ async function leave(room) {
 function showItems(room, items) {
   messages.take(room, items);
   search.revise(room.key, items);
+  if (items.some(({ text }) => text?.includes('@') && rooms.mentionsMe(text))) search.reviseMentions();
   if (room === current) about.take(items);
 }
 
@@ -154,6 +155,7 @@ function showList() {
   watch();
   const unread = rooms.list.filter(room => room.unread > 0 || room.isInvited).length;
   document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster`;
+  if (current && !current.isInvited && $('title').textContent !== current.label) about.draw();
   if (current && rooms.all.get(current.key) !== current) show(null);
   else if (current && !current.isInvited && !$('invitation').hidden) attempt(() => choose(() => current)); // Accepted on another device.
 }
@@ -175,6 +177,7 @@ async function showFound(key, { seq }) {
 async function start() {
   client = await connect({ newestMax: 100, reads: true }, () => {
     rooms?.refresh().catch(() => {}); // What somebody changed meanwhile, nobody has told.
+    search?.reviseMentions();
     if (people) client.defer(() => {
       watch({ again: true });
       rooms.learnBlocked();

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Client;
 using ActorCluster.Commands;
+using ActorCluster.Presence;
 using ActorCluster.Users;
 using Microsoft.AspNetCore.Builder;
 
@@ -210,6 +211,60 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         await using var device = await RawClient.GreetAsync(node.Running.Url, "ivy", HelloOf(list));
 
         Assert.Equal(0, (long)(await device.NextAsync("rewind"))["after"]!);
+    }
+
+    [Fact]
+    public async Task A_status_that_is_sent_again_does_not_undo_a_later_one()
+    {
+        const string Away = """ "cmd":"status","show":"away" """;
+        var presence = node.Running.Get<IPresence>();
+        await using var first = await RawClient.GreetAsync(node.Running.Url, "joy");
+        await first.AskAsync(1, Away);
+        await first.AskAsync(2, """ "cmd":"watch","users":["joy"]""");
+        while ((bool?)(await first.NextAsync("presence"))["people"]![0]!["online"] != true) { }
+        await presence.SetAsync("joy", Availability.Busy);
+        var hello = $$"""{"op":"hello","v":1,"token":"{{first.Welcome!["token"]}}"}""";
+        await using var second = await RawClient.GreetAsync(node.Running.Url, "joy", hello);
+
+        await second.AskAsync(1, Away);
+        Assert.Equal(Availability.Busy, (await presence.OfAsync(["joy"]))[0].Show);
+        await second.AskAsync(3, Away);
+        Assert.Equal(Availability.Away, (await presence.OfAsync(["joy"]))[0].Show);
+    }
+
+    [Fact]
+    public async Task Commands_that_added_no_item_undo_nothing_when_they_arrive_again_or_late()
+    {
+        await _rooms.CreateAsync("again", "lou");
+        await _rooms.JoinAsync("again", "kay");
+        await SayToKayAsync();
+        await using var device = await RawClient.GreetAsync(node.Running.Url, "kay");
+        await SendAllAsync();
+        await _rooms.DoAsync("again", "lou", RoomAct.Remove, "kay");
+        await SayToKayAsync();
+        await _rooms.BlockAsync("kay", "ned");
+
+        await SendAllAsync();
+        await device.AskAsync(4, """ "cmd":"leave","direct":"max","upTo":2""");
+
+        Assert.Equal(
+            ["lou", "max", "ned"],
+            (await ListAsync("kay")).Select(entry => (string?)entry!["direct"]).Order()
+        );
+        Assert.Single((await device.AskAsync(5, """ "cmd":"blocked" """))["blocked"]!.AsArray());
+
+        async Task SayToKayAsync()
+        {
+            foreach (var user in (string[])["lou", "max", "ned"])
+                await _rooms.SayAsync(RoomName.Direct("kay", user), user, "hello");
+        }
+
+        async Task SendAllAsync()
+        {
+            await device.AskAsync(1, """ "cmd":"join","room":"again" """);
+            await device.AskAsync(2, """ "cmd":"leave","direct":"lou" """);
+            await device.AskAsync(3, """ "cmd":"block","direct":"ned","off":true""");
+        }
     }
 
     [Fact]

@@ -80,8 +80,11 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         var reply = await answer.ConfigureAwait(false);
         if (reply.Refusal != RoomRefusal.None || reply.Members == 0)
             return true;
-        if (command is LeaveCommand)
-            return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
+        if (command is LeaveCommand leave)
+            return await WriteAsync(
+                    journal.Conversations.Hide(room, command.User, Math.Min(reply.Head, leave.HidesUpTo))
+                )
+                .ConfigureAwait(false);
 
         // The command is a join, which shows the conversation again if the user hid it before the sequence number
         // hiddenBefore. If the user was already a member, the join undoes any hiding.

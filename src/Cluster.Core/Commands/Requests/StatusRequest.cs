@@ -1,3 +1,4 @@
+using ActorCluster.Entities;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 
@@ -8,6 +9,9 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 {
     /// <summary>The maximum length of the status text, in UTF-16 code units.</summary>
     public const int TextCharactersMax = 100;
+
+    /// <inheritdoc cref="SetStatus.Id" />
+    public CommandId Id { get; init; }
 
     public override RateCost Cost => RateCost.Change;
 
@@ -25,7 +29,7 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        await context.Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text).ConfigureAwait(false);
+        await context.Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text, Id).ConfigureAwait(false);
         return default;
     }
 }

@@ -7,6 +7,11 @@ namespace ActorCluster.Rooms;
 /// <summary>Ends a membership, or declines an invitation.</summary>
 internal sealed record LeaveCommand(string User) : RoomCommand(User)
 {
+    /// <summary>
+    /// A conversation stays listed if it has a message after this event. Only the caller's node uses it.
+    /// </summary>
+    public long HidesUpTo { get; init; } = long.MaxValue;
+
     public override uint ContentFingerprint => ComputeFingerprint("leave");
 
     public override RoomEffects Effects => RoomEffects.None;

@@ -36,6 +36,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 {
     private readonly IRoomRules _room = rules;
     private readonly CommandWindow _window = new();
+    private EventlessReplies? _eventless;
     private long _messageCount;
     private long _headAt;
 
@@ -95,14 +96,16 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             return OutOfOrder(id, after);
 
         var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
+        // The reply to a join opens a stream, so it must describe the current membership.
+        if (_eventless?.Find(id, command) is { } earlier && (command is not JoinCommand || decision.Event is not null))
+            return new RoomTurn(null, earlier with { Since = _room.JoinedSeq(command.User) });
         if (decision.Event is not { } roomEvent)
         {
             _window.RecordHandled(id);
-            return new RoomTurn(
-                null,
-                WithoutEffect(decision),
-                NeedsNoConfirmation: decision.Refusal == RoomRefusal.TextTooLong
-            );
+            var reply = WithoutEffect(decision);
+            if (reply.Refusal == RoomRefusal.None && after != EntityCall.Unordered && !command.HasIdempotencyKey)
+                (_eventless ??= new()).Add(id, command, reply);
+            return new RoomTurn(null, reply, NeedsNoConfirmation: decision.Refusal == RoomRefusal.TextTooLong);
         }
         if (isOvertaken)
             return TooOld(id);

@@ -93,8 +93,8 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
     public StoreStatement Hide(string room, string user, long upTo) =>
         new(
             $"""
-            INSERT INTO {_hidden} VALUES(@user, @room, @upTo)
-            ON CONFLICT (user_name, room) DO UPDATE SET up_to = excluded.up_to
+            INSERT INTO {_hidden} AS h VALUES(@user, @room, @upTo)
+            ON CONFLICT (user_name, room) DO UPDATE SET up_to = excluded.up_to WHERE h.up_to < excluded.up_to
             """,
             ("user", user),
             ("room", RoomJournal.IdOf(room)),

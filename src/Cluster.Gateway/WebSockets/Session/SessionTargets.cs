@@ -26,7 +26,7 @@ internal sealed class SessionTargets(GatewaySession session)
     /// <exception cref="CallFailedException">The room or the database did not reply.</exception>
     public async ValueTask<Rejection?> CheckAsync(string? key, RoomFields fields)
     {
-        var target = Math.Max(fields.Seq, fields.Reply);
+        var target = fields.UpTo < long.MaxValue ? fields.UpTo : Math.Max(fields.Seq, fields.Reply);
         if (key is null || target == 0 || fields.AsOf is not { } asOf)
             return null;
         lock (_confirmed)

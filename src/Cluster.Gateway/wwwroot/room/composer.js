@@ -2,7 +2,7 @@
 
 import { Completion } from './completion.js';
 import { button, element, isComposing, isTouchScreen, isolated, setText } from './dom.js';
-import { FILES_MAX, NOTHING, isEmpty } from './drafts.js';
+import { FILES_MAX, NOTHING, draftKeyOf, isEmpty } from './drafts.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { Conversation } from './conversation.js' */
@@ -67,7 +67,7 @@ export class Composer {
     this.#conversation = conversation;
     if (conversation) {
       this.#thread = thread;
-      this.#key = thread ? `${conversation.room}\n${thread}` : conversation.room;
+      this.#key = draftKeyOf(conversation.room, thread);
       this.#unsent = this.#options.drafts.get(this.#key);
     }
     this.draw();
@@ -118,6 +118,8 @@ export class Composer {
   draw() {
     const { t } = this.#options.words;
     const conversation = this.#conversation;
+    const { rootAt } = this.#unsent;
+    if (rootAt && (this.#rootAt ?? rootAt) !== rootAt && !isEmpty(this.#unsent)) conversation?.watcher?.threadLost(this.#thread);
     const { text, edit } = this.#unsent;
     const shown = edit?.text ?? text;
     const count = withoutBlankEnds(shown).length;
@@ -135,9 +137,11 @@ export class Composer {
     this.#drawChips();
   }
 
+  get #rootAt() { return this.#thread ? this.#conversation?.find(this.#thread)?.at : undefined; }
+
   /** @param {Partial<Unsent>} fields */
   #change(fields) {
-    this.#unsent = { ...this.#unsent, ...fields };
+    this.#unsent = { ...this.#unsent, ...fields, rootAt: this.#rootAt ?? this.#unsent.rootAt };
     this.#options.drafts.set(this.#key, this.#unsent);
     this.draw();
   }
@@ -187,8 +191,8 @@ export class Composer {
     }
     this.#change(NOTHING);
     if (rejected) this.#conversation?.outbox.discard(rejected);
-    const root = this.#conversation?.find(this.#thread);
-    const asOf = root ? { seq: root.seq, at: root.at } : reply?.asOf;
+    const { rootAt } = this.#unsent;
+    const asOf = rootAt ? { seq: this.#thread, at: rootAt } : reply?.asOf;
     this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), files, asOf }, reply?.user ?? '');
   }
 
@@ -202,6 +206,7 @@ export class Composer {
     const conversation = this.#conversation;
     const key = this.#key;
     const author = drafts.user;
+    const rootAt = this.#thread ? draft.asOf?.at : undefined;
     const user = repliedTo || (conversation?.find(draft.reply)?.user ?? '');
     const reply = draft.reply && !this.#thread ? { seq: draft.reply, user, asOf: draft.asOf } : null;
     notify('');
@@ -212,7 +217,7 @@ export class Composer {
       // The conversation has already reported the rejection. The text box cannot hold a message's type and data.
       if (draft.type !== undefined || draft.data !== undefined || (author !== '' && author !== drafts.user)) return;
       const begun = drafts.get(key);
-      if (isEmpty(begun)) drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rejected: draft });
+      if (isEmpty(begun)) drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rootAt, rejected: draft });
       else if (conversation?.isClosed) drafts.append(key, draft);
       drafts.changed();
     }

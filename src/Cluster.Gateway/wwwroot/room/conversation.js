@@ -23,6 +23,7 @@ import { Typing } from './typing.js';
  * @typedef {object} Watcher The view that shows the conversation.
  * @property {() => void} changed
  * @property {(items: Item[]) => void} items
+ * @property {(root: number) => void} threadLost
  * @property {(failure: Failure) => void} failed Called only for failures that the conversation's own state does not show.
  */
 
@@ -114,7 +115,8 @@ export class Conversation {
     const root = this.panel?.root ?? 0;
     this.pins.items = [];
     if (root) this.panel = null; // Its messages may have changed.
-    if (root && root <= after) this.openThread(root);
+    if (root > after) this.watcher?.threadLost(root);
+    else if (root) this.openThread(root);
     this.changed();
   }
 

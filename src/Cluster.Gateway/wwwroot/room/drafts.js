@@ -7,6 +7,7 @@
  * @property {Targeted & {seq: number, user: string} | null} reply The first message of the thread, and the user who is replied to.
  * @property {Targeted & {seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
  * @property {File[]} files
+ * @property {number} [rootAt] In a thread: the time of its first message, whose number a rollback may give to another.
  * @property {import('./outbox.js').Draft | null} rejected The rejected message that the user is revising.
  */
 /**
@@ -24,6 +25,12 @@ export const NOTHING = Object.freeze({ text: '', reply: null, edit: null, files:
 
 /** @param {Unsent} unsent */
 export const isEmpty = ({ text, reply, edit, files }) => text === '' && !reply && !edit && files.length === 0;
+
+/**
+ * @param {string} room
+ * @param {number} thread Its first message; 0 for the room itself.
+ */
+export const draftKeyOf = (room, thread) => (thread ? `${room}\n${thread}` : room);
 
 export class Drafts {
   /** @type {Map<string, {unsent: Unsent, isStored: boolean}>} */
@@ -70,8 +77,8 @@ export class Drafts {
    * @param {Unsent} unsent
    */
   set(key, unsent) {
-    const { text, reply, edit } = unsent;
-    const isStored = this.#store?.write(key, isEmpty(unsent) ? null : JSON.stringify({ text, reply, edit })) ?? false;
+    const { text, reply, edit, rootAt } = unsent;
+    const isStored = this.#store?.write(key, isEmpty(unsent) ? null : JSON.stringify({ text, reply, edit, rootAt })) ?? false;
     this.#kept.delete(key);
     if (!isEmpty(unsent)) this.#kept.set(key, { unsent, isStored });
     for (const oldest of [...this.#kept.keys()].slice(0, -KEPT_MAX)) this.#kept.delete(oldest);
@@ -91,6 +98,19 @@ export class Drafts {
   }
 
   /**
+   * Moves the draft of a thread that a rollback has lost to its room.
+   * @param {string} room
+   * @param {number} thread
+   */
+  detach(room, thread) {
+    const key = draftKeyOf(room, thread);
+    const { text, edit, files } = this.get(key);
+    this.append(room, { text: [text, edit?.text].filter(Boolean).join('\n'), files, reply: 0 });
+    this.set(key, NOTHING);
+    this.changed();
+  }
+
+  /**
    * Adds the rejected messages of a conversation that will not be shown again. A draft cannot hold a type or data.
    * @param {import('./conversation.js').Conversation} conversation
    */
@@ -104,12 +124,12 @@ export class Drafts {
 
 /**
  * @param {string | null} stored
- * @returns {Pick<Unsent, 'text' | 'reply' | 'edit'>}
+ * @returns {Pick<Unsent, 'text' | 'reply' | 'edit' | 'rootAt'>}
  */
 function parsed(stored) {
   try {
-    const { text = '', reply = null, edit = null } = JSON.parse(stored ?? '{}');
-    return { text, reply, edit };
+    const { text = '', reply = null, edit = null, rootAt } = JSON.parse(stored ?? '{}');
+    return { text, reply, edit, rootAt };
   } catch {
     return { text: '', reply: null, edit: null };
   }

@@ -78,7 +78,9 @@ export function outgoingLine({ draft, rejection }, context) {
   const status = rejection === null
     ? element('div', { class: 'note' }, t('Sending…'))
     : element('div', { class: 'reason' },
-      element('span', { part: 'reason', role: 'alert' }, ...tNodes('Not sent: {reason}', { reason: isolated(explain(rejection)) })),
+      element('span', { part: 'reason', role: 'alert' }, ...rejection.code === 'ClientReset'
+        ? [explain(rejection)]
+        : tNodes('Not sent: {reason}', { reason: isolated(explain(rejection)) })),
       button(t('Retry'), () => context.resolve(draft, 'retry')),
       button(t('Discard'), () => context.resolve(draft, 'discard')));
   return element('li', { part: state, class: `message own ${state}` }, bubble, status);

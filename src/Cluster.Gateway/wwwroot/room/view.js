@@ -81,6 +81,11 @@ export class View {
       conversation.watcher = {
         changed: () => this.update(),
         items: items => this.#announce(items),
+        threadLost: root => {
+          const { drafts, words: { t } } = this.#options;
+          drafts.detach(conversation.room, root);
+          this.notify(t('A thread no longer exists. Any unsent text from it is now in the room’s text box.'));
+        },
         failed: failure => this.notify(this.#options.words.explain(failure)),
       };
       document.addEventListener('visibilitychange', this.#onVisibilityChange);
@@ -172,6 +177,7 @@ export class View {
     this.#banner.classList.toggle('unseen', this.#status.textContent === '');
     this.#reconnect.hidden = !conversation?.ending || !reconnect;
     if (!conversation) return;
+    if (!conversation.pager.timeline) this.#announcements.replaceChildren(); // A gap may hide deletions.
     if (!conversation.panel) this.#side.node.remove();
     else if (!this.#side.node.parentNode) this.#room.node.after(this.#side.node);
     this.#frame.classList.toggle('covered', this.#isCovered);

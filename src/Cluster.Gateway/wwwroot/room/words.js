@@ -66,7 +66,11 @@ export function wordsFor(tag) {
    * The server's messages are English, so other languages translate the error's code.
    * @param {{code: string, message: string}} failure
    */
-  const explain = ({ code, message }) => (code === 'NoUser' ? t('You are not signed in.') : catalog.get(`error ${code}`) ?? message);
+  function explain({ code, message }) {
+    if (code === 'NoUser') return t('You are not signed in.');
+    if (code === 'ClientReset') return t('The connection was lost. Check whether this has arrived before you try again.');
+    return catalog.get(`error ${code}`) ?? message;
+  }
 
   const formats = {
     day: new Intl.DateTimeFormat(locale, { dateStyle: 'full' }),

@@ -34,6 +34,10 @@ export default {
   'Messages': 'Nachrichten',
   'More': 'Mehr',
   'New': 'Neu',
+  'A thread no longer exists. Any unsent text from it is now in the room’s text box.':
+    'Ein Thread existiert nicht mehr. Nicht gesendeter Text daraus steht jetzt im Textfeld des Raums.',
+  'The connection was lost. Check whether this has arrived before you try again.':
+    'Die Verbindung ging verloren. Prüfen Sie vor einem neuen Versuch, ob dies angekommen ist.',
   'Not sent: {reason}': 'Nicht gesendet: {reason}',
   'Open the thread': 'Thread öffnen',
   'People': 'Personen',

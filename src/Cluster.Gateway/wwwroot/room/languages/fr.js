@@ -34,6 +34,10 @@ export default {
   'Messages': 'Messages',
   'More': 'Plus',
   'New': 'Nouveau',
+  'A thread no longer exists. Any unsent text from it is now in the room’s text box.':
+    'Un fil n’existe plus. Son texte non envoyé se trouve maintenant dans la zone de texte du salon.',
+  'The connection was lost. Check whether this has arrived before you try again.':
+    'La connexion a été perdue. Vérifiez si l’envoi a abouti avant de réessayer.',
   'Not sent: {reason}': 'Non envoyé : {reason}',
   'Open the thread': 'Ouvrir le fil',
   'People': 'Personnes',

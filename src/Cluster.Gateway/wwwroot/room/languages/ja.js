@@ -34,6 +34,10 @@ export default {
   'Messages': 'メッセージ',
   'More': 'その他',
   'New': '新着',
+  'A thread no longer exists. Any unsent text from it is now in the room’s text box.':
+    'スレッドは存在しなくなりました。未送信のテキストはルームの入力欄に移動しました。',
+  'The connection was lost. Check whether this has arrived before you try again.':
+    '接続が切れました。再試行する前に、届いているか確認してください。',
   'Not sent: {reason}': '未送信: {reason}',
   'Open the thread': 'スレッドを開く',
   'People': 'メンバー',
