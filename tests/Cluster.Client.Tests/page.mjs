@@ -131,3 +131,10 @@ await conversation.openThread(250);
 conversation.restart(240);
 assert.deepEqual([conversation.panel, drafts.get('yard').text, drafts.get(draftKeyOf('yard', 250)).text], [null, 'a reply', '']);
 console.log('ok the draft of a lost thread moves to its room');
+
+const restored = rooms.all.get('restored');
+const early = new Conversation(client, 'restored', null);
+restored.skip(70);
+early.start(restored.head, restored);
+assert.equal(early.position.seq, 8);
+console.log('ok a room that is opened before its gap is counted opens at the read position');

@@ -93,7 +93,7 @@ internal sealed class Workday : IDisposable
         return SettleAsync(Devices);
     }
 
-    /// <summary>Works until it is stopped, and then waits until all is delivered or nothing comes any more.</summary>
+    /// <summary>Works until it is stopped, and then waits until all is delivered or nothing has come for 10 s.</summary>
     public async Task WorkAsync(CancellationToken stop)
     {
         await Task
@@ -106,7 +106,10 @@ internal sealed class Workday : IDisposable
             .ConfigureAwait(false);
         await SettleAsync(Devices).ConfigureAwait(false);
         for (var before = -1L; Missing is > 0 and var missing && missing != before; before = missing)
-            await Task.Delay(500, CancellationToken.None).ConfigureAwait(false);
+        {
+            for (var looks = 0; looks < 20 && Missing == missing; looks++)
+                await Task.Delay(500, CancellationToken.None).ConfigureAwait(false);
+        }
     }
 
     public void Dispose()

@@ -26,7 +26,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
 
     private readonly EntitySubscriptions _subscriptions;
     private readonly RestingTimer _timer;
-    private int _ticking;
+    private readonly Lock _ticking = new();
     private long _batchHeartbeatAtMs;
 
     public EntityHost(INodeView node, CallLimits limits, EntityJournal journal, TimeProvider clock, Meters? meters)
@@ -65,7 +65,8 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     public void Start(ActorSystem system, IActorRef inbox)
     {
         Inbox.Open(inbox, system.Log);
-        Tick();
+        lock (_ticking) // This tick chooses the route of the first calls, so it must not be skipped.
+            Tick();
     }
 
     /// <summary>Switches the timer from its idle interval to its short one, because there is pending work.</summary>
@@ -104,7 +105,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     /// <summary>Runs the periodic work. Returns whether calls or subscriptions are still pending.</summary>
     private bool Tick()
     {
-        if (Interlocked.Exchange(ref _ticking, 1) != 0)
+        if (!_ticking.TryEnter())
             return true;
         try
         {
@@ -125,7 +126,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         }
         finally
         {
-            Volatile.Write(ref _ticking, 0);
+            _ticking.Exit();
         }
     }
 }

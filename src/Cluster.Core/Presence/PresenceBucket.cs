@@ -123,12 +123,14 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             case SetStatus command when _applied.Covers(command.Id):
                 Sender.Tell(new PresenceReply(command.Number, []));
                 break;
+            case SetStatus { KeepsShow: true } when !_isLoaded:
+                break; // The caller retries.
             case SetStatus command:
                 var before = _statuses.GetValueOrDefault(command.User, StoredStatus.Default);
-                var status = before with { Show = command.Show, Text = command.Text };
+                var status = before with { Show = command.KeepsShow ? before.Show : command.Show, Text = command.Text };
 
                 // To others, a user who becomes invisible appears to go offline now.
-                if (command.Show == Availability.Invisible && before.Show != Availability.Invisible)
+                if (status.Show == Availability.Invisible && before.Show != Availability.Invisible)
                     status = status with { SeenUnixMs = _time.GetUtcNow().ToUnixTimeMilliseconds() };
                 Write(command, status, _store.Save(command.User, status));
                 break;

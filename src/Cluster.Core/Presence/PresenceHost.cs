@@ -82,9 +82,10 @@ internal sealed class PresenceHost : IPresenceHost
         ];
     }
 
-    public async Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id = default)
+    public async Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, bool keepsShow)
     {
-        await SendAsync(CreateSetStatus(user, show, text) with { Id = id }).ConfigureAwait(false);
+        await SendAsync(CreateSetStatus(user, show, text) with { Id = id, KeepsShow = keepsShow })
+            .ConfigureAwait(false);
         return true;
     }
 

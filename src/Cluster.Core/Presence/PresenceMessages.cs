@@ -40,6 +40,9 @@ internal sealed record SetStatus(string Bucket, long Number, string User, Availa
     /// </summary>
     public bool Erases { get; init; }
 
+    /// <summary>Whether only the text changes. A node of an older release also sets the availability.</summary>
+    public bool KeepsShow { get; init; }
+
     /// <summary>The id by which a client's retry is recognized; the default for none.</summary>
     public CommandId Id { get; init; }
 }

@@ -40,6 +40,7 @@ internal static class PresenceWire
                 Show = (int)message.Show,
                 Text = message.Text,
                 Erases = message.Erases,
+                KeepsShow = message.KeepsShow,
                 ClientHigh = ClientWire.High(message.Id.Client),
                 ClientLow = ClientWire.Low(message.Id.Client),
                 ClientSeq = message.Id.Sequence,
@@ -47,6 +48,7 @@ internal static class PresenceWire
             wire => new SetStatus(wire.Bucket, wire.Number, wire.User, (Availability)wire.Show, wire.Text)
             {
                 Erases = wire.Erases,
+                KeepsShow = wire.KeepsShow,
                 Id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
             }
         ),

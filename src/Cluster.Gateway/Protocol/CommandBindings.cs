@@ -163,7 +163,8 @@ internal static class CommandBindings
         ["renew"] = new(AddressRequirement.None),
         ["status"] = new UnorderedBinding<Nothing>(
             AddressRequirement.None,
-            (_, frame) => new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? ""),
+            (_, frame) =>
+                new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? "") { KeepsShow = frame.Fields.KeepsShow },
             describeMissing: frame =>
                 frame.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null
         ),

@@ -56,7 +56,7 @@ internal sealed class FieldCheck
         ["attach"] = ["name", "bytes"],
         ["rooms"] = ["after"],
         ["users"] = ["users", "text", "limit"],
-        ["status"] = ["show", "text"],
+        ["status"] = ["show", "text", "keepShow"],
         ["schedule"] = s_plan,
         ["reschedule"] = ["starts"],
         ["guestLink"] = ["until"],
@@ -156,8 +156,16 @@ internal sealed class FieldCheck
         (name, _sentFields[name].ValueKind) switch
         {
             ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text must be a string.",
-            ("off" or "invited" or "streamed" or "last" or "onlyMessages" or "ifMember", not JsonValueKind.True)
-                when IsSet(name) => $"{name} must be true or false.",
+            (
+                "off"
+                    or "invited"
+                    or "streamed"
+                    or "last"
+                    or "onlyMessages"
+                    or "ifMember"
+                    or "keepShow",
+                not JsonValueKind.True
+            ) when IsSet(name) => $"{name} must be true or false.",
             ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>
                 InputMistakes.CheckTimestamp(name, number),
             _ => null,

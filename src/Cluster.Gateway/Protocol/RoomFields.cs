@@ -93,6 +93,9 @@ internal sealed record RoomFields
     /// <summary>For <c>status</c>: the availability to show; null if <c>show</c> does not name one.</summary>
     public Availability? Show { get; init; }
 
+    /// <summary>For <c>status</c>: true to change only the text.</summary>
+    public bool KeepsShow { get; init; }
+
     /// <summary>For <c>search</c>: the author whose messages are searched.</summary>
     public string Author { get; init; } = "";
 
@@ -139,6 +142,7 @@ internal sealed record RoomFields
             Newest = Number("newest", -1, ref error),
             Before = Number("before", 0, ref error),
             Piece = Number("piece", 0, ref error),
+            KeepsShow = Flag("keepShow"),
             IsOff = Flag("off"),
             Invited = Flag("invited"),
             IsStreamed = Flag("streamed"),

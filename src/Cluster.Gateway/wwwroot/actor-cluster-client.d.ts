@@ -318,7 +318,12 @@ export class ClusterClient {
   presence(users: readonly string[]): Promise<{ online: Set<string>; unknown: string[] }>;
   /** Replaces the watched users. Repeat it after each reconnect. */
   watch(users: readonly string[]): Promise<Sequenced & { unknown: string[] }>;
-  status(show: Availability, text?: string): Promise<Sequenced>;
+  status(
+    show: Availability,
+    text?: string,
+    /** `keepShow` changes only the text. */
+    options?: { keepShow?: boolean },
+  ): Promise<Sequenced>;
 
   /** One of the application's entities. This sends nothing. */
   entity<State = Json>(kind: string, id: string): Entity<State>;

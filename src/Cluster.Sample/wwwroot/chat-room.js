@@ -23,6 +23,8 @@ export class Room {
 
   get mentions() { return this.counts.mentions; }
 
+  get isOutdated() { return !this.counts.isExact; }
+
   /** Its entry in the list, as far as this page knows it. */
   get entry() {
     const { key, title, type, role, since, head, read, unread, mentions, at } = this;

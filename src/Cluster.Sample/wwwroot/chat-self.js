@@ -9,16 +9,20 @@ const NOTICED_MS = 5000;
 export class OwnStatus {
   #key;
   #doubt = 0;
+  #saved = Promise.resolve();
 
   constructor(client) {
     this.#key = `status ${client.user}`;
     this.#show(JSON.parse(localStorage.getItem(this.#key) ?? '{"show":"available","text":""}'));
     $('own').hidden = false;
-    $('own-status').addEventListener('change', () => attempt(async () => {
+    $('own-status').addEventListener('change', ({ target }) => {
       const said = { show: $('status').value, text: $('doing').value.trim() };
-      await client.status(said.show, said.text);
-      this.#show(said);
-    }));
+      const keepShow = target === $('doing'); // This page may not know yet that another device has made the user invisible.
+      this.#saved = this.#saved.then(() => attempt(async () => {
+        await client.status(said.show, said.text, { keepShow });
+        if (!keepShow) this.#show(said);
+      }));
+    });
     $('own-status').addEventListener('submit', event => {
       event.preventDefault();
       $('own-status').hidePopover();

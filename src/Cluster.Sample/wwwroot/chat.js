@@ -45,6 +45,7 @@ $('browse').addEventListener('click', () => {
   show(null);
   $('chat').dataset.view = 'room';
 });
+$('log').addEventListener('input', () => choices++); // A late change of rooms would send the rest of the text elsewhere.
 $('home-back').addEventListener('click', () => { $('chat').dataset.view = 'rooms'; });
 $('call').addEventListener('click', () => {
   const title = current.kind === 'direct' ? `${nameOf(client.user)}, ${current.label}` : current.label;
@@ -91,11 +92,15 @@ async function go(key) {
   else await choose(() => rooms.open(key));
 }
 
-/** Shows the room that is found, at a message if one is given, unless another one was chosen meanwhile. */
+/**
+ * Shows the room that is found, at a message if one is given, unless another one was chosen meanwhile. After a reconnect, the open room
+ * stays: it has just shown what the user had missed, and marked that as read.
+ */
 async function choose(find, seq) {
   const turn = ++choices;
+  const { failOvers } = client;
   const room = await find();
-  if (turn === choices) show(room, seq);
+  if (turn === choices && (!current || current === room || client.failOvers === failOvers)) show(room, seq);
 }
 
 function show(room, seq) {
@@ -125,8 +130,8 @@ function show(room, seq) {
 async function leave(room) {
   const question = t('Leave {room}? You can come back only when somebody invites you.', { room: room.label });
   if (room.kind === 'private' && !room.isInvited && !await sure(question, t('Leave'))) return;
+  if (room === current) show(null); // Messages that arrive before the reply must stay unread.
   await rooms.leave(room);
-  if (room === current) show(null);
 }
 
 function showItems(room, items) {
@@ -156,8 +161,10 @@ function showList() {
   const unread = rooms.list.filter(room => room.unread > 0 || room.isInvited).length;
   document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster`;
   if (current && !current.isInvited && $('title').textContent !== current.label) about.draw();
-  if (current && rooms.all.get(current.key) !== current) show(null);
-  else if (current && !current.isInvited && !$('invitation').hidden) attempt(() => choose(() => current)); // Accepted on another device.
+  if (current && rooms.all.get(current.key) !== current) {
+    show(null);
+    $('room-name').blur(); // The user may still be typing a message.
+  } else if (current && !current.isInvited && !$('invitation').hidden) attempt(() => choose(() => current)); // Accepted on another device.
 }
 
 /** Oneself, those one talks to, and the members that are shown. */

@@ -228,7 +228,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
                 .. users.Distinct().Order(StringComparer.Ordinal).Select(cluster.PresenceOf),
             ]);
 
-    public Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id = default)
+    public Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, bool keepsShow)
     {
         cluster.Said[user] = (show, text);
         cluster.TellWatchers(user);

@@ -214,7 +214,7 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
     }
 
     [Fact]
-    public async Task A_status_that_is_sent_again_does_not_undo_a_later_one()
+    public async Task A_status_that_is_sent_again_or_only_for_its_text_does_not_undo_a_later_one()
     {
         const string Away = """ "cmd":"status","show":"away" """;
         var presence = node.Running.Get<IPresence>();
@@ -228,7 +228,9 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
 
         await second.AskAsync(1, Away);
         Assert.Equal(Availability.Busy, (await presence.OfAsync(["joy"]))[0].Show);
-        await second.AskAsync(3, Away);
+        await second.AskAsync(3, $$"""{{Away}},"text":"lunch","keepShow":true""");
+        Assert.True(await presence.OfAsync(["joy"]) is [{ Show: Availability.Busy, Text: "lunch" }]);
+        await second.AskAsync(4, Away);
         Assert.Equal(Availability.Away, (await presence.OfAsync(["joy"]))[0].Show);
     }
 

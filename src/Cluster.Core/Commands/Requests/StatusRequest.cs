@@ -13,6 +13,9 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
     /// <inheritdoc cref="SetStatus.Id" />
     public CommandId Id { get; init; }
 
+    /// <inheritdoc cref="SetStatus.KeepsShow" />
+    public bool KeepsShow { get; init; }
+
     public override RateCost Cost => RateCost.Change;
 
     public override Rejection? Validate(Caller caller)
@@ -29,7 +32,9 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        await context.Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text, Id).ConfigureAwait(false);
+        await context
+            .Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text, Id, KeepsShow)
+            .ConfigureAwait(false);
         return default;
     }
 }

@@ -37,7 +37,8 @@ export class Composer {
   #thread = 0;
   #key = '';
   #unsent = NOTHING;
-  #isSaving = false;
+  /** The keys of the drafts whose edits await the server's reply. @type {Set<string>} */
+  #saving = new Set();
 
   /** @param {ComposerOptions} options */
   constructor(options) {
@@ -126,7 +127,7 @@ export class Composer {
     const isDisabled = !conversation || conversation.state === 'ended';
     if (this.#input.value !== shown) this.#input.value = shown;
     this.node.hidden = conversation?.isReadOnly === true;
-    this.#input.readOnly = isDisabled || this.#isSaving;
+    this.#input.readOnly = isDisabled || this.#saving.has(this.#key);
     this.#input.ariaInvalid = `${count > TEXT_MAX}`;
     this.#attach.hidden = conversation?.isChatRoom === false;
     this.#attach.disabled = isDisabled;
@@ -233,10 +234,10 @@ export class Composer {
     const conversation = this.#conversation;
     const key = this.#key;
     notify('');
-    this.#isSaving = true;
+    this.#saving.add(key);
     this.draw();
     const isSaved = await conversation?.attempt(conversation.client.edit(conversation.room, seq, text, { asOf }));
-    this.#isSaving = false;
+    this.#saving.delete(key);
     if (isSaved && drafts.get(key).edit?.seq === seq) drafts.set(key, { ...drafts.get(key), edit: null });
     this.#reload(key);
   }

@@ -94,14 +94,14 @@ export class Conversation {
 
   /**
    * @param {number} after Where the stream begins.
-   * @param {{read?: number, since?: number, unread?: number}} entry The room's entry in the user's room list.
+   * @param {{read?: number, since?: number, unread?: number, isOutdated?: boolean}} entry The room's entry in the user's room list.
    */
-  start(after, { read = 0, since = 0, unread = 0 } = {}) {
+  start(after, { read = 0, since = 0, unread = 0, isOutdated = false } = {}) {
     this.pager.head = Math.max(this.pager.head, after);
     this.outbox.advance(this.pager.head);
-    this.position.learn(unread > 0 ? Math.max(read, since) : after);
+    this.position.learn(unread > 0 || isOutdated ? Math.max(read, since) : after);
     this.isStarted = true;
-    this.#mayLackPosition = false;
+    this.#mayLackPosition = isOutdated;
     this.changed();
   }
 
