@@ -87,20 +87,25 @@ async function follow() {
 }
 
 /** To a room of the list: who is only invited is asked first. */
-async function go(key) {
-  if (rooms.all.get(key)?.isInvited) show(rooms.all.get(key));
-  else await choose(() => rooms.open(key));
+async function go(key, holds = beginChoice()) {
+  if (!rooms.all.get(key)?.isInvited) await choose(() => rooms.open(key), undefined, holds);
+  else if (holds()) show(rooms.all.get(key));
 }
 
 /**
- * Shows the room that is found, at a message if one is given, unless another one was chosen meanwhile. After a reconnect, the open room
+ * Returns a function that tells whether this choice of a room still holds. Another choice ends it. After a reconnect, the open room
  * stays: it has just shown what the user had missed, and marked that as read.
  */
-async function choose(find, seq) {
+function beginChoice() {
   const turn = ++choices;
   const { failOvers } = client;
+  return room => turn === choices && (!current || current === room || client.failOvers === failOvers);
+}
+
+/** Shows the room that is found, at a message if one is given. */
+async function choose(find, seq, holds = beginChoice()) {
   const room = await find();
-  if (turn === choices && (!current || current === room || client.failOvers === failOvers)) show(room, seq);
+  if (holds(room)) show(room, seq);
 }
 
 function show(room, seq) {
@@ -194,7 +199,7 @@ async function start() {
   $('chat').hidden = false;
   people = new People(client);
   rooms = new Rooms(client);
-  list = new RoomList($('rooms'), $('room-name'), go);
+  list = new RoomList($('rooms'), $('room-name'), key => go(key));
   about = new About(client, people, { talk: user => choose(() => rooms.open(directRoom(user))), leave });
   messages = new Messages(client, {
     read: (room, seq, read) => rooms.markRead(room, seq, read), described: describe, link: (room, seq) => copyLink(linkTo(room.key, seq)),
@@ -208,6 +213,7 @@ async function start() {
       return list.find(text);
     },
     isOwn: key => rooms.all.has(key),
+    beginChoice,
     open: go,
     create: (key, title) => choose(() => rooms.create(key, title)),
   });

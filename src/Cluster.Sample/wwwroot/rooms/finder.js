@@ -12,7 +12,8 @@ import { field, isComposing } from '../shell/controls.js';
  * @typedef {object} FinderListener
  * @property {(text: string) => string | null} filter Narrows the user's own rooms, and returns the one that is meant.
  * @property {(key: string) => boolean} isOwn
- * @property {(key: string) => Promise<unknown>} open
+ * @property {() => () => boolean} beginChoice Its result tells whether the user still waits for the room.
+ * @property {(key: string, holds?: () => boolean) => Promise<unknown>} open
  * @property {(key: string, title: string) => Promise<unknown>} create
  */
 
@@ -123,8 +124,9 @@ export class Finder {
     const own = this.#listener.filter(text);
     if (own) return this.#listener.open(own);
     clearTimeout(this.#timer);
+    const holds = this.#listener.beginChoice();
     await this.#suggest(text);
-    if (text !== this.#text) return undefined;
+    if (text !== this.#text || !holds()) return undefined;
     const first = $('suggested').querySelector('button');
     return first ? first.focus() : this.#take('room', text);
   }
@@ -135,8 +137,9 @@ export class Finder {
    */
   async #take(way, name) {
     if (way === 'private') return this.#listener.create(privateRoom(crypto.randomUUID()), name);
-    if (way === 'direct') return this.#listener.open(directRoom((await this.#client.users([name])).profiles[0]?.user ?? name));
+    const holds = this.#listener.beginChoice();
+    if (way === 'direct') return this.#listener.open(directRoom((await this.#client.users([name])).profiles[0]?.user ?? name), holds);
     const rooms = (await this.#roomsLike(name.slice(0, TEXT_MAX).toWellFormed(), PAGES_MAX)).map(({ room }) => room);
-    return this.#listener.open(rooms.includes(name) ? name : rooms.find(room => folded(room) === folded(name)) ?? name);
+    return this.#listener.open(rooms.includes(name) ? name : rooms.find(room => folded(room) === folded(name)) ?? name, holds);
   }
 }
