@@ -415,19 +415,15 @@ public sealed class RoomActorTests : TestKit
         );
 
     /// <summary>
-    /// Holds the turnstile, with the writer busy, event 2 waiting for it, and events 3 and 4 decided.
+    /// Holds the turnstile, as another process would, with event 2 waiting for it, and events 3 and 4 decided.
     /// </summary>
     private async Task<IActorRef> StartWithJoinedEventsAsync()
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
         _turnstile.Enter();
-        var isBusy = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _ = JournalStore
-            .Of(Sys)
-            .WriteAsync(new StatementWork("SELECT 1", [], default) { BeforeCommit = isBusy.SetResult });
-        await isBusy.Task;
         Tell(room, 2, new SayCommand("ann", "first"));
+        await Task.Delay(200); // The writer reaches the turnstile.
         Tell(room, 3, new JoinCommand("bob"));
         Tell(room, 4, new SayCommand("bob", "joined"));
         await room.Ask<ActorIdentity>(new Identify(0));

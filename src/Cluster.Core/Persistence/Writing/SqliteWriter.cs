@@ -39,13 +39,10 @@ internal sealed class SqliteWriter : IStoreWriter
 
     private void Loop()
     {
-        while (true)
+        while (_queue.Wait())
         {
-            _queue.Wait();
-            if (_queue.Take() is not { } writes)
-                break;
             _store.Health.CommitBegins();
-            Write(writes);
+            var writes = WriteInTurn();
             _store.Health.CommitEnded(StoreWork.FailureIn(writes));
             StoreQueue.CompleteAll(writes);
         }
@@ -53,37 +50,52 @@ internal sealed class SqliteWriter : IStoreWriter
         _turnstile.Dispose();
     }
 
-    private void Write(List<StoreWork> writes)
+    /// <summary>
+    /// Waits for the commits of other processes, and only then takes the writes, so that those which arrive meanwhile
+    /// share the commit. Returns them, each with its outcome.
+    /// </summary>
+    private List<StoreWork> WriteInTurn()
     {
-        var remaining = writes;
-        while (remaining.Count > 0)
+        List<StoreWork>? writes = null;
+        var holdsTurnstile = false;
+        try
         {
-            var holdsTurnstile = false;
-            try
-            {
-                _turnstile.Enter();
-                holdsTurnstile = true;
-                Open();
-                Run("BEGIN IMMEDIATE");
-                var conflict = remaining.Find(work => !TryWrite(work));
-                Run(conflict is null ? "COMMIT" : "ROLLBACK");
-                if (conflict is null)
-                    return;
-                ((EventsWork)conflict).FailWithConflict();
-                remaining = [.. remaining.Where(w => w != conflict)]; // Retry the others without it.
-            }
-            catch (Exception cause) // For example, the disk is full. The next commit reopens the file.
-            {
-                Close();
-                foreach (var write in remaining)
-                    write.Failure = cause;
+            _turnstile.Enter();
+            holdsTurnstile = true;
+            writes = _queue.Take() ?? [];
+            Commit(writes);
+        }
+        catch (Exception cause) // For example, the disk is full. The next commit reopens the file.
+        {
+            Close();
+            writes ??= _queue.Take() ?? [];
+            foreach (var write in writes)
+                write.Failure ??= cause;
+        }
+        finally
+        {
+            if (holdsTurnstile)
+                _turnstile.Leave();
+        }
+
+        return writes;
+    }
+
+    private void Commit(List<StoreWork> writes)
+    {
+        while (writes.Count > 0)
+        {
+            Open();
+            Run("BEGIN IMMEDIATE");
+            var conflict = writes.Find(work => !TryWrite(work));
+            Run(conflict is null ? "COMMIT" : "ROLLBACK");
+            if (conflict is null)
                 return;
-            }
-            finally
-            {
-                if (holdsTurnstile)
-                    _turnstile.Leave();
-            }
+            ((EventsWork)conflict).FailWithConflict();
+            writes = writes.FindAll(other => other != conflict);
+            // Other processes get a turn before the rest is retried, because a batch may have many conflicts.
+            _turnstile.Leave();
+            _turnstile.Enter();
         }
     }
 

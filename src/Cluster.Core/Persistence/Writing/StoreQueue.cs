@@ -32,17 +32,19 @@ internal sealed class StoreQueue
     }
 
     /// <summary>Waits until there is something to write; call <see cref="Take"/> then.</summary>
-    public void Wait()
+    /// <returns>False if the queue is closed.</returns>
+    public bool Wait()
     {
         // A blocking wait on the semaphore would first spin, which under light load costs more than the commit.
         lock (_lock)
         {
             while (!_hasWork.Wait(0))
                 Monitor.Wait(_lock);
+            return !_isClosed;
         }
     }
 
-    /// <inheritdoc cref="Wait" />
+    /// <inheritdoc cref="Wait" path="/summary" />
     public Task WaitAsync() => _hasWork.WaitAsync();
 
     /// <summary>Removes and returns the writes for one commit; null when the queue is closed.</summary>
