@@ -196,6 +196,24 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_stream_says_that_it_skips_the_time_in_which_its_user_was_no_member()
+    {
+        var rooms = app.Get<IChatRooms>();
+        var room = RoomName.Private("renewed");
+        await rooms.CreateAsync(room, "Ola");
+        await rooms.DoAsync(room, "Ola", RoomAct.Invite, "Ned");
+        var joined = await rooms.JoinAsync(room, "Ned");
+        await rooms.DoAsync(room, "Ola", RoomAct.Remove, "Ned");
+        await rooms.DoAsync(room, "Ola", RoomAct.Invite, "Ned");
+        await rooms.JoinAsync(room, "Ned");
+        using var http = app.Http(app.Token("Ned"));
+
+        var events = await TakeAsync(2, EventsAsync(http, "private/renewed/events", $"{joined.Seq}-0"));
+
+        Assert.Equal(["ready", "skip"], events.Select(one => one.EventType));
+    }
+
+    [Fact]
     public async Task A_user_has_at_most_128_requests_under_way()
     {
         using var http = app.Http(app.Token("Oda"));

@@ -4,6 +4,7 @@ using ActorCluster.Client;
 using ActorCluster.Commands;
 using ActorCluster.Presence;
 using ActorCluster.Users;
+using Akka.Hosting;
 using Microsoft.AspNetCore.Builder;
 
 namespace ActorCluster.Gateway.Tests;
@@ -16,7 +17,7 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
     [Theory]
     [InlineData("ann", 3, 1)]
     [InlineData("bob", 30, 20)]
-    public async Task A_return_takes_the_same_statements_and_calls_however_many_rooms_and_unread_messages_there_are(
+    public async Task A_return_takes_the_same_statements_and_messages_however_many_rooms_and_unread_items_there_are(
         string user,
         int count,
         int unread
@@ -61,6 +62,20 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
             Enumerable.Repeat((unread + 2, unread), count),
             list.Select(entry => ((int)entry!["unread"]!, (int)entry["mentions"]!))
         );
+
+        // Timers send messages too, so the quietest of several returns counts.
+        Assert.Contains("RoomCall", RecordingMailbox.Recorded);
+        List<string[]> recordings = [];
+        while (recordings.Count < 4)
+        {
+            RecordingMailbox.Recorded.Clear();
+            await using var again = await RawClient.GreetAsync(node.Running.Url, user, hello);
+            await ReceiveInAllAsync(again);
+            await again.AskAsync(1, """ "cmd":"rooms" """);
+            recordings.Add([.. RecordingMailbox.Recorded]);
+        }
+
+        Assert.Empty(recordings.MinBy(messages => messages.Length)!);
 
         Task SayInAllAsync() => Task.WhenAll(rooms.Select(room => _rooms.SayAsync(room, "zed", "news")));
 
@@ -347,6 +362,7 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
                             await next(context);
                         }
                     ),
+                kinds: akka => akka.AddHocon(RecordingMailbox.Hocon, HoconAddMode.Prepend),
                 configure: options =>
                     options.Store.BeforeAccess = () =>
                         Task.FromResult(Interlocked.Add(ref _statements, _isOfAConnection.Value ? 1 : 0))
