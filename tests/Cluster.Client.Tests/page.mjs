@@ -138,3 +138,8 @@ restored.skip(70);
 early.start(restored.head, restored);
 assert.equal(early.position.seq, 8);
 console.log('ok a room that is opened before its gap is counted opens at the read position');
+
+early.learnPosition(8);
+early.learnPosition(20);
+assert.equal(early.pager.target, null);
+console.log('ok once a gap is counted, a read on another device does not move the view');

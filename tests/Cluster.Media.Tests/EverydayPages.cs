@@ -35,6 +35,7 @@ internal static class EverydayPages
             await LinkAsync(browser, ann);
             await ModerateAsync(browser, ann);
             await CallAndBlockAsync(ann, bob);
+            await WriteAfterAnOfflineLeaveAsync(ann);
             await AccountPages.RunAsync(browser, ann);
         });
     }
@@ -228,5 +229,32 @@ internal static class EverydayPages
         await ann.ClickAsync("#more");
         await Expect(ann.Locator("#block")).ToHaveTextAsync("Unblock");
         Console.WriteLine("a call begins in a conversation, and a person is blocked");
+    }
+
+    private static async Task WriteAfterAnOfflineLeaveAsync(IPage ann)
+    {
+        await ann.JoinAsync("porch");
+        await ann.EvaluateAsync(
+            """
+            () => {
+              const { send } = WebSocket.prototype;
+              WebSocket.prototype.send = function () {
+                window.reconnect = () => {
+                  WebSocket.prototype.send = send;
+                  this.close();
+                };
+              };
+            }
+            """
+        );
+        if (!await ann.IsVisibleAsync("#leave"))
+            await ann.ClickAsync("#more");
+        await ann.ClickAsync("#leave");
+        await ann.ChooseAsync("porch");
+        await ann.Locator("[part~=input]").FillAsync("Too late");
+        await ann.Keyboard.PressAsync("Enter");
+        await ann.EvaluateAsync("() => window.reconnect()");
+        await ann.ReadsAsync("#notice", "Not sent: “Too late”");
+        Console.WriteLine("a message that waits behind a leave is reported");
     }
 }

@@ -121,6 +121,19 @@ export const historyCases = {
     assert.deepEqual(await part('text').allTextContents(), ['m1.', 'after the restore']);
   },
 
+  async 'a gap leaves the focus in the text box of a thread'({ gateway, open, part, page }) {
+    gateway.store({ text: 'Ship it?' });
+    gateway.store({ text: 'Yes', reply: 1 });
+    await open();
+    await part('replies').click();
+    await page.keyboard.type('Not ');
+    gateway.store({ text: 'skipped', reply: 1 });
+    gateway.send({ op: 'skip', room: 'lobby', after: 3 });
+    await part('panel').getByText('skipped').waitFor();
+    await page.keyboard.type('yet');
+    assert.equal(await page.getByRole('textbox').inputValue(), 'Not yet');
+  },
+
   async 'a failed page is asked for again only by the user, and an older server works without names'({ gateway, open, part }) {
     gateway.fill(2);
     gateway.handlers.users = () => ({ code: 'BadCommand', message: 'Unknown command.' });

@@ -11,7 +11,7 @@ import { knownProfiles, words } from './shell/names.js';
 import { roomViewIn } from './shell/room-view.js';
 
 /** @import { ClusterClient, Item, RoomInfo } from './actor-cluster-client.js' */
-/** @typedef {{key: string, label: string, role: string, head: number, read: number, since: number, unread: number}} Room */
+/** @typedef {{key: string, label: string, role: string, head: number, read: number, since: number, unread: number, isOutdated: boolean}} Room */
 /**
  * @typedef {object} Listener
  * @property {(room: Room, seq: number, messages: Item[]) => void} read
@@ -90,7 +90,7 @@ export class Messages {
     const conversation = room && this.#conversations.get(room);
     if (!conversation) return;
     conversation.role = room.role;
-    conversation.learnPosition(room.read);
+    conversation.learnPosition(room.read, room.isOutdated);
     this.#view.update();
   }
 
@@ -113,11 +113,13 @@ export class Messages {
   /**
    * The room has left the user's list. Messages that were not sent stay in its draft.
    * @param {Room} room
-   * @param {string} reason Empty if it needs no notice.
+   * @param {string} reason Empty if only rejected messages need a notice.
    */
   end(room, reason) {
     const conversation = this.#conversations.get(room);
-    if (reason && (room === this.#shown || rejectedIn(conversation))) this.#tell(room, reason, conversation);
+    const rejection = conversation?.outbox.entries.find(entry => entry.rejection)?.rejection;
+    if (rejection) this.#tell(room, reason || words.explain(rejection), conversation);
+    else if (reason && room === this.#shown) this.#tell(room, reason);
     if (conversation) this.#close(conversation);
     this.#conversations.delete(room);
   }
@@ -151,7 +153,7 @@ export class Messages {
       read: (seq, messages) => this.#listener.read(room, seq, messages),
       described: info => this.#listener.described(room, info),
       failed: failure => {
-        if (room !== this.#shown) this.#tell(room, words.explain(failure), conversation);
+        if (room !== this.#shown || conversation.isClosed) this.#tell(room, words.explain(failure), conversation);
         if (['NoUser', 'OtherUser'].includes(failure.code)) this.#close(conversation); // Signing in leaves the page.
       },
       sent: () => this.#listener.sent(room),

@@ -38,7 +38,11 @@ export class Connection {
       conversation.take(items);
       listener.items(items);
     };
-    client.onSkipped = client.onRewound = (key, after) => key === room && conversation.restart(after);
+    client.onSkipped = client.onRewound = (key, after) => {
+      if (key !== room) return;
+      conversation.restart(after);
+      this.#refresh();
+    };
     client.onGrowth = key => key === room && conversation.changed();
     client.onTyping = (key, user) => key === room && conversation.showTyping(user);
     client.onRead = position => {
@@ -73,7 +77,7 @@ export class Connection {
     conversation.start(after, entry);
   }
 
-  /** Reads again what the stream does not bring after a reconnect. */
+  /** Reads again what the stream does not bring after a reconnect or a gap. */
   async #refresh() {
     const { client, conversation } = this;
     const { role } = conversation;

@@ -120,12 +120,15 @@ export class Conversation {
     this.changed();
   }
 
-  /** @param {number} seq The user has read up to here on another device. */
-  learnPosition(seq) {
-    if (seq <= this.position.seq) return;
-    this.position.learn(seq);
-    if (this.#mayLackPosition) this.open();
-    this.#mayLackPosition = false;
+  /**
+   * @param {number} seq The user has read up to here on another device.
+   * @param {boolean} isOutdated Whether that position may be from before a gap in the stream.
+   */
+  learnPosition(seq, isOutdated = false) {
+    const isNewer = seq > this.position.seq;
+    if (isNewer) this.position.learn(seq);
+    if (isNewer && this.#mayLackPosition) this.open();
+    if (isNewer || !isOutdated) this.#mayLackPosition = false;
   }
 
   /** @param {Item[]} items The next items of the stream. */

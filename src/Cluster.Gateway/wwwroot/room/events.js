@@ -33,8 +33,8 @@ function sentenceOf({ kind, user, act, whom, text, off, joined, left }, { conver
     case 'moderator': return tNodes('{user} made {whom} a moderator', values);
     case 'member': return tNodes('{user} made {whom} a plain member', values);
     case 'guest': return tNodes('{user} made {whom} a guest', values);
-    case 'title': return tNodes('{user} calls the room “{text}”', values);
-    case 'topic': return tNodes('{user} set the topic “{text}”', values);
+    case 'title': return text ? tNodes('{user} calls the room “{text}”', values) : tNodes('{user} changed the title', values);
+    case 'topic': return text ? tNodes('{user} set the topic “{text}”', values) : tNodes('{user} changed the topic', values);
     case 'close': return tNodes('{user} closed the room', values);
     case 'open': return tNodes('{user} opened the room', values);
     default: return tNodes('{user} changed something', values);

@@ -59,8 +59,8 @@ export class SidePane {
     this.#excerpt = conversation.panel;
     this.#pane.list.clear();
     this.composer.open(root ? conversation : null, root);
-    if (root) this.node.append(this.composer.node);
-    else this.composer.node.remove();
+    if (!root) this.composer.node.remove();
+    else if (!this.composer.node.parentNode) this.node.append(this.composer.node); // Appending it again would take its focus.
   }
 
   async #loadEarlier() {

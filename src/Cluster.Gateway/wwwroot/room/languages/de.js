@@ -121,6 +121,8 @@ export default {
   '{user} opened the room': '{user} hat den Raum geöffnet',
   '{user} pinned a message': '{user} hat eine Nachricht angeheftet',
   '{user} removed {whom}': '{user} hat {whom} entfernt',
+  '{user} changed the title': '{user} hat den Titel geändert',
+  '{user} changed the topic': '{user} hat das Thema geändert',
   '{user} set the topic “{text}”': '{user} hat das Thema „{text}“ gesetzt',
   '{user} unpinned a message': '{user} hat eine Nachricht gelöst',
 };

@@ -122,6 +122,8 @@ export default {
   '{user} opened the room': '{user} a ouvert le salon',
   '{user} pinned a message': '{user} a épinglé un message',
   '{user} removed {whom}': '{user} a retiré {whom}',
+  '{user} changed the title': '{user} a modifié le titre',
+  '{user} changed the topic': '{user} a modifié le sujet',
   '{user} set the topic “{text}”': '{user} a défini le sujet « {text} »',
   '{user} unpinned a message': '{user} a désépinglé un message',
 };

@@ -120,6 +120,8 @@ export default {
   '{user} opened the room': '{user}さんがルームを再開しました',
   '{user} pinned a message': '{user}さんがメッセージをピン留めしました',
   '{user} removed {whom}': '{user}さんが{whom}さんを退出させました',
+  '{user} changed the title': '{user}さんがタイトルを変更しました',
+  '{user} changed the topic': '{user}さんがトピックを変更しました',
   '{user} set the topic “{text}”': '{user}さんがトピックを「{text}」にしました',
   '{user} unpinned a message': '{user}さんがメッセージのピン留めを外しました',
 };
