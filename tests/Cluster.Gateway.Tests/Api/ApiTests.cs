@@ -201,12 +201,12 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         var rooms = app.Get<IChatRooms>();
         var room = RoomName.Private("renewed");
         await rooms.CreateAsync(room, "Ola");
-        await rooms.DoAsync(room, "Ola", RoomAct.Invite, "Ned");
-        var joined = await rooms.JoinAsync(room, "Ned");
-        await rooms.DoAsync(room, "Ola", RoomAct.Remove, "Ned");
-        await rooms.DoAsync(room, "Ola", RoomAct.Invite, "Ned");
-        await rooms.JoinAsync(room, "Ned");
-        using var http = app.Http(app.Token("Ned"));
+        await rooms.DoAsync(room, "Ola", RoomAct.Invite, "Renata");
+        var joined = await rooms.JoinAsync(room, "Renata");
+        await rooms.DoAsync(room, "Ola", RoomAct.Remove, "Renata");
+        await rooms.DoAsync(room, "Ola", RoomAct.Invite, "Renata");
+        await rooms.JoinAsync(room, "Renata");
+        using var http = app.Http(app.Token("Renata"));
 
         var events = await TakeAsync(2, EventsAsync(http, "private/renewed/events", $"{joined.Seq}-0"));
 
