@@ -186,7 +186,7 @@ internal static class ChatPages
         await menu.GetByText("Remove").ClickAsync();
         await ann.LooksGoodAsync("a question");
         await ann.AgreeAsync();
-        await Expect(bob.Locator("#notice")).ToContainTextAsync("Budget 2027");
+        await Expect(bob.Locator("#room-notices")).ToContainTextAsync("Budget 2027");
         await Expect(bob.Room("Budget")).ToHaveCountAsync(0);
 
         await ann.ChooseAsync("lobby");

@@ -233,7 +233,9 @@ internal static class EverydayPages
 
     private static async Task WriteAfterAnOfflineLeaveAsync(IPage ann)
     {
-        await ann.JoinAsync("porch");
+        string[] rooms = ["porch", "shed"];
+        foreach (var room in rooms)
+            await ann.JoinAsync(room);
         await ann.EvaluateAsync(
             """
             () => {
@@ -247,14 +249,28 @@ internal static class EverydayPages
             }
             """
         );
-        if (!await ann.IsVisibleAsync("#leave"))
-            await ann.ClickAsync("#more");
-        await ann.ClickAsync("#leave");
-        await ann.ChooseAsync("porch");
-        await ann.Locator("[part~=input]").FillAsync("Too late");
-        await ann.Keyboard.PressAsync("Enter");
+        foreach (var room in rooms)
+        {
+            await ann.ChooseAsync(room);
+            if (!await ann.IsVisibleAsync("#leave"))
+                await ann.ClickAsync("#more");
+            await ann.ClickAsync("#leave");
+            await ann.ChooseAsync(room);
+            await ann.Locator("[part~=input]").FillAsync($"Late in the {room}");
+            await ann.Keyboard.PressAsync("Enter");
+        }
+
         await ann.EvaluateAsync("() => window.reconnect()");
-        await ann.ReadsAsync("#notice", "Not sent: “Too late”");
+        foreach (var room in rooms)
+        {
+            await Expect(ann.Room(room)).ToHaveCountAsync(0);
+            await ann.ReadsAsync("#room-notices", $"Not sent: “Late in the {room}”");
+        }
+
+        await ann.LooksGoodAsync("notices about rooms");
+        foreach (var room in rooms)
+            await ann.ClickAsync($"#room-notices p:has-text('{room}') button");
+        await Expect(ann.Locator("#room-notices")).ToBeHiddenAsync();
         Console.WriteLine("a message that waits behind a leave is reported");
     }
 }

@@ -3,15 +3,16 @@
 import { offerDrop } from './chat-files.js';
 import { callOf } from './chat-lines.js';
 import { draftStoreOf } from './chat-writer.js';
-import { t } from './language.js';
-import { $, notice } from './page.js';
+import { $ } from './page.js';
 import { Conversation } from './room/conversation.js';
 import { Drafts } from './room/drafts.js';
+import { RoomNotices } from './rooms/notices.js';
 import { knownProfiles, words } from './shell/names.js';
 import { roomViewIn } from './shell/room-view.js';
 
 /** @import { ClusterClient, Item, RoomInfo } from './actor-cluster-client.js' */
-/** @typedef {{key: string, label: string, role: string, head: number, read: number, since: number, unread: number, isOutdated: boolean}} Room */
+/** @typedef {{head: number, read: number, since: number, unread: number, isOutdated: boolean}} Counts */
+/** @typedef {Counts & {key: string, label: string, role: string}} Room */
 /**
  * @typedef {object} Listener
  * @property {(room: Room, seq: number, messages: Item[]) => void} read
@@ -22,20 +23,13 @@ import { roomViewIn } from './shell/room-view.js';
 
 /** This many rooms are cached, so that returning to them needs no query. Rooms with unsent messages are kept as well. */
 const KEPT_MAX = 10;
-const QUOTED_MAX = 1000;
-
-/** @param {Conversation} [conversation] */
-function rejectedIn(conversation) {
-  const drafts = conversation?.outbox.entries.filter(entry => entry.rejection).map(entry => entry.draft) ?? [];
-  const texts = drafts.map(({ text, files }) => `“${text || files[0]?.name}”`).join(', ');
-  return texts.length > QUOTED_MAX ? `${texts.slice(0, QUOTED_MAX)}…` : texts;
-}
 
 export class Messages {
   #client;
   #listener;
   #view;
   #drafts;
+  #notices = new RoomNotices($('room-notices'));
   /** The most recently shown comes last. @type {Map<Room, Conversation>} */
   #conversations = new Map();
   /** @type {Room | null} */
@@ -79,6 +73,7 @@ export class Messages {
     this.#shown = room;
     this.#view.show(conversation);
     if (!conversation) return;
+    this.#notices.remove(room.key);
     conversation.role = room.role;
     conversation.start(room.head, room);
     conversation.open(seq);
@@ -118,8 +113,8 @@ export class Messages {
   end(room, reason) {
     const conversation = this.#conversations.get(room);
     const rejection = conversation?.outbox.entries.find(entry => entry.rejection)?.rejection;
-    if (rejection) this.#tell(room, reason || words.explain(rejection), conversation);
-    else if (reason && room === this.#shown) this.#tell(room, reason);
+    if (rejection) this.#notices.show(room, reason || words.explain(rejection), conversation.outbox.entries);
+    else if (reason && room === this.#shown) this.#notices.show(room, reason, []);
     if (conversation) this.#close(conversation);
     this.#conversations.delete(room);
   }
@@ -129,16 +124,6 @@ export class Messages {
    * @param {string} user
    */
   showTyping(room, user) { this.#conversations.get(room)?.showTyping(user); }
-
-  /**
-   * @param {Room} room
-   * @param {string} reason
-   * @param {Conversation} [conversation]
-   */
-  #tell(room, reason, conversation) {
-    const texts = rejectedIn(conversation);
-    notice(`${room.label}: ${reason}${texts && ` ${t('Not sent: {texts}', { texts })}`}`);
-  }
 
   /** @param {Conversation} conversation */
   #close(conversation) {
@@ -153,7 +138,7 @@ export class Messages {
       read: (seq, messages) => this.#listener.read(room, seq, messages),
       described: info => this.#listener.described(room, info),
       failed: failure => {
-        if (room !== this.#shown || conversation.isClosed) this.#tell(room, words.explain(failure), conversation);
+        if (room !== this.#shown || conversation.isClosed) this.#notices.show(room, words.explain(failure), conversation.outbox.entries);
         if (['NoUser', 'OtherUser'].includes(failure.code)) this.#close(conversation); // Signing in leaves the page.
       },
       sent: () => this.#listener.sent(room),

@@ -25,7 +25,7 @@ export class Directory {
     onUse('more-rooms', () => this.#read(this.#behind));
   }
 
-  /** It leaves the page's notice as it is, which may say why a room was closed. */
+  /** It leaves the page's notice as it is, which may say why a room was not opened. */
   show() { this.#read('').catch(error => notice(explain(error))); }
 
   /** @param {string} after */
