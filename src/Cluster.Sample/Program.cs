@@ -90,8 +90,7 @@ static WebApplication Build(string[] args)
 
     var app = builder.Build();
     telemetry.MapMetrics(app);
-    app.UseDefaultFiles();
-    app.UseStaticFiles();
+    app.UsePages();
     app.UseWebSockets();
     app.UseSignIn();
     app.MapClusterGateway("/ws");

@@ -143,3 +143,16 @@ early.learnPosition(8);
 early.learnPosition(20);
 assert.equal(early.pager.target, null);
 console.log('ok once a gap is counted, a read on another device does not move the view');
+
+const pinned = new Conversation(client, 'restored', null);
+const pinPage = text => ({ found: [{ item: { kind: 'message', seq: 3, text } }] });
+pinned.take([{ kind: 'edited', seq: 9, of: 3, text: 'Meet at 10' }]);
+client.pinnedMessages = async () => pinPage('Asked before the gap');
+const outdated = pinned.pins.reload();
+pinned.restart(200);
+await outdated;
+const afterGap = pinned.pins.items;
+client.pinnedMessages = async () => pinPage('Cancelled');
+await pinned.pins.reload();
+assert.deepEqual([afterGap, pinned.find(3).text], [[], 'Cancelled']);
+console.log('ok after a gap, the pins have no change and no reply from before it');

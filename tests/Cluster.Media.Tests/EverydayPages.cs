@@ -27,6 +27,7 @@ internal static class EverydayPages
                 await bob.JoinAsync(room);
             await bob.DoAsync("projekt-x", "topic", text: "The new start page");
             var ann = await browser.OpenChatAsync(0, "ann");
+            await RevalidateFilesAsync(ann);
             await FindRoomsAsync(ann);
             await MentionAsync(ann, bob);
             await FormatAsync(ann, bob);
@@ -36,6 +37,7 @@ internal static class EverydayPages
             await ModerateAsync(browser, ann);
             await CallAndBlockAsync(ann, bob);
             await WriteAfterAnOfflineLeaveAsync(ann);
+            await RevertATopicOfflineAsync(ann);
             await AccountPages.RunAsync(browser, ann);
         });
     }
@@ -231,11 +233,9 @@ internal static class EverydayPages
         Console.WriteLine("a call begins in a conversation, and a person is blocked");
     }
 
-    private static async Task WriteAfterAnOfflineLeaveAsync(IPage ann)
+    /// <summary>Drops the page's frames until <c>window.reconnect()</c> is called.</summary>
+    private static async Task HoldCommandsAsync(IPage ann)
     {
-        string[] rooms = ["porch", "shed"];
-        foreach (var room in rooms)
-            await ann.JoinAsync(room);
         await ann.EvaluateAsync(
             """
             () => {
@@ -249,6 +249,49 @@ internal static class EverydayPages
             }
             """
         );
+    }
+
+    private static async Task RevertATopicOfflineAsync(IPage ann)
+    {
+        await ann.JoinAsync("attic");
+        await ann.ClickAsync("#more");
+        await HoldCommandsAsync(ann);
+        foreach (var (input, text) in new[] { ("#new-topic", "Boxes"), ("#new-topic", ""), ("#new-title", "Loft") })
+        {
+            await ann.FillAsync(input, text);
+            await ann.PressAsync(input, "Enter");
+        }
+
+        await ann.EvaluateAsync("() => window.reconnect()");
+        await Expect(ann.Locator("#title")).ToHaveTextAsync("Loft");
+        await Expect(ann.Locator("#topic")).ToHaveTextAsync("");
+        Console.WriteLine("of the topics that wait for a connection, the last one wins");
+    }
+
+    private static async Task RevalidateFilesAsync(IPage ann)
+    {
+        var reusable = await ann.EvaluateAsync<string[]>(
+            """
+            async () => {
+              const files = performance.getEntriesByType('resource').map(({ name }) => name)
+                .filter(url => /\.(js|css|json)$/.test(url));
+              const replies = await Promise.all(['.', ...files].map(url => fetch(url)));
+              return [...files.filter(url => !url.includes('/assets/')),
+                ...replies.filter(reply => reply.headers.get('Cache-Control') !== 'no-cache').map(({ url }) => url)];
+            }
+            """
+        );
+        if (reusable.Length > 0)
+            throw new InvalidOperationException($"After an upgrade, a browser may use its old copy of {reusable[0]}.");
+        Console.WriteLine("the browser asks for each of the page's files again");
+    }
+
+    private static async Task WriteAfterAnOfflineLeaveAsync(IPage ann)
+    {
+        string[] rooms = ["porch", "shed"];
+        foreach (var room in rooms)
+            await ann.JoinAsync(room);
+        await HoldCommandsAsync(ann);
         foreach (var room in rooms)
         {
             await ann.ChooseAsync(room);

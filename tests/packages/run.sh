@@ -125,6 +125,7 @@ from_projects() {
   reserve_ports && readme_node FromProjects one "$one" && first=$! && answers '"ready"' "$one/health/ready" || return
   token=$(curl -s "$one/token?user=ann" | sed 's/.*"accessToken":"\([^"]*\)".*/\1/')
   answers 'customElements' "$one/_content/ActorCluster.Gateway/actor-cluster-room.js" &&
+    answers 'Cache-Control: no-cache' -I "$one/_content/ActorCluster.Gateway/actor-cluster-room.js" &&
     answers '"seq":1' -X PUT -H "Authorization: Bearer $token" "$one/api/chat/rooms/lobby/members/me" && stop $first
 }
 

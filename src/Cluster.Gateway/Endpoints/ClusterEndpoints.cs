@@ -22,6 +22,7 @@ public static class ClusterEndpoints
         services.AddClusterServices();
         services.TryAddSingleton<ClusterGateway>();
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, SdkCacheFilter>());
         services.TryAddSingleton<ApiLimits>();
         services.TryAddSingleton<HubCommands>();
         services.TryAddEnumerable(

@@ -18,6 +18,8 @@ export class About {
   #talk;
   #room = null;
   #members = [];
+  /** The newest title or topic that awaits the server's reply, by the field and the room's key. */
+  #waiting = new Map();
 
   /** people: how they are. talk(user), leave(room): what to do when that is wanted. */
   constructor(client, people, { talk, leave }) {
@@ -33,28 +35,41 @@ export class About {
     $('invite').addEventListener('submit', event => {
       event.preventDefault();
       attempt(async () => {
-        await client.do(this.#room.key, event.submitter?.value ?? 'invite', { whom: $('whom').value.trim() });
-        $('whom').value = '';
+        const { value } = $('whom');
+        await client.do(this.#room.key, event.submitter?.value ?? 'invite', { whom: value.trim() });
+        if ($('whom').value === value) $('whom').value = '';
       });
     });
     $('naming').addEventListener('submit', event => {
       event.preventDefault();
-      const { key } = this.#room;
-      const changes = NAMING.filter(isEdited).map(field => [field, $(`new-${field}`).value.trim()]);
-      attempt(async () => {
-        for (const [field, text] of changes) await client.do(key, field, { text });
-      });
+      attempt(() => Promise.all(NAMING.map(field => this.#save(field))));
     });
     $('leave').addEventListener('click', () => attempt(() => leave(this.#room)));
     $('block').addEventListener('click', () => attempt(async () => {
       const off = $('block').dataset.blocked === 'true';
-      await client.block(this.#room.name, { off });
-      this.#showBlock(!off);
-      notice(off ? t('This person can write to you again.') : t('This person can no longer write to you or invite you.'), 'done');
+      const room = this.#room;
+      await client.block(room.name, { off });
+      if (room === this.#room) this.#showBlock(!off);
+      notice(`${room.label}: ${off ? t('This person can write to you again.') : t('This person can no longer write to you or invite you.')}`, 'done');
     }));
   }
 
   close() { this.#open(false); }
+
+  /** Sends a title or topic if the user has changed it. Sending an unchanged one could undo another user's change. */
+  async #save(field) {
+    const { key } = this.#room;
+    const { value, dataset } = $(`new-${field}`);
+    const id = `${field} ${key}`;
+    const change = { text: value.trim() };
+    if (change.text === (this.#waiting.get(id)?.text ?? dataset.stored)) return;
+    this.#waiting.set(id, change);
+    try {
+      await this.#client.do(key, field, change);
+    } finally {
+      if (this.#waiting.get(id) === change) this.#waiting.delete(id);
+    }
+  }
 
   #showBlock(isBlocked) {
     $('block').dataset.blocked = isBlocked;
@@ -68,6 +83,7 @@ export class About {
   show(room) {
     this.#room = room;
     this.#open(false);
+    this.#showBlock(false);
     if (room) this.draw();
   }
 
@@ -117,7 +133,7 @@ export class About {
       this.onMembers();
       return;
     }
-    for (const field of NAMING) $(`new-${field}`).value = this.#room[field];
+    for (const field of NAMING) $(`new-${field}`).value = this.#waiting.get(`${field} ${this.#room.key}`)?.text ?? this.#room[field];
     this.draw();
     this.#read();
   }

@@ -142,6 +142,7 @@ export class Messages {
         if (['NoUser', 'OtherUser'].includes(failure.code)) this.#close(conversation); // Signing in leaves the page.
       },
       sent: () => this.#listener.sent(room),
+      isOffline: () => $('connection').dataset.state !== 'connected',
     });
     conversation.state = 'connected'; // The page's header shows the connection.
     this.#conversations.delete(room);

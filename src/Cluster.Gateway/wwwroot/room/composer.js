@@ -248,20 +248,24 @@ export class Composer {
     this.draw();
   }
 
-  #cancel() { this.#change(this.#unsent.edit ? { edit: null } : { reply: null }); }
+  #cancel() {
+    if (!this.#saving.has(this.#key)) this.#change(this.#unsent.edit ? { edit: null } : { reply: null });
+  }
 
   #drawChips() {
     const { t, tNodes } = this.#options.words;
     const { reply, edit, files } = this.#unsent;
     const name = reply?.user ? this.#conversation?.profiles.nameOf(reply.user) : undefined;
-    const inputs = [reply, edit?.seq, files, name];
+    const isSaving = this.#saving.has(this.#key);
+    const inputs = [reply, edit?.seq, files, name, isSaving];
     if (inputs.every((input, index) => input === this.#drawn[index])) return;
     this.#drawn = inputs;
     const chips = files.map(file => this.#chip([isolated(file.name)], t('Do not send {name}', { name: file.name }),
       () => this.#change({ files: this.#unsent.files.filter(other => other !== file) })));
     const replying = name ? tNodes('Reply to {name}', { name: isolated(name) }) : [t('Reply to an earlier message')];
     const mode = edit ? [t('Editing a message')] : reply && replying;
-    if (mode) chips.unshift(this.#chip(mode, t('Cancel'), () => this.#cancel()));
+    if (isSaving) chips.unshift(element('span', { part: 'chip', class: 'chip' }, t('Sending…')));
+    else if (mode) chips.unshift(this.#chip(mode, t('Cancel'), () => this.#cancel()));
     this.#context.replaceChildren(...chips);
     this.#input.ariaDescription = this.#context.firstElementChild?.firstChild?.textContent ?? null;
   }

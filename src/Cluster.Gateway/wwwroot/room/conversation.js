@@ -16,6 +16,7 @@ import { Typing } from './typing.js';
  * @typedef {object} Owner
  * @property {(failure: Failure) => void} [failed]
  * @property {() => void} [sent]
+ * @property {() => boolean} [isOffline] For an owner that shows the connection itself, and leaves `state` at 'connected'.
  * @property {(info: RoomInfo) => void} [described]
  * @property {(seq: number, messages: Item[]) => void} [read] `messages` are the newly read ones, as far as they are loaded.
  */
@@ -113,7 +114,7 @@ export class Conversation {
     this.#isDescribed = false;
     this.#mayLackPosition = this.isChatRoom;
     const root = this.panel?.root ?? 0;
-    this.pins.items = [];
+    this.pins.clear();
     if (root) this.panel = null; // Its messages may have changed.
     if (root > after) this.watcher?.threadLost(root);
     else if (root) this.openThread(root);
@@ -184,7 +185,7 @@ export class Conversation {
   }
 
   reportTyping() {
-    if (this.isChatRoom && this.state === 'connected') this.typing.report();
+    if (this.isChatRoom && this.state === 'connected' && !this.#owner.isOffline?.()) this.typing.report();
   }
 
   /** @param {import('./outbox.js').Draft} draft */

@@ -43,9 +43,19 @@ export class Excerpt {
     this.#changes.take(item, this.items);
   }
 
+  /** Forgets all that it knows, also the changes and the pages on their way, because the stream has a gap or was rolled back. */
+  clear() {
+    this.#turn++;
+    this.#changes = new Changes();
+    this.items = [];
+    this.hasEarlier = false;
+  }
+
   async loadEarlier() {
+    const turn = this.#turn;
     for (let pages = 0; pages < EMPTY_PAGES_MAX; pages++) {
       const page = await this.#query(this.#before);
+      if (turn !== this.#turn) return;
       this.#addPage(page);
       if (page.found.length > 0 || !this.hasEarlier) return;
     }

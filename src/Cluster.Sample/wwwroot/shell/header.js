@@ -7,7 +7,7 @@ import { ask } from './server.js';
 
 /** @typedef {{user: string | null, roles: string[]}} Visitor */
 
-await translatePage(language => `languages/${language}.json`, errorsIn);
+await translatePage(language => `assets/languages/${language}.json`, errorsIn);
 
 /** @type {Promise<Visitor> | undefined} */
 let visitor;
