@@ -156,3 +156,15 @@ client.pinnedMessages = async () => pinPage('Cancelled');
 await pinned.pins.reload();
 assert.deepEqual([afterGap, pinned.find(3).text], [[], 'Cancelled']);
 console.log('ok after a gap, the pins have no change and no reply from before it');
+
+client.rooms = async () => ({ rooms: [{ room: 'restored', head: 70, read: 70 }] });
+await rooms.refresh();
+rooms.mentionsMe = () => false;
+rooms.onItems = () => {};
+client.onItems('restored', [{ kind: 'message', seq: 71, at: 1, user: 'zoe', text: '@New Name' }]);
+const wasOutdated = restored.isOutdated;
+rooms.learnOwnName('New Name');
+assert.deepEqual([wasOutdated, restored.isOutdated], [false, true]);
+client.rooms = async () => ({ rooms: [{ room: 'restored', head: 71, read: 70, unread: 1, mentions: 1 }] });
+await rooms.refresh();
+console.log('ok a mention that arrives before the new name is counted again');

@@ -58,4 +58,19 @@ await runCases({
     counts.learn({ head: 9, read: 2, unread: 7, mentions: 2 });
     assert.deepEqual([counts.read, counts.unread, counts.mentions], [5, 4, 1]);
   },
+
+  'a list that cannot be used is asked for again, since it may have mentions that the stream does not show'() {
+    const counts = new UnreadCounts();
+    counts.learn({ head: 9, read: 2, unread: 7, mentions: 0 });
+    counts.markRead(5, { head: 9, messages: 3, mentions: 0 });
+    counts.learn({ head: 9, read: 2, unread: 7, mentions: 3 });
+    assert.equal(counts.isExact, false);
+  },
+
+  'the server counts the mentions that are left in a partly read room, since it knows names that the page does not'() {
+    const counts = new UnreadCounts();
+    counts.learn({ head: 9, read: 2, unread: 7, mentions: 1 });
+    counts.markRead(5, { head: 9, messages: 3, mentions: 0, hasAtSign: true });
+    assert.equal(counts.isExact, false);
+  },
 });

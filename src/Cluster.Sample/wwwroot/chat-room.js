@@ -10,6 +10,8 @@ export class Room {
   /** The item as of which the title is known, and that as of which the role is. */
   #titleAt = 0;
   #roleAt = 0;
+  /** The newest item of the stream whose text may mention somebody. */
+  lastAtSign = 0;
 
   constructor(key) {
     const { kind, name } = addressOf(key);
@@ -68,7 +70,7 @@ export class Room {
 
   /** The server's database went back: the room ends with this item. */
   rewind(after) {
-    for (const mark of ['head', 'countedTo']) this[mark] = Math.min(this[mark], after);
+    for (const mark of ['head', 'countedTo', 'lastAtSign']) this[mark] = Math.min(this[mark], after);
     this.#titleAt = this.#roleAt = this.at = 0;
     this.counts.rewind(after);
   }

@@ -2,6 +2,7 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
+import { hasAtSign } from './room/mentions.js';
 import { isUnread, lacksPosition } from './room/read-position.js';
 
 const ROOMS_MAX = 5000;
@@ -17,6 +18,7 @@ export class Rooms {
   #running = null;
   #next = null;
   #blocked = new Set();
+  #ownName = '';
   #recount = { timer: 0, afterMs: RECOUNT_AFTER_MS };
 
   /** client: a connected ClusterClient. */
@@ -161,12 +163,25 @@ export class Rooms {
   /** The user has seen a room up to an item. messages: those that were unread until now. */
   markRead(room, seq, messages) {
     const counts = [room.unread, room.mentions].join();
-    room.counts.markRead(seq, { head: room.head, messages: messages.length, mentions: messages.filter(item => this.#mentions(item)).length });
+    const mentions = messages.filter(item => this.#mentions(item)).length;
+    room.counts.markRead(seq, { head: room.head, messages: messages.length, mentions, hasAtSign: messages.some(({ text }) => hasAtSign(text ?? '')) });
+    if (!room.counts.isExact) this.#recountLater();
     if (counts !== [room.unread, room.mentions].join()) this.onList();
   }
 
   /** Asks whom the user has blocked. Those mention nobody, and raise no notification. */
   learnBlocked() { this.#client.blocked().then(({ users }) => { this.#blocked = new Set(users); }, () => {}); }
+
+  /** Texts that arrived before the page knew the user's display name may mention it. */
+  learnOwnName(name) {
+    if (name === this.#ownName) return;
+    this.#ownName = name;
+    for (const room of this.all.values()) {
+      if (room.lastAtSign <= room.read) continue;
+      room.counts.doubt(room.lastAtSign);
+      this.#recountLater();
+    }
+  }
 
   #mentions({ user, text }) { return !this.#blocked.has(user) && this.mentionsMe(text); }
 
@@ -217,6 +232,7 @@ export class Rooms {
     if (['edited', 'deleted'].includes(item.kind) && item.text !== null) room.counts.change(item, this.#mentions(item));
     // The page knows only some members' names, and its list of blocked users may be old.
     const isNewText = ['message', 'edited'].includes(item.kind) && (item.of ?? item.seq) > room.read && !isOwn;
+    if (isNewText && hasAtSign(item.text ?? '')) room.lastAtSign = item.seq;
     if (isNewText && item.text && this.mentionsMe(item.text)) room.counts.doubt(item.seq);
     if (!room.counts.isExact) this.#recountLater();
     if (item.kind === 'blocked' && isOwn) this.learnBlocked();

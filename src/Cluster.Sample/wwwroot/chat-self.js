@@ -33,7 +33,7 @@ export class OwnStatus {
   heard({ online, show, text = '' }) {
     clearTimeout(this.#doubt);
     if (online) this.#show({ show, text });
-    else this.#doubt = setTimeout(() => this.#show({ show: 'invisible', text: '' }), NOTICED_MS);
+    else this.#doubt = setTimeout(() => this.#show({ show: 'invisible', text: $('doing').value.trim() }), NOTICED_MS);
   }
 
   #show(said) {

@@ -218,6 +218,7 @@ async function start() {
     create: (key, title) => choose(() => rooms.create(key, title)),
   });
   names.addEventListener('change', () => {
+    rooms.learnOwnName(nameOf(client.user));
     showList();
     about.draw();
   });

@@ -70,13 +70,13 @@ export function messageLine(item, { continues, isPinned, replies }, context) {
  * @param {Outgoing} outgoing
  * @param {LineContext} context
  */
-export function outgoingLine({ draft, rejection }, context) {
+export function outgoingLine({ draft, rejection, seq }, context) {
   const { t, tNodes, explain } = context.words;
   const state = rejection === null ? 'pending' : 'rejected';
   const files = draft.files.map(file => element('div', {}, isolated(file.name)));
   const bubble = element('div', { part: 'bubble own', class: 'bubble' }, textOf(`${draft.text}`, context), ...files);
   const status = rejection === null
-    ? element('div', { class: 'note' }, t('Sending…'))
+    ? seq === 0 && element('div', { class: 'note' }, t('Sending…'))
     : element('div', { class: 'reason' },
       element('span', { part: 'reason', role: 'alert' }, ...rejection.code === 'ClientReset'
         ? [explain(rejection)]

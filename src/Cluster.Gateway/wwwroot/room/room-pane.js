@@ -66,7 +66,8 @@ export class RoomPane {
     const count = pins.items.filter(item => !item.deleted).length;
     this.#pins.hidden = count === 0;
     setText(this.#pins, t('{count} pinned message|{count} pinned messages', { count }));
-    this.#typing.replaceChildren(...typingOf(context));
+    const isBlank = pager.isLoading && pager.timeline?.items.length === 0;
+    this.#typing.replaceChildren(...isBlank ? [t('Loading…')] : typingOf(context));
     const isComplete = !pager.timeline?.hasLater;
     this.#pane.draw(context, { place: 'room', items: pager.timeline?.items ?? [], outgoing: outbox.entries, isComplete });
     if (pager.target && !pager.isLoading && list.isVisible) this.#arrive(conversation);

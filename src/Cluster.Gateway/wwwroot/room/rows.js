@@ -45,7 +45,7 @@ export function rowsOf(items, outgoing, context) {
       && item.at - previous.at < CONTINUES_WITHIN_MS;
     return [...dividers, itemRow(item, { continues, isPinned, replies: replies.get(item.seq) ?? '' }, context)];
   });
-  for (const entry of outgoing) rows.push({ key: entry, inputs: [entry.rejection], draw: () => outgoingLine(entry, context) });
+  for (const entry of outgoing) rows.push({ key: entry, inputs: [entry.rejection, entry.seq], draw: () => outgoingLine(entry, context) });
   return rows;
 }
 

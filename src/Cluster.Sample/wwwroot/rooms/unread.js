@@ -22,13 +22,14 @@ export class UnreadCounts {
   learn({ head = 0, read = 0, unread = 0, mentions = 0 }) {
     const isAllRead = this.read >= head;
     const isCurrent = head >= this.#needsFrom && (read >= this.read || isAllRead);
-    if (!isCurrent && this.isExact && read <= this.read) return;
+    const isOwnBetter = !isCurrent && this.isExact && read <= this.read;
+    this.isExact = isCurrent; // Blocks, new names and retention change the counts without an item.
+    if (isOwnBetter) return;
     this.read = Math.max(this.read, read);
     const later = [...this.#streamed].filter(([seq]) => seq > Math.max(head, this.read));
     this.unread = (isAllRead ? 0 : unread) + later.length;
     this.mentions = (isAllRead ? 0 : mentions) + later.filter(([, isMention]) => isMention).length;
     this.#countedTo = head;
-    this.isExact = isCurrent;
   }
 
   /**
@@ -73,12 +74,14 @@ export class UnreadCounts {
   /**
    * The user has read up to an item on this device.
    * @param {number} seq
-   * @param {{head: number, messages: number, mentions: number}} seen The room's newest item, and what was unread until now.
+   * @param {{head: number, messages: number, mentions: number, hasAtSign?: boolean}} seen The room's newest item, and what was unread
+   * until now. Only the server knows for certain whom a text with an at sign mentions.
    */
-  markRead(seq, { head, messages, mentions }) {
+  markRead(seq, { head, messages, mentions, hasAtSign }) {
     if (seq <= this.read) return;
     this.read = seq;
     this.unread = seq >= Math.max(head, this.#countedTo) ? 0 : Math.max(0, this.unread - messages);
+    if (hasAtSign && this.unread > 0 && this.mentions > 0) this.isExact = false;
     this.mentions = Math.min(this.unread, Math.max(0, this.mentions - mentions));
   }
 

@@ -54,6 +54,7 @@ export default {
   'Retry': 'Erneut versuchen',
   'Save': 'Speichern',
   'Send': 'Senden',
+  'Loading…': 'Wird geladen…',
   'Sending…': 'Wird gesendet…',
   'Several people are typing…': 'Mehrere Personen schreiben…',
   'Show in the room': 'Im Raum zeigen',

@@ -54,6 +54,7 @@ export default {
   'Retry': 'Réessayer',
   'Save': 'Enregistrer',
   'Send': 'Envoyer',
+  'Loading…': 'Chargement…',
   'Sending…': 'Envoi…',
   'Several people are typing…': 'Plusieurs personnes écrivent…',
   'Show in the room': 'Afficher dans le salon',

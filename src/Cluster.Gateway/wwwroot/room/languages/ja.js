@@ -54,6 +54,7 @@ export default {
   'Retry': '再試行',
   'Save': '保存',
   'Send': '送信',
+  'Loading…': '読み込み中…',
   'Sending…': '送信中…',
   'Several people are typing…': '複数の人が入力中…',
   'Show in the room': 'ルームで表示',
