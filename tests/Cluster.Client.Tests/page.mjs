@@ -168,3 +168,9 @@ assert.deepEqual([wasOutdated, restored.isOutdated], [false, true]);
 client.rooms = async () => ({ rooms: [{ room: 'restored', head: 71, read: 70, unread: 1, mentions: 1 }] });
 await rooms.refresh();
 console.log('ok a mention that arrives before the new name is counted again');
+
+const reacted = new Conversation(client, 'restored', null);
+reacted.pins.add([{ kind: 'message', seq: 3, reactions: { '👍': ['zoe', 'bob'], '🎉': ['zoe'] } }]);
+reacted.take([{ kind: 'reacted', seq: 9, of: 3, user: 'zoe', off: true, text: null }]);
+assert.deepEqual(reacted.find(3).reactions, { '👍': ['bob'] });
+console.log('ok the reactions of a user who was erased during an absence are removed');

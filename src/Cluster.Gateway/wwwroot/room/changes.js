@@ -51,10 +51,12 @@ function changed(message, change) {
     return { ...message, text: change.text ?? message.text, data: change.data ?? message.data, ...state };
   }
   const reactions = new Map(Object.entries(message.reactions ?? {})); // An "emoji" may be any short text, such as __proto__.
-  const emoji = change.text ?? '';
-  const users = (reactions.get(emoji) ?? []).filter(user => user !== change.user);
-  if (!change.off) users.push(change.user);
-  if (users.length > 0) reactions.set(emoji, users);
-  else reactions.delete(emoji);
+  // An erasure removes the emoji from its user's items. Such an item removes all of that user's reactions.
+  for (const emoji of change.text ? [change.text] : [...reactions.keys()]) {
+    const users = (reactions.get(emoji) ?? []).filter(user => user !== change.user);
+    if (!change.off) users.push(change.user);
+    if (users.length > 0) reactions.set(emoji, users);
+    else reactions.delete(emoji);
+  }
   return { ...message, reactions: Object.fromEntries(reactions) };
 }
