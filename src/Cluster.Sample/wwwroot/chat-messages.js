@@ -138,7 +138,8 @@ export class Messages {
       read: (seq, messages) => this.#listener.read(room, seq, messages),
       described: info => this.#listener.described(room, info),
       failed: failure => {
-        if (room !== this.#shown || conversation.isClosed) this.#notices.show(room, words.explain(failure), conversation.outbox.entries);
+        const isSeen = room === this.#shown && $('log').offsetHeight > 0; // On a narrow page, the list of rooms replaces the room.
+        if (!isSeen || conversation.isClosed) this.#notices.show(room, words.explain(failure), conversation.outbox.entries);
         if (['NoUser', 'OtherUser'].includes(failure.code)) this.#close(conversation); // Signing in leaves the page.
       },
       sent: () => this.#listener.sent(room),

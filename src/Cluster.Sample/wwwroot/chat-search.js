@@ -86,6 +86,9 @@ export class Search {
   /** There may be new mentions. */
   reviseMentions() { if ($('mentions').ariaPressed === 'true') this.#reviseSoon(); }
 
+  /** After a reconnect. Results may be from rooms without a stream, such as hidden conversations. */
+  reviseAll() { if (!this.#parts.list.hidden) this.#reviseSoon(); }
+
   #reviseSoon() {
     this.#revision ||= setTimeout(() => {
       this.#revision = 0;

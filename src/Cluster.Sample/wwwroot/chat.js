@@ -189,7 +189,7 @@ async function showFound(key, { seq }) {
 async function start() {
   client = await connect({ newestMax: 100, reads: true }, () => {
     rooms?.refresh().catch(() => {}); // What somebody changed meanwhile, nobody has told.
-    search?.reviseMentions();
+    search?.reviseAll();
     if (people) client.defer(() => {
       watch({ again: true });
       rooms.learnBlocked();
