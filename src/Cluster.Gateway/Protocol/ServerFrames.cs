@@ -86,12 +86,16 @@ internal static class ServerFrames
             json.WriteString("token", token);
         });
 
-    /// <summary>Encodes the period over which clients should spread their reconnects if this node fails.</summary>
-    public static byte[] Spread(int ms) =>
+    /// <summary>
+    /// Encodes the period over which clients should spread their reconnects if this node fails, and any new host list.
+    /// </summary>
+    public static byte[] Spread(int ms, params IReadOnlyList<ChatNode> hosts) =>
         Write(json =>
         {
             json.WriteString("op", "spread");
             json.WriteNumber("ms", ms);
+            if (hosts.Count > 0)
+                WriteHosts(json, hosts);
         });
 
     /// <summary>Encodes a notice that the items up to <paramref name="after"/> are omitted from the stream.</summary>

@@ -25,7 +25,6 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
     private readonly ConcurrentDictionary<GatewaySession, byte> _sessions = new();
     private readonly SessionsByUser _byUser = new();
-    private readonly NodeDepartures _departures = new();
     private readonly ConcurrentDictionary<ClientId, GatewaySession> _clients = new();
     private readonly IChatHost _host;
     private readonly IGatewayNode _node;
@@ -106,6 +105,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     public DisplayNameWriter DisplayNames { get; }
 
     public OpenStreams Streams { get; } = new();
+
+    public NodeChanges NodeChanges { get; } = new();
 
     public ResumeGate Resumes { get; } = new(TimeProvider.System);
 
@@ -367,12 +368,12 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         // Read SpreadMs only once per tick, because counting the sessions takes all locks of the dictionary.
         var spreadMs = SpreadMs;
         Streams.End(open => unavailableReason is not null || open.ExpiresAt <= utcNow);
-        var hasLostNode = _departures.Observe(_host.Nodes);
-        var reloadAt = now + NodeDepartures.FirstReloadAfter;
+        var hasLostNode = NodeChanges.Observe(_host.Nodes);
+        var reloadAt = now + NodeChanges.FirstReloadAfter;
         foreach (var (session, _) in _sessions)
         {
             if (hasLostNode && session.SignIn.IsWelcomed)
-                session.RoomList.RequestReloadBy(reloadAt += NodeDepartures.ReloadSpacing);
+                session.RoomList.RequestReloadBy(reloadAt += NodeChanges.ReloadSpacing);
             if (unavailableReason is not null)
                 _ = RedirectAsync(session, unavailableReason);
             try

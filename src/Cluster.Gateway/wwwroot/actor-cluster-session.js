@@ -198,7 +198,7 @@ export class ClientSession {
       case 'read': effects.push({ read: readPositionOf(frame) }); break;
       case 'presence': effects.push({ people: (frame.people ?? []).map(personOf) }); break;
       case 'profiles': effects.push({ profilesChanged: frame.users ?? [] }); break;
-      case 'spread': this.takeSpread(frame.ms); break;
+      case 'spread': this.takeSpread(frame.ms); this.takeHosts(frame); break;
     }
     this.commands.advance(effects);
   }

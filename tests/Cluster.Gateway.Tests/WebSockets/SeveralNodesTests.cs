@@ -94,6 +94,22 @@ public class SeveralNodesTests
     }
 
     [Fact]
+    public async Task A_connected_client_learns_of_a_node_that_starts_later_or_gets_an_address()
+    {
+        var cluster = new MemoryCluster();
+        await using var node = await TestNode.StartAsync(new MemoryHost("a", cluster));
+        await using var client = await RawClient.GreetAsync(node.Url, "ada");
+
+        cluster.Nodes = [.. cluster.Nodes, new ChatNode("b", "http://2"), new ChatNode("c", "")];
+        Assert.Equal(["a", "b"], await NextHostsAsync());
+        cluster.Nodes = [cluster.Nodes[0], new ChatNode("c", "http://3")];
+        Assert.Equal(["a", "c"], await NextHostsAsync());
+
+        async Task<IEnumerable<string?>> NextHostsAsync() =>
+            (await client.NextAsync("spread"))["hosts"]!.AsArray().Select(host => (string?)host!["name"]);
+    }
+
+    [Fact]
     public async Task Hosts_are_told_in_the_configured_order_and_the_others_behind_them_by_age()
     {
         var cluster = new MemoryCluster();

@@ -296,6 +296,7 @@ internal sealed class ClientSession
                 break;
             case "spread":
                 UpdateReconnectSpread();
+                UpdateHosts();
                 break;
         }
         _commands.Advance(effects);

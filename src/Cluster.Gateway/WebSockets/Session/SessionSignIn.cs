@@ -11,16 +11,10 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionSignIn(GatewaySession session, Credentials credentials)
 {
-    /// <summary>
-    /// The client is sent a new reconnect period (<see cref="ClusterGateway.SpreadMs"/>) only if the period has changed
-    /// by more than this many milliseconds, and by more than half of the value that was last sent.
-    /// </summary>
-    private const int SpreadStepMs = 50;
-
     private volatile Credentials _credentials = credentials;
     private volatile bool _isWelcomed;
     private TimeSpan _tokenIssuedAt;
-    private int _spreadMs;
+    private FailoverAdvice? _failover;
 
     public Credentials Credentials => _credentials;
 
@@ -53,7 +47,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         Client = client;
         Gateway.RegisterClient(client, session);
         _tokenIssuedAt = session.Now;
-        _spreadMs = Gateway.SpreadMs;
+        _failover = new FailoverAdvice(session);
 
         // A guest is not told the expiry, because a guest link cannot be renewed.
         var expiresIn = Credentials.Guest is null ? Credentials.ExpiresAt - now : null;
@@ -63,8 +57,8 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             resumed: hello.Token is not null,
             Gateway.NodeName,
             session.User,
-            _spreadMs,
-            Gateway.Hosts(session, withSelf: true),
+            _failover.SpreadMs,
+            _failover.Hosts,
             expiresIn
         );
         lock (session.Lock)
@@ -123,7 +117,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
     /// <summary>
     /// Closes the connection if its credentials have expired. Also refreshes two values that the welcome frame gave the
-    /// client: the session token, and the period over which clients spread their reconnects.
+    /// client: the session token, and the <see cref="FailoverAdvice"/>.
     /// </summary>
     public void Tick(TimeSpan now, int spreadMs)
     {
@@ -143,10 +137,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             session.Writer.Send(ServerFrames.Token(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow)));
         }
 
-        if (Math.Abs(spreadMs - _spreadMs) <= Math.Max(SpreadStepMs, _spreadMs / 2))
-            return;
-        _spreadMs = spreadMs;
-        session.Writer.Send(ServerFrames.Spread(spreadMs));
+        _failover?.Refresh(spreadMs);
     }
 
     private static ClientId NewClientId()
