@@ -174,3 +174,21 @@ reacted.pins.add([{ kind: 'message', seq: 3, reactions: { '👍': ['zoe', 'bob']
 reacted.take([{ kind: 'reacted', seq: 9, of: 3, user: 'zoe', off: true, text: null }]);
 assert.deepEqual(reacted.find(3).reactions, { '👍': ['bob'] });
 console.log('ok the reactions of a user who was erased during an absence are removed');
+
+const { Connection } = await import(new URL('room/connection.js', url).href);
+const { directRoom } = await import(new URL('actor-cluster-client.js', url).href);
+const spellings = new Map([['sales\u3000team', 'sales team'], [directRoom('BOB'), directRoom('bob')]]);
+const listed = [...spellings.values(), directRoom('Jo  Lee'), 'flag\u{1f3f4}\u{e0067}'];
+const joinAsStored = async key => ({ members: 2, head: 9, after: 9, stored: spellings.get(key) });
+const speller = () => ({
+  user: 'ann', connect() {}, join: joinAsStored, subscribe: joinAsStored,
+  rooms: async () => ({ rooms: listed.map(room => ({ room, role: 'owner', head: 9, read: 2, unread: 7 })) }),
+});
+const spelled = new Rooms(speller());
+for (const key of [...spellings.keys(), ...listed]) assert.equal((await spelled.open(key)).key, spellings.get(key) ?? key);
+assert.deepEqual(new Set(spelled.all.keys()), new Set(listed));
+const partners = [];
+const [sales] = [...spellings.keys()].map(key => new Connection(speller(), key, undefined, { resolved: room => partners.push(room) }));
+await new Promise(setImmediate);
+assert.deepEqual([sales.conversation.position.seq, sales.conversation.role, partners], [2, 'owner', [directRoom('bob')]]);
+console.log('ok only the server decides how a room is spelled');

@@ -118,6 +118,8 @@ internal sealed class MembershipChange
                 json.WriteNumber("at", at);
             json.WriteNumber("members", reply.Members);
             json.WriteNumber("head", reply.Head);
+            if (RoomFrames.AddressFor(_session.User, _key) is var stored && stored != Room)
+                json.WriteString("stored", RoomKey.NameOf(stored));
         });
     }
 

@@ -128,7 +128,8 @@ export interface Message extends Item {
 
 /** The sequence number of a command's effect; 0 if nothing changed. */
 export interface Sequenced { seq: number }
-export interface Joined extends Sequenced { members: number; head: number; after: number }
+/** `stored`: the room as lists and read positions name it, if it was joined by another spelling. */
+export interface Joined extends Sequenced { members: number; head: number; after: number; stored?: Room }
 export interface HistoryPage { items: Item[]; head: number; begins: number; stale: boolean }
 export interface SearchPage {
   found: { room: Room; item: Message }[];

@@ -248,11 +248,14 @@ function frameOf(command) {
   return { cmd: kind === 'fill' ? 'history' : kind, ...(!isRoomless(command) && fieldOf(room)), ...fields };
 }
 
-export function answerOf({ kind }, frame) {
+export function answerOf({ kind, room }, frame) {
   const seq = frame.seq ?? 0;
   switch (kind) {
     case 'create':
-    case 'join': return { seq, members: frame.members ?? 0, head: frame.head ?? seq, after: frame.after ?? seq };
+    case 'join': return {
+      seq, members: frame.members ?? 0, head: frame.head ?? seq, after: frame.after ?? seq,
+      ...(frame.stored && { stored: roomOf({ [addressOf(room).kind]: frame.stored }) }),
+    };
     case 'history': return { items: (frame.items ?? []).map(itemOf), head: frame.head ?? 0, begins: frame.begins ?? 0, stale: frame.stale === true };
     case 'mentions':
     case 'pinnedMessages':

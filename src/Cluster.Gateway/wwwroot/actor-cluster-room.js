@@ -36,6 +36,8 @@ export class ActorClusterRoom extends Base {
   #restartTimer = 0;
   /** The attribute `user` of the last connection. The server may spell the name differently. */
   #namedUser = '';
+  /** The conversation by its user's id, if `direct` is another name. By the next reconnect, that name may belong to another user. */
+  #resolved = { named: '', room: '' };
 
   constructor() {
     super();
@@ -111,6 +113,7 @@ export class ActorClusterRoom extends Base {
     const settings = this.isConnected ? JSON.stringify(values) : null;
     if (settings === this.#settings) return;
     this.#settings = settings;
+    this.#resolved = { named: '', room: '' };
     this.#restart();
   }
 
@@ -157,7 +160,13 @@ export class ActorClusterRoom extends Base {
     const user = options.user ?? '';
     if (user !== this.#namedUser) this.#drafts.user = user; // Connecting may take long, and the last user's draft must not show.
     this.#namedUser = user;
-    return new Connection(client, room, words, {
+    return new Connection(client, this.#resolved.named === room ? this.#resolved.room : room, words, {
+      resolved: stored => {
+        const wanted = this.#connection?.conversation.wanted;
+        this.#resolved = { named: room, room: stored };
+        this.#restart();
+        if (wanted) this.showMessage(wanted);
+      },
       items: items => this.#dispatch('items', { room, items: structuredClone(items) }),
       connection: change => {
         if (change.state === 'connected') this.#drafts.user = client.user ?? '';

@@ -11,7 +11,6 @@ const STREAMS_MAX = 1000;
 const RECOUNT_AFTER_MS = 1500;
 const RECOUNT_AFTER_MAX_MS = 60000;
 const GONE = 'You are no longer in this room.';
-const formOf = key => key.normalize('NFC').replace(/(?![\u200c\u200d])\p{Cf}/gu, '').replace(/[^\S\n]+/gu, ' ').trim();
 
 export class Rooms {
   #client;
@@ -119,9 +118,8 @@ export class Rooms {
     this.onList();
   }
 
-  /** Joins a room, or opens one that is there. A name is taken as the cluster writes it in its lists. */
-  async open(name) {
-    const key = formOf(name);
+  /** Joins a room, or opens one that is there. The result has the server's spelling of the name. */
+  async open(key) {
     const room = this.#of(key);
     if (!room.isFollowed || room.isInvited) {
       try {
@@ -129,6 +127,11 @@ export class Rooms {
       } catch (error) {
         if (!room.isInvited) this.all.delete(key);
         throw error;
+      }
+      const { stored } = await room.joined;
+      if (stored) {
+        this.all.delete(key);
+        return this.open(stored);
       }
       await this.refresh().catch(() => {}); // Its entry says where the unread messages begin.
     }
@@ -140,7 +143,7 @@ export class Rooms {
   async create(key, title) {
     const { members, head } = await this.#client.create(key, { title });
     const room = this.#of(key);
-    Object.assign(room, { title, role: 'owner', isFollowed: true, at: Date.now(), head: Math.max(room.head, head) });
+    Object.assign(room, { title, role: 'owner', isFollowed: true, at: Math.max(0, ...this.list.map(({ at }) => at)) + 1, head: Math.max(room.head, head) });
     room.counted(members, head);
     room.counts.learn({ head, read: head });
     return room;

@@ -94,6 +94,18 @@ public class SeveralNodesTests
     }
 
     [Fact]
+    public async Task A_join_names_the_stored_spelling_if_it_differs()
+    {
+        await using var node = await TestNode.StartAsync(new MemoryHost("a", new MemoryCluster()));
+        await using var client = await RawClient.GreetAsync(node.Url, "ada");
+
+        await client.SendAsync("""{"op":"cmd","id":1,"cmd":"join","room":"sales\u3000team"}""");
+        Assert.Equal("sales team", (string?)(await client.NextAsync("ok"))["stored"]);
+        await client.SendAsync("""{"op":"cmd","id":2,"cmd":"join","room":"sales team"}""");
+        Assert.Null((await client.NextAsync("ok"))["stored"]);
+    }
+
+    [Fact]
     public async Task A_connected_client_learns_of_a_node_that_starts_later_or_gets_an_address()
     {
         var cluster = new MemoryCluster();

@@ -12,6 +12,7 @@ import { tokenUrlFaultIn } from './settings.js';
  * @property {(items: Item[]) => void} items
  * @property {(change: ConnectionChange) => void} connection
  * @property {(failure: Failure) => void} failed
+ * @property {(room: string) => void} resolved The other user was not named by their id. This is the conversation with that id.
  */
 
 const LIST_PAGES_MAX = 5;
@@ -20,6 +21,8 @@ const LOOK_EVERY_MS = 100;
 
 export class Connection {
   #listener;
+  /** The room as the server spells it in lists and read positions. */
+  #stored;
 
   /**
    * @param {ClusterClient} client Not connected yet. The connection owns it.
@@ -33,6 +36,7 @@ export class Connection {
     this.client = client;
     this.conversation = conversation;
     this.#listener = listener;
+    this.#stored = room;
     client.onItems = (key, items) => {
       if (key !== room || conversation.isClosed) return;
       conversation.take(items);
@@ -46,7 +50,7 @@ export class Connection {
     client.onGrowth = key => key === room && conversation.changed();
     client.onTyping = (key, user) => key === room && conversation.showTyping(user);
     client.onRead = position => {
-      if (position.room !== room) return;
+      if (position.room !== this.#stored) return;
       conversation.learnPosition(position.read);
       conversation.changed();
     };
@@ -70,7 +74,12 @@ export class Connection {
   async #join() {
     const { client, conversation } = this;
     client.connect();
-    const { after } = await client.join(conversation.room, { newest: 0 });
+    const { after, stored } = await client.join(conversation.room, { newest: 0 });
+    if (stored && conversation.kind === 'direct') {
+      if (!conversation.isClosed) this.#listener.resolved(stored);
+      return;
+    }
+    this.#stored = stored ?? conversation.room;
     // Without the room's entry in the user's room list, there are no moderator buttons, and the room opens at its end.
     const entry = await this.#ownEntry().catch(() => undefined);
     conversation.role = entry?.role ?? '';
@@ -95,7 +104,7 @@ export class Connection {
     let after;
     for (let pages = 0; pages < LIST_PAGES_MAX; pages++) {
       const page = await this.client.rooms({ after });
-      const entry = page.rooms.find(own => own.room === this.conversation.room);
+      const entry = page.rooms.find(own => own.room === this.#stored);
       if (entry || !page.after) return entry;
       after = page.after;
     }

@@ -85,6 +85,8 @@ export class Conversation {
 
   get mayModerate() { return mayModerate(this.kind, this.isAdmin ? 'owner' : this.role); }
 
+  get wanted() { return this.#wanted; }
+
   changed() { this.watcher?.changed(); }
 
   /** @param {number} seq */
