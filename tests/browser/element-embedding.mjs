@@ -9,7 +9,30 @@ const SPY = `<script>
 </script>`;
 const bearer = token => ['actorcluster.v1', `actorcluster.bearer.${Buffer.from(token).toString('base64url')}`];
 
+/** For each way of hiding the element: the page before it, and the script that reveals it. */
+const HIDING_PLACES = {
+  'in closed details': ['<details id="host"><summary>Chat</summary>', 'host.open = true'],
+  'in a closed drawer': ['<div id="host" style="max-height: 0; overflow: hidden">', 'host.style.maxHeight = ""'],
+  'in a transparent box': ['<div id="host" style="opacity: 0">', 'host.style.opacity = 1'],
+  'under an overlay': ['<div id="host" style="position: fixed; inset: 0; z-index: 9; background: red"></div>', 'host.remove()'],
+};
+
+const staysUnread = ([before, reveal]) => async ({ gateway, open, part, page }) => {
+  gateway.fill(2);
+  gateway.read = 1;
+  await open(`${before}<actor-cluster-room room="lobby"></actor-cluster-room>`);
+  await part('message', 'm2.').waitFor({ state: 'attached' });
+  gateway.post({ text: 'unseen' });
+  await part('message', 'unseen').waitFor({ state: 'attached' });
+  await page.evaluate(() => document.querySelector('actor-cluster-room').client.blocked()); // Earlier commands have then arrived.
+  assert.deepEqual(gateway.commands('read'), []);
+  await page.evaluate(reveal);
+  await gateway.frame({ cmd: 'read', seq: 3 });
+};
+
 export const embeddingCases = {
+  ...Object.fromEntries(Object.entries(HIDING_PLACES).map(([name, place]) => [`messages stay unread ${name}`, staysUnread(place)])),
+
   async 'properties set before the upgrade work, and a failing renderer falls back to the text'({ gateway, open, part, room, errors }) {
     gateway.store({ text: 'broken', type: 'order' });
     await open(`${SPY}<actor-cluster-room room="lobby" path="/chat" server="/?tenant=7" user="ann"></actor-cluster-room><script>

@@ -17,6 +17,11 @@ internal sealed class SessionTargets(GatewaySession session)
         "That message no longer exists, because the server's database has returned to an earlier state."
     );
 
+    private static readonly Rejection s_notHidden = s_lost with
+    {
+        Message = "The conversation was not hidden, because the server's database has returned to an earlier state.",
+    };
+
     /// <summary>
     /// Commands with these positions pass at once, and so keep their order. A rollback ends the connection.
     /// </summary>
@@ -26,7 +31,9 @@ internal sealed class SessionTargets(GatewaySession session)
     /// <exception cref="CallFailedException">The room or the database did not reply.</exception>
     public async ValueTask<Rejection?> CheckAsync(string? key, RoomFields fields)
     {
-        var target = fields.UpTo < long.MaxValue ? fields.UpTo : Math.Max(fields.Seq, fields.Reply);
+        var hides = fields.UpTo < long.MaxValue;
+        var lost = hides ? s_notHidden : s_lost;
+        var target = hides ? fields.UpTo : Math.Max(fields.Seq, fields.Reply);
         if (key is null || target == 0 || fields.AsOf is not { } asOf)
             return null;
         lock (_confirmed)
@@ -42,7 +49,7 @@ internal sealed class SessionTargets(GatewaySession session)
             if (rejection is not null)
                 return rejection.RetryAfterMs is null ? null : rejection;
             if (start.Rewind is { } lastCommon)
-                return target > lastCommon.After ? s_lost : null;
+                return target > lastCommon.After ? lost : null;
         }
 
         lock (_confirmed)

@@ -168,7 +168,11 @@ export class Conversation {
     const loadRoot = async () => thread.add((await client.history(room, root - 1, 1)).items.filter(item => item.seq === root));
     this.panel = thread;
     if (known) thread.add([known]);
-    await this.attempt(Promise.all([known ?? loadRoot(), thread.loadEarlier()]));
+    const isLoaded = await this.attempt(Promise.all([known ?? loadRoot(), thread.loadEarlier()]));
+    if (isLoaded && thread.items.length === 0 && !thread.hasEarlier && this.panel === thread) {
+      this.panel = null; // Its messages have expired, or precede the user's present membership.
+      this.watcher?.threadLost(root);
+    }
     this.changed();
   }
 

@@ -1,6 +1,7 @@
 // The scrolling list of lines. It keeps unchanged lines, the scroll position and the keyboard focus across updates.
 
 import { element, isTouchScreen } from './dom.js';
+import { Sight } from './sight.js';
 
 /** @import { Row } from './rows.js' */
 
@@ -26,6 +27,7 @@ export class LineList {
   #scrollTop = 0;
   /** The key of the line that the list last jumped to. @type {unknown} */
   #found;
+  #sight;
 
   /**
    * @param {string} label
@@ -43,7 +45,7 @@ export class LineList {
     node.addEventListener('focusout', event => this.#activate(event.relatedTarget));
     node.addEventListener('click', () => isTouchScreen() && node.querySelector('.active .actions')?.scrollIntoView({ block: 'nearest' }));
     new ResizeObserver(moved).observe(node);
-    new IntersectionObserver(moved, { threshold: [0, 0.25, 0.5, 0.75, 0.99, 1] }).observe(node);
+    this.#sight = new Sight(node, moved);
   }
 
   get isVisible() { return this.node.clientHeight > 0; }
@@ -55,15 +57,13 @@ export class LineList {
   get isNearEnd() { return this.#distanceToEnd < NEAR_PX; }
 
   /**
-   * The messages that the user can see; null if the page or the list is hidden, or out of the window.
+   * The messages that the user can see; null if the page or the list is hidden, covered or out of the window.
    * @returns {import('./read-position.js').Shown | null}
    */
   get shown() {
-    if (document.hidden || !this.isVisible || getComputedStyle(this.node).visibility !== 'visible') return null;
-    const box = this.node.getBoundingClientRect();
-    const top = Math.max(box.top, 0);
-    const bottom = Math.min(box.bottom, innerHeight);
-    if (bottom <= top || box.right <= 0 || box.left >= innerWidth) return null;
+    const band = document.hidden ? null : this.#sight.band();
+    if (!band) return null;
+    const { top, bottom } = band;
     const messages = this.#messages();
     const first = messages.find(line => line.getBoundingClientRect().bottom > top + SHOWN_PX);
     const last = messages.findLast(line => line.getBoundingClientRect().bottom < bottom + SHOWN_PX / 2);
