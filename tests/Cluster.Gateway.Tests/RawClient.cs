@@ -55,7 +55,14 @@ internal sealed class RawClient : IAsyncDisposable
             .WaitAsync(Limit);
 
     /// <summary>The next frame; null when the server closes or the connection is gone.</summary>
+    /// <remarks>It skips <c>spread</c>, which arrives whenever the node learns of another.</remarks>
     public async Task<JsonObject?> NextAsync()
+    {
+        var frame = await ReceiveAsync();
+        return (string?)frame?["op"] == "spread" ? await NextAsync() : frame;
+    }
+
+    private async Task<JsonObject?> ReceiveAsync()
     {
         using var text = new MemoryStream();
         var buffer = new byte[16 * 1024];
@@ -85,7 +92,7 @@ internal sealed class RawClient : IAsyncDisposable
     /// <summary>The next frame, which must have this op.</summary>
     public async Task<JsonObject> NextAsync(string op)
     {
-        var frame = await NextAsync();
+        var frame = await (op == "spread" ? ReceiveAsync() : NextAsync());
         Assert.True(frame is not null, $"Expected a frame with op {op}; found the end of the connection.");
         Assert.True((string?)frame["op"] == op, $"Expected op {op}; found {frame.ToJsonString()}");
         return frame;

@@ -119,6 +119,7 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
                 {
                     JsonObject frame;
                     while ((string?)(frame = (await device.NextAsync())!)["op"] == "items") { }
+                    Assert.Equal("read", (string?)frame["op"]);
                     Assert.Equal(
                         ("read", "raku", seq, unread, mentions, head),
                         (

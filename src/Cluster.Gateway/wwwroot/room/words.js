@@ -68,6 +68,7 @@ export function wordsFor(tag) {
    */
   function explain({ code, message }) {
     if (code === 'NoUser') return t('You are not signed in.');
+    if (code === 'OtherUser') return t('Another user has signed in.');
     if (code === 'ClientReset') return t('The connection was lost. Check whether this has arrived before you try again.');
     return catalog.get(`error ${code}`) ?? message;
   }
