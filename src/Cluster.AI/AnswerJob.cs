@@ -1,5 +1,8 @@
+using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using ActorCluster.ChatRooms;
+using ActorCluster.Common;
 using ActorCluster.Jobs;
 using Akka.Hosting;
 using Microsoft.Extensions.Logging;
@@ -18,6 +21,9 @@ internal sealed partial class AnswerJob(
 {
     public const string Kind = "assistant-answer";
 
+    private const string QuestionGone =
+        "The question was deleted, or its author or the assistant can no longer read it.";
+
     /// <summary>
     /// Returns the job's input. It only references the question, so that a deleted message's text does not remain in
     /// the job table.
@@ -35,61 +41,120 @@ internal sealed partial class AnswerJob(
                 "This node has no such assistant. Call WithAssistant with the same ids on every node."
             );
         var seq = long.Parse(seqText, CultureInfo.InvariantCulture);
-        var context = await ReadContextAsync(assistant, room, seq, stop).ConfigureAwait(false);
-        // IsOff means that the message was deleted.
-        if (context is not [.., { IsOff: false } question] || question.Seq != seq)
-            return "The question was deleted, or its author or the assistant can no longer read it.";
+        var context = new QuestionContext(rooms, assistant, room, stop);
+        if (await context.FindAsync(seq).ConfigureAwait(false) is not { } message)
+            return QuestionGone;
 
-        var prompt = Prompt.Build(assistant, context, prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct);
-        var pieces = new ModelAnswer(assistant.Options.Client(services), prompt, assistant.Options).StreamAsync(
-            CancellationToken.None
+        var question = new AssistantQuestion
+        {
+            Assistant = user,
+            Room = room,
+            Message = message,
+            Key = run.Id,
+        };
+        AssistantQuestion.Current = question;
+        var prompt = Prompt.Build(
+            assistant,
+            await context.ReadAsync(message).ConfigureAwait(false),
+            prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct
         );
+        var model = new ModelAnswer(assistant.Options, services);
+        var end = (State: StreamState.Open, Cause: "The attempt was cancelled or has failed.");
         try
         {
-            var options = new StreamOptions
-            {
-                ReplyTo = seq,
-                Once = run.Id,
-                Attempt = run.Attempt,
-            };
-            var answer = await rooms.StreamAsync(room, user, pieces, options, stop).ConfigureAwait(false);
-            if (answer.Refusal == RoomRefusal.TooManyOpen)
-                throw new InvalidOperationException(
-                    "The room has too many streamed messages that have not ended, so the answer cannot begin."
-                );
-            return answer.Refusal == RoomRefusal.None ? $"{answer.State}" : $"{answer.State}: {answer.Refusal}";
+            end = await WriteAsync(question, AskAsync(CancellationToken.None), run.Attempt, stop).ConfigureAwait(false);
+            return end.Cause.Length == 0 ? $"{end.State}" : $"{end.State}: {end.Cause}";
         }
-        catch (ModelException failure)
+        finally
         {
-            // The streamed message has ended, so a retry of the job would have nothing to do.
-            Interrupted(log, failure.InnerException, user, run.Id, failure.Message);
-            return $"{StreamState.Interrupted}: {failure.Message}";
+            var answer = new AssistantAnswer
+            {
+                Question = question,
+                State = end.State,
+                Cause = end.Cause,
+                Usage = model.Usage,
+            };
+            await ReportAsync(assistant.Options, answer).ConfigureAwait(false);
+        }
+
+        async IAsyncEnumerable<string> AskAsync([EnumeratorCancellation] CancellationToken cancel)
+        {
+            // An erasure finds an answer only once it is open. So check that none has run until then.
+            if (await context.FindAsync(seq).ConfigureAwait(false) is null)
+                throw new ModelException(QuestionGone);
+            await foreach (var piece in model.StreamAsync(prompt, cancel).ConfigureAwait(false))
+                yield return piece;
         }
     }
 
     [LoggerMessage(2601, LogLevel.Warning, "The answer of assistant {User} in job {Job} is interrupted. {Reason}")]
     private static partial void Interrupted(ILogger log, Exception? cause, string user, Guid job, string reason);
 
-    /// <summary>
-    /// Returns the messages up to the question that both the question's author and the assistant may read, oldest
-    /// first.
-    /// </summary>
-    private async Task<List<RoomEntry>> ReadContextAsync(
-        Assistant assistant,
-        string room,
-        long seq,
+    [LoggerMessage(2602, LogLevel.Information, "The answer of assistant {User} in job {Job} was stopped or deleted.")]
+    private static partial void Stopped(ILogger log, string user, Guid job);
+
+    [LoggerMessage(2603, LogLevel.Warning, "OnAnswered of assistant {User} has failed in job {Job}.")]
+    private static partial void ReportFailed(ILogger log, Exception cause, string user, Guid job);
+
+    private async Task<(StreamState State, string Cause)> WriteAsync(
+        AssistantQuestion question,
+        IAsyncEnumerable<string> pieces,
+        int attempt,
         CancellationToken stop
     )
     {
-        var count = assistant.Options.ContextMessages;
-        var visibleToAssistant = await rooms
-            .MessagesAsync(room, seq + 1, count, assistant.User, stop)
-            .ConfigureAwait(false);
-        if (visibleToAssistant is not [var first, ..] || visibleToAssistant[^1].IsSystem)
-            return [];
-        var visibleToAuthor = await rooms
-            .MessagesAsync(room, seq + 1, count, visibleToAssistant[^1].User, stop)
-            .ConfigureAwait(false);
-        return [.. visibleToAuthor.Where(message => message.Seq >= first.Seq)];
+        var message = question.Message;
+        var options = new StreamOptions
+        {
+            ReplyTo = message.Of > 0 && message.Of < message.Seq ? message.Of : message.Seq,
+            Answers = message.Seq,
+            Once = question.Key,
+            Attempt = attempt,
+        };
+        try
+        {
+            var answer = await rooms
+                .StreamAsync(question.Room, question.Assistant, pieces, options, stop)
+                .ConfigureAwait(false);
+            if (answer.Refusal == RoomRefusal.TooManyOpen)
+                throw new InvalidOperationException(
+                    "The room has too many streamed messages that have not ended, so the answer cannot begin."
+                );
+            if (answer.State == StreamState.Complete)
+                return (answer.State, "");
+            if (answer is { Seq: > 0, State: StreamState.Stopped or StreamState.None })
+                Stopped(log, question.Assistant, question.Key);
+            else
+                Interrupted(log, null, question.Assistant, question.Key, $"Its text was rejected: {answer.Refusal}.");
+            return (answer.State, $"{answer.Refusal}");
+        }
+        catch (ModelException failure)
+        {
+            // The streamed message has ended, so a retry of the job would have nothing to do.
+            Interrupted(log, failure.InnerException, question.Assistant, question.Key, failure.Message);
+            return (StreamState.Interrupted, failure.Message);
+        }
+    }
+
+    private async Task ReportAsync(AssistantOptions options, AssistantAnswer answer)
+    {
+        if (Activity.Current is { Source.Name: Spans.Name } span)
+        {
+            span.SetTag("gen_ai.agent.id", answer.Question.Assistant)
+                .SetTag("gen_ai.usage.input_tokens", answer.Usage.InputTokenCount)
+                .SetTag("gen_ai.usage.output_tokens", answer.Usage.OutputTokenCount);
+            if (answer.State == StreamState.Interrupted)
+                span.Fail("interrupted");
+        }
+
+        try
+        {
+            if (options.OnAnswered is { } report)
+                await report(services, answer).ConfigureAwait(false);
+        }
+        catch (Exception cause)
+        {
+            ReportFailed(log, cause, answer.Question.Assistant, answer.Question.Key);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using ActorCluster.Commands;
+using ActorCluster.Jobs;
 using Akka.Hosting;
 
 namespace ActorCluster.AI;
@@ -14,8 +15,11 @@ internal sealed class Assistant(string user, AssistantOptions options)
     private static readonly ConditionalWeakTable<AkkaConfigurationBuilder, Dictionary<string, Assistant>> s_all = [];
 
     private readonly MessageRates _rateLimit = new(options.AnswersPerMinute);
+    private readonly MessageRates _guaranteed = new(perMinute: 1);
 
     public string User => user;
+
+    public JobLane Lane => new(AnswerJob.Kind, user);
 
     public AssistantOptions Options => options;
 
@@ -23,6 +27,14 @@ internal sealed class Assistant(string user, AssistantOptions options)
     public static Dictionary<string, Assistant> GetAll(AkkaConfigurationBuilder akka) =>
         s_all.GetValue(akka, static _ => new(StringComparer.Ordinal));
 
-    /// <summary>Counts a question against the room's rate limit. Returns false if the limit is exceeded.</summary>
-    public bool TryCountQuestion(string room) => _rateLimit.Take(room, TimeProvider.System.GetElapsedTime(0)) == 0;
+    /// <summary>
+    /// Counts a question against the room's rate limit, and returns whether it may be answered. Each user may ask once
+    /// a minute in any case, so that another cannot silence the assistant for them.
+    /// </summary>
+    public bool TryCountQuestion(string room, string asker)
+    {
+        var now = TimeProvider.System.GetElapsedTime(0);
+        var isGuaranteed = _guaranteed.Take($"{asker}\n{room}", now) == 0;
+        return _rateLimit.Take(room, now) == 0 || isGuaranteed;
+    }
 }

@@ -1,4 +1,5 @@
 using ActorCluster.Hosting;
+using ActorCluster.Jobs;
 using ActorCluster.Rooms;
 using Akka.Hosting;
 
@@ -8,7 +9,7 @@ namespace ActorCluster.AI;
 public static class AssistantExtensions
 {
     /// <summary>
-    /// Adds an assistant: a user that answers with a language model when it is mentioned in a room or receives a direct
+    /// Adds an assistant: a bot that answers with a language model when it is mentioned in a room or receives a direct
     /// message. Call it on every node.
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithChatRooms</c>.</param>
@@ -35,6 +36,9 @@ public static class AssistantExtensions
             throw new ClusterStartException(string.Join('\n', errors.Select(error => $"Assistant '{user}': {error}")));
 
         all.Add(user, new Assistant(user, options));
+        akka.WithBot(user);
+        CoreFeatures.Of(akka).Get<JobsFeature>().Parts.Add(all[user].Lane);
+
         // All assistants share one feed handler and one kind of job, so only the first one registers them.
         return all.Count > 1
             ? akka

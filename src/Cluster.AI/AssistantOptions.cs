@@ -8,7 +8,7 @@ public sealed class AssistantOptions
 {
     /// <summary>
     /// Resolves the model's client, once for each answer, from the services of the answer's job. The default is the
-    /// registered <see cref="IChatClient"/>.
+    /// registered <see cref="IChatClient"/>. <see cref="AssistantQuestion.Current"/> tells who asks.
     /// </summary>
     public Func<IServiceProvider, IChatClient> Client { get; set; } =
         static services => services.GetRequiredService<IChatClient>();
@@ -32,20 +32,21 @@ public sealed class AssistantOptions
 
     /// <summary>
     /// The maximum number of questions that are answered per room and minute: 1 to 10,000; 20 by default. That many may
-    /// also arrive at once. Further questions are ignored.
+    /// also arrive at once. Beyond that, each user gets one answer a minute, and further questions are ignored.
     /// </summary>
     public int AnswersPerMinute { get; set; } = 20;
 
     /// <summary>
     /// The maximum number of calls to the model for one answer: 1 to 5; 3 by default. A call is retried only if it
-    /// fails before it has produced text.
+    /// fails before it has produced text or called a tool.
     /// </summary>
     public int Calls { get; set; } = 3;
 
     /// <summary>
-    /// How long a call waits for the model's next update before it fails: 10 ms to 90 s; 60 s by default.
+    /// How long a call waits for the model's next update before it fails: 10 ms to 1 hour; 5 minutes by default. The
+    /// time that a tool takes does not count.
     /// </summary>
-    public TimeSpan Silence { get; set; } = TimeSpan.FromSeconds(60);
+    public TimeSpan Silence { get; set; } = TimeSpan.FromMinutes(5);
 
     /// <summary>How long one answer may take: 10 ms to 1 hour; 10 minutes by default.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromMinutes(10);
@@ -56,6 +57,12 @@ public sealed class AssistantOptions
     /// client that never reports a finish reason.
     /// </summary>
     public bool NeedsFinishReason { get; set; } = true;
+
+    /// <summary>
+    /// Called after each attempt at an answer, with the services of its job; null for nothing. An exception is logged, and
+    /// does not affect the answer.
+    /// </summary>
+    public Func<IServiceProvider, AssistantAnswer, Task>? OnAnswered { get; set; }
 
     internal IEnumerable<string> Validate()
     {
@@ -68,8 +75,8 @@ public sealed class AssistantOptions
             yield return $"AnswersPerMinute is {AnswersPerMinute}; give 1 to 10,000.";
         if (Calls is < 1 or > 5)
             yield return $"Calls is {Calls}; give 1 to 5.";
-        if (Silence < shortest || Silence > TimeSpan.FromSeconds(90))
-            yield return $"Silence is {Silence}; give 10 ms to 90 s.";
+        if (Silence < shortest || Silence > TimeSpan.FromHours(1))
+            yield return $"Silence is {Silence}; give 10 ms to 1 hour.";
         if (Timeout < shortest || Timeout > TimeSpan.FromHours(1))
             yield return $"Timeout is {Timeout}; give 10 ms to 1 hour.";
     }

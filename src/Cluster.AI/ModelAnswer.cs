@@ -7,75 +7,105 @@ namespace ActorCluster.AI;
 internal sealed class ModelException(string message, Exception? cause = null) : Exception(message, cause);
 
 /// <summary>Streams one answer from the model, with the assistant's timeouts and retries.</summary>
-internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage> prompt, AssistantOptions options)
+internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider services)
 {
+    /// <summary>While the model or a tool is silent, an empty piece this often keeps the message open.</summary>
+    private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(30);
+
+    private IChatClient? _client;
+
+    /// <summary>The usage so far. It is replaced and never changed, so another thread may read it.</summary>
+    public UsageDetails Usage { get; private set; } = new();
+
     /// <summary>Returns the pieces of the answer's text as they arrive.</summary>
     /// <exception cref="ModelException">The answer is incomplete.</exception>
-    public async IAsyncEnumerable<string> StreamAsync([EnumeratorCancellation] CancellationToken stop = default)
+    public async IAsyncEnumerable<string> StreamAsync(
+        IReadOnlyList<ChatMessage> prompt,
+        [EnumeratorCancellation] CancellationToken stop = default
+    )
     {
         using var answerTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
         answerTimeout.CancelAfter(options.Timeout);
         for (var attempt = 1; ; attempt++)
         {
-            var call = new Call(options, answerTimeout.Token);
+            var rounds = new ModelRounds();
+            var call = new Call(options, rounds, Start, answerTimeout.Token);
             await using (call.ConfigureAwait(false))
             {
-                var hasText = false;
-                while (await call.NextAsync(client, prompt).ConfigureAwait(false) is { } text)
+                while (await call.NextAsync().ConfigureAwait(false) is { } update)
                 {
-                    hasText |= text.Length > 0;
-                    yield return text;
+                    foreach (var usage in update.Contents.OfType<UsageContent>())
+                        Count(usage.Details);
+                    yield return rounds.Take(update);
                 }
 
                 stop.ThrowIfCancellationRequested();
                 if (call.Failure is not { } failure)
                     yield break;
-                if (hasText || call.HasFinished || attempt == options.Calls || answerTimeout.IsCancellationRequested)
+                if (!rounds.MayRetry || attempt == options.Calls || answerTimeout.IsCancellationRequested)
                     throw failure;
             }
 
             await Task.Delay(TimeSpan.FromSeconds(attempt), stop).ConfigureAwait(false);
         }
+
+        IAsyncEnumerable<ChatResponseUpdate> Start(CancellationToken cancel) =>
+            (_client ??= options.Client(services)).GetStreamingResponseAsync(prompt, options.Chat?.Clone(), cancel);
     }
 
-    /// <summary>One request to the model.</summary>
-    private sealed class Call(AssistantOptions options, CancellationToken answerTimeout) : IAsyncDisposable
+    private void Count(UsageDetails more)
+    {
+        var sum = new UsageDetails();
+        sum.Add(Usage);
+        sum.Add(more);
+        Usage = sum;
+    }
+
+    /// <summary>One call to the chat client.</summary>
+    private sealed class Call(
+        AssistantOptions options,
+        ModelRounds rounds,
+        Func<CancellationToken, IAsyncEnumerable<ChatResponseUpdate>> start,
+        CancellationToken answerTimeout
+    ) : IAsyncDisposable
     {
         private readonly CancellationTokenSource _silenceTimeout = CancellationTokenSource.CreateLinkedTokenSource(
             answerTimeout
         );
         private IAsyncEnumerator<ChatResponseUpdate>? _updates;
         private Task<bool>? _moveNext;
-        private ChatFinishReason? _finishReason;
+        private bool _isWaiting;
 
         public ModelException? Failure { get; private set; }
 
-        /// <summary>Whether the model has reported a finish reason. A retry would then end in the same way.</summary>
-        public bool HasFinished => _finishReason is not null;
-
         /// <summary>
-        /// Returns the next piece of text, which may be empty, or null at the end. <see cref="Failure"/> is then set if
-        /// the call failed.
+        /// Returns the next update, an empty one during a silence, or null at the end. <see cref="Failure"/> is then
+        /// set if the call failed.
         /// </summary>
-        public async Task<string?> NextAsync(IChatClient client, IReadOnlyList<ChatMessage> prompt)
+        public async Task<ChatResponseUpdate?> NextAsync()
         {
             try
             {
-                _silenceTimeout.CancelAfter(options.Silence);
-                _updates ??= client
-                    .GetStreamingResponseAsync(prompt, options.Chat?.Clone(), _silenceTimeout.Token)
-                    .GetAsyncEnumerator(_silenceTimeout.Token);
-                _moveNext = _updates.MoveNextAsync().AsTask();
-                if (await _moveNext.WaitAsync(_silenceTimeout.Token).ConfigureAwait(false))
+                var cancel = _silenceTimeout.Token;
+                if (!_isWaiting)
                 {
-                    _finishReason = _updates.Current.FinishReason ?? _finishReason;
-                    return _updates.Current.Role == ChatRole.Tool ? "" : _updates.Current.Text;
-                }
+                    _silenceTimeout.CancelAfter(rounds.AwaitsTool ? Timeout.InfiniteTimeSpan : options.Silence);
+                    _updates ??= start(cancel).GetAsyncEnumerator(cancel);
 
-                if (_finishReason is null && options.NeedsFinishReason)
-                    Failure = new("The model's answer ended without a finish reason.");
-                else if (_finishReason == ChatFinishReason.Length || _finishReason == ChatFinishReason.ContentFilter)
-                    Failure = new($"The model stopped with the finish reason {_finishReason}.");
+                    // A tool may block its caller.
+                    _moveNext = Task.Run(() => _updates.MoveNextAsync().AsTask(), CancellationToken.None);
+                }
+                await ((Task)_moveNext!)
+                    .WaitAsync(s_keepAliveInterval, cancel)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                cancel.ThrowIfCancellationRequested();
+                _isWaiting = !_moveNext.IsCompleted;
+                if (_isWaiting)
+                    return new();
+                if (await _moveNext.ConfigureAwait(false))
+                    return _updates!.Current;
+                if (rounds.Judge(options.NeedsFinishReason) is { } reason)
+                    Failure = new(reason);
             }
             catch (Exception cause)
             {

@@ -9,18 +9,23 @@ namespace ActorCluster.AI;
 
 /// <summary>
 /// Handles the feed, the stream of all rooms' committed events. It submits an <see cref="AnswerJob"/> for each question
-/// to an assistant, and joins an assistant to each room to which it is invited. The model is too slow to be called from
-/// the feed itself.
+/// to an assistant. The model is too slow to be called from the feed itself.
 /// </summary>
 internal sealed partial class QuestionFinder(
     AkkaConfigurationBuilder akka,
     IChatRooms rooms,
-    IJobs jobs,
+    JobClient jobs,
     RoomsFeature tables,
     ILogger<QuestionFinder> log
 ) : IFeedHandler
 {
+    /// <summary>
+    /// A later edit asks nothing, because the job that shows the message to be answered may be gone by then.
+    /// </summary>
+    private static readonly TimeSpan s_editableFor = TimeSpan.FromHours(1);
+
     private readonly Dictionary<string, Assistant> _assistants = Assistant.GetAll(akka);
+    private readonly RoomJournal _journal = tables.Journal;
 
     public async Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
     {
@@ -28,52 +33,76 @@ internal sealed partial class QuestionFinder(
         if (feedEvent.Conference is not null)
             return;
         if (entry.Act == RoomAct.Invite && _assistants.ContainsKey(entry.Whom))
-            await rooms.JoinAsync(room, entry.Whom, cancel).ConfigureAwait(false);
-        if (!MayBeQuestion(entry))
+            await AcceptAsync(room, entry.Whom, cancel).ConfigureAwait(false);
+        if (await MessageOfAsync(feedEvent).ConfigureAwait(false) is not { } item || !MayBeQuestion(item.Event))
             return;
-        foreach (var user in await GetAddresseesAsync(room, entry).ConfigureAwait(false))
+        foreach (var user in await new Addressees(_journal).OfAsync(room, item).ConfigureAwait(false))
         {
-            if (!_assistants.TryGetValue(user, out var assistant))
-                continue;
-            if (assistant.TryCountQuestion(room))
-                await jobs.SubmitAsync(
-                        AnswerJob.Kind,
-                        AnswerJob.FormatInput(user, room, entry.Seq),
-                        feedEvent.IdFor(user),
-                        cancel
-                    )
-                    .ConfigureAwait(false);
-            else
-                RateLimited(log, user, entry.Seq);
+            if (_assistants.TryGetValue(user, out var assistant))
+                await SubmitAsync(assistant, FeedEvent.Of(room, item), cancel).ConfigureAwait(false);
         }
     }
 
     [LoggerMessage(
         2600,
-        LogLevel.Debug,
+        LogLevel.Information,
         "Assistant {User} does not answer message {Seq}: its room has exceeded AnswersPerMinute.",
         EventName = "PassedOver"
     )]
     private static partial void RateLimited(ILogger log, string user, long seq);
 
-    /// <summary>
-    /// Returns whether an entry is a message that a user has posted whole, and that was not deleted (<c>IsOff</c>).
-    /// Assistants always stream their answers, so excluding streamed messages keeps them from answering each other,
-    /// even across applications.
-    /// </summary>
-    private bool MayBeQuestion(RoomEntry entry) =>
-        entry is { Kind: RoomEntryKind.Said, IsOff: false, IsSystem: false, Stream: StreamState.None, Text.Length: > 0 }
-        && !_assistants.ContainsKey(entry.User);
+    [LoggerMessage(
+        2604,
+        LogLevel.Information,
+        "Assistant {User} does not answer message {Seq}: {Limit} questions of its author are waiting."
+    )]
+    private static partial void TooManyWaiting(ILogger log, string user, long seq, int limit);
+
+    /// <summary>A room on a node of 0.3.0 does not let a bot join with its invitation.</summary>
+    private async Task AcceptAsync(string room, string user, CancellationToken cancel)
+    {
+        if (
+            await _journal.Lists.ListAsync(user, withHidden: true, only: room).ConfigureAwait(false)
+            is [{ Entry.Since: 0 }]
+        )
+            await rooms.JoinAsync(room, user, cancel).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the message that an event posts, or to which it may add a mention.</summary>
+    private async Task<RoomItem?> MessageOfAsync(FeedEvent feedEvent)
+    {
+        var (room, entry) = feedEvent;
+        if (feedEvent.Source is SaidEvent posted)
+            return new StoredEvent(posted, entry.At.ToUnixTimeMilliseconds(), default, null).ToItem(entry.Seq);
+        if (
+            entry is not { Kind: RoomEntryKind.Edited, Stream: StreamState.None }
+            || !MentionParser.HasAtSign(entry.Text)
+        )
+            return null;
+        var edited = await _journal.FindAsync(room, entry.Of).ConfigureAwait(false);
+        return edited?.AtUnixMs > (entry.At - s_editableFor).ToUnixTimeMilliseconds() ? edited.ToItem(entry.Of) : null;
+    }
 
     /// <summary>
-    /// Returns both users of a direct conversation, or otherwise the mentioned users who have not read the message yet.
+    /// Returns whether a person has posted a message whole. Assistants always stream their answers, so excluding
+    /// streamed messages keeps them from answering each other, even across applications.
     /// </summary>
-    private async Task<IReadOnlyList<string>> GetAddresseesAsync(string room, RoomEntry message)
+    private bool MayBeQuestion(RoomEvent message) =>
+        message
+            is SaidEvent { User.Length: > 0, Stream: StreamState.None }
+                and ({ Text.Length: > 0 } or { Files.Count: > 0 })
+        && !_journal.Bots.Has(message.User);
+
+    private async Task SubmitAsync(Assistant assistant, FeedEvent question, CancellationToken cancel)
     {
-        if (RoomName.KindOf(room) == RoomKind.Direct)
-            return RoomName.UsersOf(room);
-        if (!MentionParser.HasAtSign(message.Text))
-            return [];
-        return await tables.Journal.Mentions.UnreadByAsync(room, message.Seq).ConfigureAwait(false);
+        var (room, message) = question;
+        if (await _journal.Conversations.BlockedByAsync(assistant.User, message.User).ConfigureAwait(false) is [_, ..])
+            return;
+        var input = AnswerJob.FormatInput(assistant.User, room, message.Seq);
+        var id = question.IdFor(assistant.User);
+        if (!assistant.TryCountQuestion(room, message.User))
+            RateLimited(log, assistant.User, message.Seq);
+        else if (!await jobs.TrySubmitForAsync(message.User, assistant.Lane, input, id, cancel).ConfigureAwait(false))
+            TooManyWaiting(log, assistant.User, message.Seq, JobQueue.PerOwnerMax);
     }
 }

@@ -374,6 +374,15 @@ public sealed class ClusterClient : IAsyncDisposable
     public Task<long> ReplyAsync(string room, long reply, string text, CancellationToken cancel = default) =>
         _commands.ReplyAsync(room, reply, text, cancel);
 
+    /// <summary>Answers a message within its thread, or begins a thread with it.</summary>
+    /// <inheritdoc cref="ReplyAsync" path="/*[self::returns or self::exception]" />
+    public Task<long> AnswerMessageAsync(
+        string room,
+        RoomItem message,
+        string text,
+        CancellationToken cancel = default
+    ) => _commands.AnswerAsync(room, message, text, cancel);
+
     /// <summary>Sends a message with the application's type and data.</summary>
     /// <param name="room">The room.</param>
     /// <param name="text">0 to 8,000 characters, for clients that do not know the type.</param>

@@ -33,6 +33,19 @@ export const teamCases = {
     assert.equal(await part('input').inputValue(), 'Thanks @Bob Builder ');
   },
 
+  async 'a reply quotes the message that it answers, and a bot is labelled'({ gateway, open, part, say }) {
+    gateway.profiles.push({ user: 'helper', displayName: 'Ada', bot: true });
+    gateway.store({ text: 'Delete it?' });
+    gateway.store({ text: 'No, wait.', user: 'helper', reply: 1 });
+    gateway.handlers.say = ({ text, reply, answers }) => gateway.post({ user: 'ann', text, reply, answers });
+    await open();
+    await part('bot').waitFor();
+    await act(part('message', 'No, wait.'), 'Reply');
+    await say('Yes, do that.');
+    await part('replies', '2 replies').waitFor();
+    assert.deepEqual(await part('quote').allTextContents(), ['In a thread · Bob Builder: Delete it?', 'Ada: No, wait.']);
+  },
+
   async 'equal names show their ids, and a changed profile is asked for again'({ gateway, open, part }) {
     gateway.profiles.push({ user: 'eve', displayName: 'bob builder' });
     gateway.store({ text: 'one' });

@@ -114,6 +114,18 @@ public readonly record struct RoomItem(
     /// <summary>Messages: the sequence number of the message that this one replies to; 0 for none.</summary>
     public long Reply { get; init; }
 
+    /// <summary>
+    /// The sequence number of the message within the thread that this one answers; 0 if it replies to the thread as a
+    /// whole.
+    /// </summary>
+    public long Answers { get; init; }
+
+    /// <summary>
+    /// The sequence number of the event that ended a streamed message; otherwise 0. The message is unread until the
+    /// read position reaches that event.
+    /// </summary>
+    public long EndSeq { get; init; }
+
     /// <summary>Messages: whether the text has been edited.</summary>
     public bool IsEdited { get; init; }
 

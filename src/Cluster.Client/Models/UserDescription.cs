@@ -11,4 +11,7 @@ public sealed record UserDescription(string User, string DisplayName, string? Av
 
     /// <summary>Whether another user's name looks the same. If so, show <see cref="User"/> too.</summary>
     public bool IsAmbiguous { get; init; }
+
+    /// <summary>Whether the user is a program, such as an assistant.</summary>
+    public bool IsBot { get; init; }
 }

@@ -15,7 +15,8 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms)
 
     protected override string ProbeKey => $"\u0001{Node.Name}";
 
-    public override IRoomRules? NewRules(string key) => ChatRoomRegion.Has(key) ? new ChatRoom(key) : null;
+    public override IRoomRules? NewRules(string key) =>
+        ChatRoomRegion.Has(key) ? new ChatRoom(key, Rooms.Journal.Bots) : null;
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {

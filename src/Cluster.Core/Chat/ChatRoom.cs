@@ -15,7 +15,8 @@ namespace ActorCluster.Chat;
 /// <param name="key">
 /// The room's key (see <see cref="RoomKey"/>). It determines the kind of room, and so who may join.
 /// </param>
-internal sealed class ChatRoom(string key = "") : IRoomRules
+/// <param name="bots">The users who are programs; null for none.</param>
+internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
 {
     /// <summary>The maximum length of a message, in UTF-16 code units. The empty text is allowed.</summary>
     public const int TextCharactersMax = 8000;
@@ -66,7 +67,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     int IRoomRules.Members => _members.Count;
 
-    private Succession Succession => field ??= new(_members);
+    private Succession Succession => field ??= new(_members, IsBot);
 
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
@@ -190,6 +191,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             CreateCommand create => create
                 is { Title.Length: > TitleCharactersMax }
                     or { Topic.Length: > TopicCharactersMax },
+            EditCommand { Original.Stream: not StreamState.None } edit => edit.Text.Length > Draft.CharactersMax,
             SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => true,
             _ => false,
         };
@@ -306,6 +308,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     /// <summary>Returns the rights with which an administrator acts, whether or not they are a member.</summary>
     private static RoomMember AsOwner(string user) => new(user, 0, RoomRole.Owner);
 
+    private bool IsBot(string user) => bots?.Has(user) == true;
+
     private RoomDecision Say(SayCommand say, RoomEvent? first = null)
     {
         if (say.AttachableFiles.Count < say.Files.Count)
@@ -360,7 +364,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             return RoomRefusal.NotInvited;
         var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
         if (command is not CreateCommand create)
-            return created;
+            return new(created) { Then = Succession.AfterJoinOf(command.User, created.IsOwned) };
         created = created with { Type = create.Type, Data = create.Data };
         return isDirect ? created : created with { Title = create.Title, Topic = create.Topic };
     }
@@ -390,7 +394,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             return RoomRefusal.Closed;
         return _members.Count >= MembersMax
             ? RoomRefusal.RoomFull
-            : new RoomDecision(new JoinedEvent(join.User)) { Then = Succession.AfterJoinOf(join.User) };
+            : new RoomDecision(new JoinedEvent(join.User)) { Then = Succession.AfterJoinOf(join.User, _isOwned) };
     }
 
     private RoomDecision Leave(string user)
@@ -449,6 +453,11 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             RoomAct.Title or RoomAct.Topic => new ManagedEvent(manage.User, manage.Act, "", manage.Text),
             RoomAct.Close or RoomAct.Open => new ManagedEvent(manage.User, manage.Act, "", ""),
+            RoomAct.Invite when IsBot(manage.Whom) => RoomDecision.Of([
+                new ManagedEvent(manage.User, manage.Act, manage.Whom, ""),
+                new JoinedEvent(manage.Whom),
+                .. Succession.AfterJoinOf(manage.Whom, _isOwned),
+            ]),
             RoomAct.Remove or RoomAct.Ban => new RoomDecision(
                 new ManagedEvent(manage.User, manage.Act, manage.Whom, "")
             )
@@ -472,6 +481,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             RoomAct.Invite when _banned.Contains(manage.Whom) => RoomRefusal.Removed,
             RoomAct.Invite when _invited.Count >= ListedMax => RoomRefusal.RoomFull,
+            RoomAct.Invite when IsBot(manage.Whom) && _members.Count >= MembersMax => RoomRefusal.RoomFull,
             RoomAct.Ban when _banned.Count >= ListedMax => RoomRefusal.RoomFull,
             RoomAct.Forgive when !_banned.Contains(manage.Whom) => RoomRefusal.NobodyThere,
             RoomAct.Remove when target is null && !_invited.ContainsKey(manage.Whom) => RoomRefusal.NobodyThere,
@@ -489,6 +499,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private bool ChangesState(ManageCommand manage, RoomMember? target) =>
         manage.Act switch
         {
+            RoomAct.Invite when IsBot(manage.Whom) => target is null,
             RoomAct.Invite => target is null && (manage.ReplacesInvitation || !_invited.ContainsKey(manage.Whom)),
             RoomAct.Ban => !_banned.Contains(manage.Whom),
             RoomAct.Forgive or RoomAct.Remove or RoomAct.Title or RoomAct.Topic => true,
@@ -521,8 +532,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 var data = edit.Data.Length > 0 ? edit.Data : message.Data;
                 changed = new EditedEvent(member.User, edit.MessageSeq, edit.Text) { Data = data };
                 return edit.Text == message.Text && data == message.Data ? default : changed;
-            case DeleteCommand delete when isOwn || member.Role >= RoomRole.Moderator:
-                return new DeletedEvent(member.User, delete.MessageSeq);
+            case DeleteCommand when isOwn || member.Role >= RoomRole.Moderator:
+            case DeleteCommand when _kind == RoomKind.Direct && IsBot(message.User):
+                return new DeletedEvent(member.User, change.MessageSeq);
             case ReactCommand react:
                 changed = new ReactedEvent(member.User, react.MessageSeq, react.Emoji, react.IsOff);
                 if (changed.Apply(message, 0) == message)

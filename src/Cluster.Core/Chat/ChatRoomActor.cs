@@ -26,7 +26,7 @@ internal sealed class ChatRoomActor : RoomActor
     private ICancelable? _reviews;
 
     public ChatRoomActor(string room, RoomActorSetup setup)
-        : this(room, setup, new ChatRoom(room)) { }
+        : this(room, setup, new ChatRoom(room, setup.Journal.Bots)) { }
 
     private ChatRoomActor(string key, RoomActorSetup setup, ChatRoom room)
         : base(key, setup, room)

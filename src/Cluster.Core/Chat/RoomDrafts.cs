@@ -50,10 +50,12 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         var entry = EntryOf(append.MessageSeq);
         if (entry.Draft!.Outranks(append.Piece.Version))
             return RoomRefusal.NotAllowed;
-        if (entry.Draft.With(append.Piece) is not { } draft)
+        if (entry.Draft.With(append.Piece) is not { } draft || entry.HasOtherText(append))
             return RoomRefusal.WrongPiece;
         if (draft.Text.Length > Draft.CharactersMax)
             return RoomRefusal.TextTooLong;
+        if (!ReferenceEquals(draft, entry.Draft))
+            entry.Remember(append);
         entry.Draft = draft;
         entry.LastPieceAt = time.GetTimestamp();
         return RoomRefusal.None;
@@ -96,6 +98,11 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
 
     private sealed class Entry(long now)
     {
+        private const int RememberedMax = 128;
+
+        /// <summary>A client's newest pieces as it sent them, before any filter.</summary>
+        private readonly Queue<(long Version, uint Fingerprint)> _pieces = new();
+
         /// <summary>When this actor first saw the message as open, as a timestamp of the node's clock.</summary>
         public long KnownSince { get; } = now;
 
@@ -105,5 +112,19 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
 
         /// <summary>The newest version of the draft that is known to be in the database.</summary>
         public long StoredVersion { get; set; }
+
+        public bool HasOtherText(AppendCommand append) =>
+            append.FingerprintAsSent != 0
+            && _pieces.Any(piece =>
+                piece.Version == append.Piece.Version && piece.Fingerprint != append.FingerprintAsSent
+            );
+
+        public void Remember(AppendCommand append)
+        {
+            if (append.FingerprintAsSent != 0)
+                _pieces.Enqueue((append.Piece.Version, append.FingerprintAsSent));
+            if (_pieces.Count > RememberedMax)
+                _pieces.Dequeue();
+        }
     }
 }

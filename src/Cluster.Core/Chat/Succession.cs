@@ -14,11 +14,12 @@ namespace ActorCluster.Chat;
 /// command is decided. Not thread-safe.
 /// </remarks>
 /// <param name="members">The room's members.</param>
-internal sealed class Succession(Dictionary<string, RoomMember> members)
+/// <param name="isBot">Tells whether a user is a program. Like a guest, a bot inherits no room.</param>
+internal sealed class Succession(Dictionary<string, RoomMember> members, Func<string, bool> isBot)
 {
     private readonly HashSet<string> _formerGuests = new(StringComparer.Ordinal);
 
-    /// <summary>The owner who left the room empty, or with only guests; empty for none.</summary>
+    /// <summary>The owner who left the room empty, or with only guests and bots; empty for none.</summary>
     private string _lastOwner = "";
 
     /// <summary>
@@ -31,7 +32,7 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
             return null;
         if (members.Values.Any(other => other.User != user && other.Role == RoomRole.Owner))
             return null;
-        return members.Values.Where(other => other.User != user).MinBy(other => (-(int)other.Role, other.Since));
+        return members.Values.Where(other => other.User != user).MinBy(Seniority);
     }
 
     /// <summary>Returns whether the user may rejoin as the owner, even if the room is closed.</summary>
@@ -39,21 +40,31 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
         user == _lastOwner && !members.Values.Any(member => member.Role == RoomRole.Owner);
 
     /// <summary>
-    /// Returns the event that sets the successor's role after a user has left. A guest stays a guest.
+    /// Returns the events that set the roles after a user has left. A successor who may not inherit keeps their role.
     /// </summary>
-    public IReadOnlyList<RoomEvent> AfterLeaveOf(string user) =>
-        SuccessorOf(user) is { } successor
-            ? [Appoint(successor.User, successor.Role == RoomRole.Guest ? RoomAct.Guest : RoomAct.Owner)]
-            : [];
+    public IReadOnlyList<RoomEvent> AfterLeaveOf(string user)
+    {
+        if (SuccessorOf(user) is not { } successor)
+            return [];
+        List<RoomEvent> events = MayInherit(successor) ? [] : [Appoint(successor.User, ActOf(successor.Role))];
+        if (HeirsOf(user).MinBy(Seniority) is { } heir)
+            events.Add(Appoint(heir.User, RoomAct.Owner));
+        return events;
+    }
 
     /// <summary>
-    /// Returns the event that restores the role of a former guest or of the last owner after their join.
+    /// Returns the event that corrects a user's role after their join. A former guest and the last owner get theirs
+    /// back. Otherwise, a room that uses the owner role goes to the first person who joins it.
     /// </summary>
-    public IReadOnlyList<RoomEvent> AfterJoinOf(string user)
+    public IReadOnlyList<RoomEvent> AfterJoinOf(string user, bool isOwned)
     {
         if (_formerGuests.Contains(user))
             return [Appoint(user, RoomAct.Guest)];
-        return members.Count > 0 && MayReclaim(user) ? [Appoint(user, RoomAct.Owner)] : [];
+        if (members.Count == 0)
+            return isOwned && isBot(user) && !MayReclaim(user) ? [Appoint(user, RoomAct.Member)] : [];
+        var isFirstPerson =
+            isOwned && !isBot(user) && members.Values.All(other => isBot(other.User) && other.Role != RoomRole.Owner);
+        return isFirstPerson || MayReclaim(user) ? [Appoint(user, RoomAct.Owner)] : [];
     }
 
     /// <summary>Called before a member is removed.</summary>
@@ -62,7 +73,7 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
         var role = members.GetValueOrDefault(user)?.Role;
         if (role == RoomRole.Guest && _formerGuests.Count < ChatRoom.ListedMax)
             _formerGuests.Add(user);
-        if (role == RoomRole.Owner && members.Values.All(other => other.User == user || other.Role == RoomRole.Guest))
+        if (role == RoomRole.Owner && !HeirsOf(user).Any())
             _lastOwner = isVoluntary ? user : "";
     }
 
@@ -90,6 +101,22 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
         _formerGuests.UnionWith(metadata.FormerGuests);
         _lastOwner = metadata.LastOwner;
     }
+
+    private bool MayInherit(RoomMember member) =>
+        member.Role == RoomRole.Owner || (member.Role != RoomRole.Guest && !isBot(member.User));
+
+    private IEnumerable<RoomMember> HeirsOf(string user) =>
+        members.Values.Where(other => other.User != user && MayInherit(other));
+
+    private static (int, long) Seniority(RoomMember member) => (-(int)member.Role, member.Since);
+
+    private static RoomAct ActOf(RoomRole role) =>
+        role switch
+        {
+            RoomRole.Guest => RoomAct.Guest,
+            RoomRole.Moderator => RoomAct.Moderator,
+            _ => RoomAct.Member,
+        };
 
     private static ManagedEvent Appoint(string user, RoomAct role) => new("", role, user, "");
 }

@@ -99,7 +99,8 @@ internal static class Rejections
             RoomRefusal.NotOpen => "The message is not open: it has ended, or was not streamed.",
             RoomRefusal.StillOpen => "The message is still being written. Edit it once it has ended.",
             RoomRefusal.WrongPiece =>
-                "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each reply.",
+                "The piece does not follow the last one, or its number was used for another text. "
+                    + "Number the pieces 1, 2, 3, and wait for each reply.",
             RoomRefusal.TooManyOpen =>
                 $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} per user. "
                     + "Try again when one has ended.",

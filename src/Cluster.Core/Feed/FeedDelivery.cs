@@ -53,6 +53,13 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
                     .ConfigureAwait(false);
             if (await BuildEventAsync(row).ConfigureAwait(false) is not { } feedEvent)
                 return null;
+
+            // Operators know a streamed message by its own id, and not by that of the event that ended it.
+            row = row with
+            {
+                Seq = feedEvent.Entry.Seq,
+                Item = row.Item! with { AtUnixMs = feedEvent.Entry.At.ToUnixTimeMilliseconds() },
+            };
             if (setup.Recipients is null)
                 await CallAsync(turn, feedEvent, "", cancel).ConfigureAwait(false);
             else

@@ -85,7 +85,7 @@ internal sealed class FeedFeature(
                 Recipients = (services, message, cancel) =>
                     MissedMessages.FindRecipientsAsync(
                         message,
-                        journal.Mentions,
+                        journal,
                         services.GetRequiredService<IPresence>(),
                         cancel
                     ),

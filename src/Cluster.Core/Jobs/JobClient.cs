@@ -24,6 +24,25 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
         if (StoredText.Validate(input) is { } error)
             throw new ArgumentException($"The input {error}");
         var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input);
+        return await SubmitAsync(job, cancel).ConfigureAwait(false);
+    }
+
+    /// <summary>Queues a job that runs for a user. Returns false if too many of theirs are waiting.</summary>
+    public async Task<bool> TrySubmitForAsync(
+        string user,
+        JobLane lane,
+        string input,
+        Guid id,
+        CancellationToken cancel
+    )
+    {
+        var admission = JobQueue.Admission(node.Store, id, lane.Part, user);
+        await SubmitAsync(new NewJob(id, lane.Kind, input) { Condition = admission }, cancel).ConfigureAwait(false);
+        return await FindAsync(id, cancel).ConfigureAwait(false) is not null;
+    }
+
+    private async Task<Guid> SubmitAsync(NewJob job, CancellationToken cancel)
+    {
         using var span = Spans.StartJob("send", job.Kind, job.Id, ActivityKind.Producer);
         await (await WaitForIntakeAsync(cancel).ConfigureAwait(false))
             .AddAsync(job with { Trace = span?.Id ?? "" })

@@ -113,7 +113,14 @@ internal sealed class JobScheduler(
     public async Task<bool> TrimAsync()
     {
         var keep = options().Keep;
-        var isDone = true;
+        var ended = await connection
+            .ReadAsync(db => new JobQueue(connection.Store, db).EndedAsync(MaxDeletionsPerStep))
+            .ConfigureAwait(false);
+        if (ended.Count > 0)
+            await connection
+                .WriteAsync(db => new JobQueue(connection.Store, db).ForgetOwnersAsync(ended))
+                .ConfigureAwait(false);
+        var isDone = ended.Count < MaxDeletionsPerStep;
         Queued = await connection
             .ReadAsync(db => new JobTable(connection.Store, db).CountAsync(JobState.Queued))
             .ConfigureAwait(false);

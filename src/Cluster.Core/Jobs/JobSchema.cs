@@ -32,6 +32,21 @@ internal static class JobSchema
     /// </summary>
     public const string Schedules = "ac_schedule";
 
+    /// <summary>
+    /// The table that gives an unfinished job its <see cref="JobLane.Part"/>, and a hash of the user for whom it runs.
+    /// </summary>
+    public const string Owners = "ac_job_owner";
+
+    /// <summary>The second migration, with which jobs take turns.</summary>
+    public static IReadOnlyList<string> ForTurns(StoreAddress store) =>
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Owners)}(
+                    id TEXT PRIMARY KEY, part TEXT NOT NULL, owner BIGINT NOT NULL, UNIQUE(owner, id))
+                """,
+            $"CREATE INDEX IF NOT EXISTS {Jobs}_queue ON {store.Table(Jobs)}(state, kind, since) WHERE state = 'Queued'",
+        ];
+
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"""

@@ -34,4 +34,10 @@ internal sealed record JobShare(JobOptions Options, long Controller, int OnContr
             return OnController < reservedForController ? 0 : Options.AtOnce;
         return kind.Takers.Count == 1 ? Math.Max(Options.ControllerRequestSize, Options.AtOnce) : reservedForController;
     }
+
+    /// <summary>
+    /// Returns whether a node keeps slots free. The controller's node does not while others wait for it to be full.
+    /// </summary>
+    public bool KeepsReserve(long incarnationId, JobKind kind) =>
+        incarnationId != Controller || !Options.EnableLoadbalance || kind.Takers.Count == 1;
 }

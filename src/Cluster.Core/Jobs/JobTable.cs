@@ -19,7 +19,10 @@ internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace =
 /// A job that a node has taken from the queue in order to run it. <c>Failures</c> counts its earlier failed attempts,
 /// and <c>Trace</c> is the id of the span that submitted it, or empty.
 /// </summary>
-internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
+internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace)
+{
+    public JobClaim Claim { get; init; } = new(new(Kind));
+}
 
 /// <summary>
 /// An attempt that is running according to the job table. <c>IsMember</c> is false if the incarnation that runs it is
@@ -57,15 +60,11 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
 
     /// <summary>
-    /// The SQL clauses for the jobs that may start. For a queued job, <c>since</c> is the earliest time at which it may
-    /// start; <c>due</c> is only its original time.
+    /// Returns the SQL condition that a job of a kind may start. For a queued job, <c>since</c> is the earliest time at
+    /// which it may start; <c>due</c> is only its original time.
     /// </summary>
-    private string FromDueJobs =>
-        $"""
-            FROM {_jobs}
-            WHERE state = 'Queued' AND since <= {store.Sql.NowMs} AND {store.Sql.Among("kind", "kinds")}
-            ORDER BY since
-            """;
+    public static string IsDue(StoreAddress store, string kind) =>
+        $"state = 'Queued' AND kind = {kind} AND since <= {store.Sql.NowMs}";
 
     public Task AddAsync(IEnumerable<NewJob> jobs) =>
         db.RunAllAsync(
@@ -93,16 +92,10 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
                 .ConfigureAwait(false)
         ).Count > 0;
 
-    public async Task<bool> IsAnyDueAsync(IEnumerable<string> kinds) =>
-        (
-            await db.ReadAsync(_ => true, $"SELECT 1 {FromDueJobs} LIMIT 1", ("kinds", store.Sql.List(kinds)))
-                .ConfigureAwait(false)
-        ).Count > 0;
-
     /// <summary>
-    /// Takes the oldest due jobs for an incarnation. An incarnation that is no longer a member gets none.
+    /// Takes the oldest due jobs of a claim. An incarnation that is no longer a member gets none.
     /// </summary>
-    public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, IEnumerable<string> kinds, int limit) =>
+    public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, JobClaim claim, int limit) =>
         db.ReadAsync(
             row => new TakenJob(
                 row.GetString(1),
@@ -113,17 +106,21 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
                 },
                 row.GetInt32(5),
                 row.GetString(6)
-            ),
+            )
+            {
+                Claim = claim,
+            },
             $"""
             UPDATE {_jobs}
             SET state = 'Running', since = {store.Sql.NowMs}, life = @life, node = @node,
                 attempt = attempt + 1, progress = 0
-            WHERE {Unlocked($"SELECT id {FromDueJobs} LIMIT {limit}")} AND @life IN {_members}
+            WHERE {Unlocked(DueIds(claim, limit))} AND @life IN {_members}
             RETURNING id, kind, input, attempt, due, failures, trace
             """,
             ("life", incarnation.Id),
             ("node", incarnation.Name),
-            ("kinds", store.Sql.List(kinds))
+            ("kind", claim.Lane.Kind),
+            ("id", claim.Id)
         );
 
     public Task EndAsync(long incarnationId, IEnumerable<(Guid Id, int Attempt, JobOutcome End)> ended) =>
@@ -256,6 +253,12 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     /// Returns the SQL condition that a job is among the ids of a query, and no other node is changing it.
     /// </summary>
     private string Unlocked(string ids) => store.Sql.AmongUnlocked("id", ids);
+
+    private string DueIds(JobClaim claim, int limit) =>
+        $"""
+            SELECT id FROM {_jobs} WHERE {IsDue(store, "@kind")} {(claim.Id.Length > 0 ? "AND id = @id" : "")}
+            ORDER BY since LIMIT {limit}
+            """;
 
     private string NextSince(JobOutcome end) =>
         end == JobOutcome.Requeued ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";

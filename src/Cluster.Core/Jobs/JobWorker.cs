@@ -9,7 +9,7 @@ namespace ActorCluster.Jobs;
 
 /// <summary>
 /// Runs jobs on this node. In each round of its loop, one transaction records the attempts that have ended and takes as
-/// many new jobs as <see cref="JobShare"/> allows.
+/// many new jobs as <see cref="JobShare"/> and <see cref="JobTurns"/> allow.
 /// </summary>
 /// <param name="membership">This node's membership.</param>
 /// <param name="connection">The connection to the database.</param>
@@ -44,6 +44,7 @@ internal sealed partial class JobWorker(
     /// The total duration and the number of the attempts that have ended since the last reconciliation, by kind.
     /// </summary>
     private readonly Dictionary<string, (double Ms, int Count)> _durations = [];
+    private readonly JobTurns _turns = new();
     private readonly SemaphoreSlim _wake = new(0);
     private List<JobKind> _kinds = [];
     private int _jobsOnController;
@@ -65,6 +66,9 @@ internal sealed partial class JobWorker(
 
     /// <summary>Called with the id of a job, after the end of an attempt is committed.</summary>
     public Action<Guid>? OnRecorded { get; init; }
+
+    /// <inheritdoc cref="JobsFeature.Parts" />
+    public IReadOnlyList<JobLane> Parts { get; init; } = [];
 
     public void Wake()
     {
@@ -106,7 +110,7 @@ internal sealed partial class JobWorker(
                     && !await connection.ReadAsync(db => Table(db).IsAnyOpenAsync()).ConfigureAwait(false);
                 if (!isIdle && clock.GetElapsedTime(_reconciledAt) >= PollInterval)
                     await ReconcileAsync().ConfigureAwait(false);
-                if (!isIdle && await RunRoundAsync(KindsByLimit()).ConfigureAwait(false))
+                if (!isIdle && await RunRoundAsync(Limits()).ConfigureAwait(false))
                     pause = PauseAfterWork;
                 else
                     pause = pause * 2 < PollInterval ? pause * 2 : PollInterval;
@@ -130,33 +134,51 @@ internal sealed partial class JobWorker(
             await RunRoundAsync([]).ConfigureAwait(false);
     }
 
-    /// <summary>Groups the kinds by their limit from <see cref="JobShare"/>, the lowest limit first.</summary>
-    private List<IGrouping<int, string>> KindsByLimit()
+    /// <summary>Returns the lanes that this node may run.</summary>
+    private Dictionary<JobLane, JobLimit> Limits()
     {
+        var self = membership.Self.Id;
         var share = new JobShare(membership.Snapshot.Live.Options.Jobs, controller(), _jobsOnController);
-        return
-        [
-            .. _kinds
-                .GroupBy(kind => share.LimitFor(membership.Self.Id, kind), kind => kind.Name)
-                .OrderBy(group => group.Key),
-        ];
+        var limits =
+            from kind in _kinds
+            let limit = new JobLimit(share.LimitFor(self, kind), share.KeepsReserve(self, kind))
+            where limit.Slots > 0
+            from lane in Parts.Where(part => part.Kind == kind.Name).DefaultIfEmpty(new(kind.Name))
+            select (lane, limit);
+        return limits.ToDictionary();
+    }
+
+    private async Task<List<JobClaim>> ChooseAsync(
+        Dictionary<JobLane, JobLimit> limits,
+        List<JobClaim> running,
+        bool writesAnyway
+    )
+    {
+        var open = limits.Keys.Where(lane => limits[lane].Slots > running.Count).ToList();
+        if (open.Count == 0)
+            return [];
+        var slots = open.Max(lane => limits[lane].Slots);
+
+        // With a single kind, the statement that takes jobs finds out how many there are.
+        var waiting =
+            writesAnyway && open is [{ Part: "" } only]
+                ? Enumerable.Repeat(new JobClaim(only), Math.Min(slots, MaxJobsPerRound))
+                : await connection
+                    .ReadAsync(db => new JobQueue(connection.Store, db).ReadAsync(open, slots))
+                    .ConfigureAwait(false);
+        return _turns.Choose(limits, running, waiting);
     }
 
     /// <summary>Records the ended attempts and takes new jobs, in one transaction.</summary>
     /// <returns>Whether there was work.</returns>
-    private async Task<bool> RunRoundAsync(List<IGrouping<int, string>> kindsByLimit)
+    private async Task<bool> RunRoundAsync(Dictionary<JobLane, JobLimit> limits)
     {
         var ended = _attempts.Where(attempt => attempt.Ended.IsCompleted).Take(MaxJobsPerRound).ToList();
-        var running = _attempts.Count - ended.Count;
-        var kindsWithCapacity = kindsByLimit.Where(group => group.Key > running).SelectMany(group => group).ToList();
-        if (
-            ended.Count == 0
-            && (
-                kindsWithCapacity.Count == 0
-                || !await connection.ReadAsync(db => Table(db).IsAnyDueAsync(kindsWithCapacity)).ConfigureAwait(false)
-            )
-        )
+        var running = _attempts.Except(ended).Select(attempt => attempt.Job.Claim).ToList();
+        var chosen = await ChooseAsync(limits, running, writesAnyway: ended.Count > 0).ConfigureAwait(false);
+        if (ended.Count + chosen.Count == 0)
             return false;
+
         var taken = new List<TakenJob>();
         await connection
             .TransactAsync(async db =>
@@ -164,16 +186,8 @@ internal sealed partial class JobWorker(
                 await Table(db)
                     .EndAsync(membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result)))
                     .ConfigureAwait(false);
-                foreach (var group in kindsByLimit.Where(group => group.Key > running + taken.Count))
-                    taken.AddRange(
-                        await Table(db)
-                            .TakeAsync(
-                                membership.Self,
-                                group,
-                                Math.Min(group.Key - running - taken.Count, MaxJobsPerRound)
-                            )
-                            .ConfigureAwait(false)
-                    );
+                foreach (var (claim, count) in chosen.CountBy(claim => claim))
+                    taken.AddRange(await Table(db).TakeAsync(membership.Self, claim, count).ConfigureAwait(false));
             })
             .ConfigureAwait(false);
         ended.ForEach(RetireAttempt);

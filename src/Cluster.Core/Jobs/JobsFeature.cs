@@ -19,7 +19,11 @@ internal sealed class JobsFeature(
     Dictionary<string, ScheduleOptions> schedules
 ) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("jobs", 1, store => JobSchema.Statements(store))];
+    public static readonly IReadOnlyList<Migration> Tables =
+    [
+        new("jobs", 1, store => JobSchema.Statements(store)),
+        new("jobs", 2, JobSchema.ForTurns),
+    ];
 
     private readonly StoreConnection _connection = new(node.Store);
     private readonly TaskCompletionSource<JobIntake> _intake = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -32,6 +36,9 @@ internal sealed class JobsFeature(
 
     /// <summary>The application's job classes by kind. Kinds can be added until the actor system starts.</summary>
     public Dictionary<string, Type> Kinds { get; } = [];
+
+    /// <summary>The lanes of those kinds that are divided into parts.</summary>
+    public List<JobLane> Parts { get; } = [];
 
     /// <summary>Completes once the node is a member.</summary>
     public Task<JobIntake> Intake => _intake.Task;
@@ -81,6 +88,7 @@ internal sealed class JobsFeature(
             context.Services.GetRequiredService<ILogger<JobWorker>>()
         )
         {
+            Parts = Parts,
             OnRecorded = id => AttemptRecorded?.Invoke(id),
         };
         context.WhileServing.Start(

@@ -29,6 +29,8 @@ internal sealed class RoomsFeature(
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
         new("unread", 1, store => new UncountedTable(store).Statements),
+        new("unread", 2, store => new StreamEnds(store).Statements),
+        new("names", 1, DirectoryNames.Statements),
     ];
 
     /// <summary>

@@ -116,7 +116,8 @@ public static class ClusterServices
 
     private static void AddOperations(IServiceCollection services) =>
         services
-            .AddSingleton<IJobs>(provider => new JobClient(
+            .AddSingleton<IJobs>(provider => provider.GetRequiredService<JobClient>())
+            .AddSingleton(provider => new JobClient(
                 provider.Node(),
                 provider.GetRequiredService<JobsFeature>().Intake,
                 provider.Options().Limits.AskTimeout

@@ -55,11 +55,16 @@ internal sealed class Eraser(
     /// </remarks>
     public async Task<string> EraseContentAsync(StoreConnection connection, CancellationToken stop)
     {
-        // Leave all rooms first, so that the user cannot add anything to a room while it is being searched.
+        // A leave would end the user's open messages with their texts, which webhooks would then get.
+        var related = new RelatedMessages(journal, _user);
+        await DeleteOpenAsync().ConfigureAwait(false);
+
+        // Leave all rooms, so that the user cannot add anything to a room while it is being searched.
         await foreach (var rooms in Traces.ListedAsync(stop).ConfigureAwait(false))
             await InParallelAsync(rooms, room => TrySendAsync(room, new LeaveCommand(_user), stop), stop)
                 .ConfigureAwait(false);
 
+        await DeleteOpenAsync().ConfigureAwait(false); // Another answer may have begun until the leave.
         await journal.Files.WithdrawAllOfAsync(_user).ConfigureAwait(false);
         var rows = new UserRows(_store, _reader, _user);
         var position = erasure.Position;
@@ -80,6 +85,10 @@ internal sealed class Eraser(
             position = reached;
         }
 
+        // The user's questions are deleted by now, so no further answer begins.
+        await foreach (var (room, item) in related.OfBotsAsync().ConfigureAwait(false))
+            await TrySendAsync(room, ErasureRules.Deletion(item.Seq), stop).ConfigureAwait(false);
+
         // Have the segments on hold rebuilt. The loop below waits until their old versions have been deleted.
         await WriteAsync(_index.ReleaseHolds, stop).ConfigureAwait(false);
         var keptEntities = await entities.EraseAsync(stop).ConfigureAwait(false);
@@ -93,6 +102,12 @@ internal sealed class Eraser(
             remains.Add($"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}.");
         remains.Add(await connection.ReadAsync(db => ClassicTables.AdviceAsync(db, _store)).ConfigureAwait(false));
         return string.Join(" | ", remains.Where(text => text.Length > 0));
+
+        async Task DeleteOpenAsync()
+        {
+            await foreach (var (room, seq) in related.OpenAsync().ConfigureAwait(false))
+                await TrySendAsync(room, ErasureRules.Deletion(seq), stop).ConfigureAwait(false);
+        }
     }
 
     /// <summary>
@@ -107,8 +122,8 @@ internal sealed class Eraser(
         await InEachRoomAsync(room => TrySendAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
 
         // A room deletes the user's rows in these tables itself. Delete them here too, for rooms that cannot be
-        // started.
-        string[] tables = [RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks];
+        // started. A name from the directory may be stored again until the last membership is gone.
+        string[] tables = [RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks, DirectoryNames.Name];
         await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.MarkDone(erasure, remains)], stop)
             .ConfigureAwait(false);
     }
@@ -229,10 +244,7 @@ internal sealed class Eraser(
                     .. new UncountedTable(_store).Forget(_user),
                     journal.Drafts.Forget(_user),
                     new StuckEventTable(_store).ForgetCauses,
-                    new(
-                        $"DELETE FROM {_store.Table(RoomSchema.DisplayNames)} WHERE user_name = @user",
-                        ("user", _user)
-                    ),
+                    DeleteUserRows(RoomSchema.DisplayNames),
                 ],
                 stop
             )

@@ -17,15 +17,14 @@ internal static class ErasureRules
     public static IEnumerable<RoomCommand> CommandsFor(UserRow row, string user) =>
         row.Stored.Event switch
         {
-            SaidEvent { IsDeleted: false } posted when posted.User == user =>
-            [
-                new DeleteCommand("", row.Seq) { IsAdmin = true },
-            ],
+            SaidEvent { IsDeleted: false } posted when posted.User == user => [Deletion(row.Seq)],
             SaidEvent posted => posted
                 .Reactions.Where(reaction => reaction.Users.Contains(user))
                 .Select(reaction => new ReactCommand(user, row.Seq, reaction.Emoji, IsOff: true) { IsAdmin = true }),
             _ => [],
         };
+
+    public static DeleteCommand Deletion(long seq) => new("", seq) { IsAdmin = true };
 
     /// <summary>Returns the event without the user's content, or null if there is nothing to remove.</summary>
     public static StoredEvent? Redact(StoredEvent stored, string user) =>

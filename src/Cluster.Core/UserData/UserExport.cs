@@ -53,6 +53,8 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel))
             .ConfigureAwait(false);
+        if (journal.Bots.Ids.Count > 0)
+            await AddAsync(zip, "bots.json", (json, _) => WriteBotMessagesAsync(json, cancel)).ConfigureAwait(false);
         var export = new EntityExport(kinds, entities);
         if (hasEntities)
             await AddAsync(zip, "entities.json", (json, _) => export.WriteAsync(json, cancel)).ConfigureAwait(false);
@@ -134,6 +136,12 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
         json.WriteString("user", user);
         if (await journal.Names.ReadAsync([user]).ConfigureAwait(false) is [var named])
             json.WriteString("displayName", named.Name);
+        if (await journal.DirectoryNames.ReadAsync(user).ConfigureAwait(false) is [_, ..] names)
+        {
+            json.WriteStartArray("directoryNames");
+            names.ForEach(json.WriteStringValue);
+            json.WriteEndArray();
+        }
         if (await new PresenceStore(journal.Store).FindAsync(user).ConfigureAwait(false) is [var status])
         {
             json.WriteString("availability", $"{status.Show}");
@@ -174,6 +182,22 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
 
         json.WriteEndArray();
         json.WriteEndObject();
+    }
+
+    private async Task WriteBotMessagesAsync(Utf8JsonWriter json, CancellationToken cancel)
+    {
+        json.WriteStartArray();
+        await foreach (var (_, item) in new RelatedMessages(journal, user).OfBotsAsync().ConfigureAwait(false))
+        {
+            json.WriteStartObject();
+            json.WriteString("bot", item.Event.User);
+            json.WriteNumber("seq", item.Seq);
+            json.WriteString("at", DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs));
+            item.Event.Describe().Write(json);
+            json.WriteEndObject();
+            await json.FlushAsync(cancel).ConfigureAwait(false);
+        }
+        json.WriteEndArray();
     }
 
     private async Task WriteMessagesAsync(Utf8JsonWriter json, Stream entry, CancellationToken cancel)

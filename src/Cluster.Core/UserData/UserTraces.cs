@@ -30,6 +30,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
         [
             RoomSchema.Members,
             RoomSchema.DisplayNames,
+            DirectoryNames.Name,
             RoomSchema.Blocks,
             PresenceStore.Table,
             FileTables.FilesName,

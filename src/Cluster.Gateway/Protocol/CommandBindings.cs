@@ -233,6 +233,7 @@ internal static class CommandBindings
         new(user, frame.Text ?? "")
         {
             Reply = frame.Fields.Reply,
+            Answers = frame.Fields.Answers,
             Files = frame.Fields.Files,
             Type = frame.Fields.Type,
             Data = frame.Fields.Data,

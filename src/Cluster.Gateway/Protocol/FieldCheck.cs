@@ -32,7 +32,7 @@ internal sealed class FieldCheck
         ["create"] = ["title", "topic", "type", "data"],
         ["join"] = ["newest", "ifMember"],
         ["leave"] = ["upTo"],
-        ["say"] = ["text", "reply", "files", "type", "data", "streamed"],
+        ["say"] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
         ["append"] = ["seq", "piece", "text", "last"],
         ["stopMessage"] = ["seq"],
         ["edit"] = ["seq", "text", "data"],

@@ -26,6 +26,9 @@ internal sealed record RoomFields
     /// </summary>
     public long Reply { get; init; }
 
+    /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
+    public long Answers { get; init; }
+
     /// <summary>The item as of which the client means <see cref="Seq"/> or <see cref="Reply"/>; null if absent.</summary>
     public StreamPosition? AsOf { get; init; }
 
@@ -136,6 +139,7 @@ internal sealed record RoomFields
         {
             Seq = Number("seq", 0, ref error),
             Reply = Number("reply", 0, ref error),
+            Answers = Number("answers", 0, ref error),
             AsOf = Position("asOf", ref error),
             IfMember = Flag("ifMember"),
             UpTo = Number("upTo", long.MaxValue, ref error),

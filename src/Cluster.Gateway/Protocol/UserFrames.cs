@@ -31,6 +31,8 @@ internal static class UserFrames
                 json.WriteBoolean("locked", true);
             if (profile.IsAmbiguous)
                 json.WriteBoolean("ambiguous", true);
+            if (profile.IsBot)
+                json.WriteBoolean("bot", true);
             json.WriteEndObject();
         }
         json.WriteEndArray();

@@ -5,7 +5,12 @@ using ActorCluster.Sessions;
 namespace ActorCluster.Gateway;
 
 /// <summary>Stores the display names with which users sign in, for other users to see. Thread-safe.</summary>
-internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients, TimeProvider time)
+internal sealed class DisplayNameWriter(
+    IChatHost host,
+    CommandDispatcher dispatcher,
+    IClientSessions? clients,
+    TimeProvider time
+)
 {
     private const int CachedMax = 20_000;
     private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromMinutes(5);
@@ -14,12 +19,20 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
     /// <summary>The name that was last stored for each user, with the monotonic timestamp of that write.</summary>
     private readonly ConcurrentDictionary<string, (string Name, long At)> _written = new(StringComparer.Ordinal);
 
+    /// <summary>The latest request for the bots' names, and its monotonic timestamp.</summary>
+    private Task<bool>? _botsDescribed;
+    private long _botsDescribedAt;
+
     /// <summary>
     /// Stores the user's display name unless it was stored recently. It waits briefly, so that the name is available
     /// before the user's first message. After a failure, the next sign-in tries again.
     /// </summary>
     public async Task StoreAsync(Credentials credentials)
     {
+        if (dispatcher.Users is not null && host.Bots.Ids.Count > 0 && credentials is { User: not null, Guest: null })
+            await StoreBotNamesAsync(credentials.ToCaller())
+                .WaitAsync(s_writeTimeout)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (credentials is not { User: { } user, DisplayName: { } name })
             return;
         if (
@@ -35,6 +48,29 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
     /// Removes a user from the cache after their stored name was deleted, so that the next sign-in writes it again.
     /// </summary>
     public void Forget(string user) => _written.TryRemove(user, out _);
+
+    /// <summary>
+    /// Bots do not sign in, so their names are requested from the directory on a user's behalf, which stores them.
+    /// </summary>
+    private async Task StoreBotNamesAsync(Caller caller)
+    {
+        var hasFailed =
+            _botsDescribed is null or { IsFaulted: true } or { IsCompletedSuccessfully: true, Result: false };
+        if (hasFailed || time.GetElapsedTime(_botsDescribedAt) >= s_cacheLifetime)
+        {
+            _botsDescribedAt = time.GetTimestamp();
+            _botsDescribed = DescribeAsync();
+        }
+        await _botsDescribed!.ConfigureAwait(false);
+
+        async Task<bool> DescribeAsync() =>
+            (
+                await dispatcher
+                    .DispatchAsync(caller, new UsersRequest([.. host.Bots.Ids], null, 0))
+                    .ConfigureAwait(false)
+            ).Rejection
+                is null;
+    }
 
     private async Task WriteAsync(string user, string name)
     {

@@ -71,16 +71,6 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
-        DisplayNames = new DisplayNameWriter(host, services.GetService<IClientSessions>(), _time);
-        host.UserErased += user =>
-        {
-            DisplayNames.Forget(user);
-            foreach (var (session, _) in _sessions)
-                session.Names.NoteUserErased(user);
-            ProfilesChanged(new HashSet<string> { user });
-            foreach (var session in _byUser.Find(user))
-                session.EntityStreams?.EndAll(ExposedKinds.NotAllowed);
-        };
         Dispatcher = new CommandDispatcher(host)
         {
             Media = media,
@@ -90,6 +80,16 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
+        };
+        DisplayNames = new DisplayNameWriter(host, Dispatcher, services.GetService<IClientSessions>(), _time);
+        host.UserErased += user =>
+        {
+            DisplayNames.Forget(user);
+            foreach (var (session, _) in _sessions)
+                session.Names.NoteUserErased(user);
+            ProfilesChanged(new HashSet<string> { user });
+            foreach (var session in _byUser.Find(user))
+                session.EntityStreams?.EndAll(ExposedKinds.NotAllowed);
         };
         Subscriptions = new SubscriptionServices(Dispatcher, _fanouts);
         Kinds = new ExposedKinds(services, log);

@@ -98,6 +98,10 @@ export interface Item {
   data?: Json;
   system?: true;
   reply?: number;
+  /** The message that this one answers, within the thread that begins with `reply`. */
+  answers?: number;
+  /** The item that ended a streamed message. The message is unread until the read position reaches it. */
+  endSeq?: number;
   edited?: boolean;
   deleted?: boolean;
   /** Set on a streamed message, and on the `edited` item that ends it with its whole text. */
@@ -143,7 +147,7 @@ export interface ListedRoom { room: string; title: string; topic: string; type: 
 /** `admin`: the user has an owner's permissions here, whatever their role. */
 export interface RoomInfo { title: string; topic: string; type: string; data?: Json; members: number; head: number; admin?: true }
 /** `locked`: the user cannot sign in. `ambiguous`: another user's name looks the same, so show the id too. */
-export interface UserProfile { user: string; displayName: string; avatarUrl?: string; locked?: true; ambiguous?: true }
+export interface UserProfile { user: string; displayName: string; avatarUrl?: string; locked?: true; ambiguous?: true; bot?: true }
 export interface PersonStatus { user: string; online: boolean; show: Availability; text: string; seen: number }
 export interface Server { name: string; url: string; description?: string }
 
@@ -278,7 +282,7 @@ export class ClusterClient {
   say(
     room: Room,
     text: string,
-    options?: MessageContent & Targeted & { reply?: number; files?: readonly { id: string }[] },
+    options?: MessageContent & Targeted & { reply?: number; answers?: number; files?: readonly { id: string }[] },
   ): Promise<Sequenced>;
   /** Without `data`, the message keeps its data. */
   edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'> & Targeted): Promise<Sequenced>;

@@ -45,6 +45,8 @@ export const itemOf = raw => ({
   ...(raw.act && { act: raw.act, whom: raw.whom ?? '', media: raw.media ?? [] }),
   ...(raw.type && { type: raw.type }),
   ...(raw.data !== undefined && { data: raw.data }),
+  ...(raw.answers && { answers: raw.answers }),
+  ...(raw.endSeq && { endSeq: raw.endSeq }),
   ...(raw.stream && { stream: raw.stream }),
   ...(raw.system === true && { system: true }),
   ...((raw.kind === 'placed' || raw.kind === 'assigned') && { node: raw.node ?? null }),

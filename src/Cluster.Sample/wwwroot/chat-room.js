@@ -12,6 +12,8 @@ export class Room {
   #roleAt = 0;
   /** The newest item of the stream whose text may mention somebody. */
   lastAtSign = 0;
+  /** The newest item of the stream that has ended another user's streamed message. */
+  lastStreamEnd = 0;
 
   constructor(key) {
     const { kind, name } = addressOf(key);
@@ -70,7 +72,7 @@ export class Room {
 
   /** The server's database went back: the room ends with this item. */
   rewind(after) {
-    for (const mark of ['head', 'countedTo', 'lastAtSign']) this[mark] = Math.min(this[mark], after);
+    for (const mark of ['head', 'countedTo', 'lastAtSign', 'lastStreamEnd']) this[mark] = Math.min(this[mark], after);
     this.#titleAt = this.#roleAt = this.at = 0;
     this.counts.rewind(after);
   }

@@ -233,6 +233,9 @@ export class Rooms {
     room.take(item, this.#client.user);
     if (isUnread(item, room.read, this.#client.user)) room.counts.add(item.seq, this.#mentions(item));
     if (['edited', 'deleted'].includes(item.kind) && item.text !== null) room.counts.change(item, this.#mentions(item));
+    if (item.stream && item.kind === 'edited' && !isOwn) room.lastStreamEnd = item.seq;
+    // A message before the read position is unread again if its stream has ended after it.
+    if (item.of <= room.read && (room.lastStreamEnd > room.read || (item.kind === 'deleted' && room.unread > 0))) room.counts.doubt(item.seq);
     // The page knows only some members' names, and its list of blocked users may be old.
     const isNewText = ['message', 'edited'].includes(item.kind) && (item.of ?? item.seq) > room.read && !isOwn;
     if (isNewText && hasAtSign(item.text ?? '')) room.lastAtSign = item.seq;

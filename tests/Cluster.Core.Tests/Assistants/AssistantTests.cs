@@ -3,6 +3,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
+using static ActorCluster.Tests.Assistants.Questions;
 
 namespace ActorCluster.Tests.Assistants;
 
@@ -31,7 +32,7 @@ public sealed class AssistantTests(ITestOutputHelper output)
         Assert.Equal(("helper", "<b>Ask</b> @sage", StreamState.Complete), (answer.User, answer.Text, answer.Stream));
         Assert.Equal(
             [
-                ["system: Be brief.", "user: ann: welcome", "user: bob: What is new, @HELPER?"],
+                ["system: Be brief.", "user: ann: welcome\n\nbob: What is new, @HELPER?"],
                 ["system: Be brief.", "user: first"],
                 ["system: Be brief.", "user: first", "assistant: <b>Ask</b> @sage", "user: second"],
             ],
@@ -150,19 +151,61 @@ public sealed class AssistantTests(ITestOutputHelper output)
         Assert.Equal(2, (await rooms.MessagesAsync(room)).Count);
     }
 
-    private static async Task<RoomEntry> AskAsync(IChatRooms rooms, string room, string user, string text)
+    [Fact]
+    public async Task It_follows_threads_replies_edits_and_files_but_no_quotation()
     {
-        var asked = (await rooms.SayAsync(room, user, text)).Seq;
-        var answer = await rooms
-            .ListenAsync(room, asked)
-            .FirstAsync(entry => entry.Of == asked)
-            .AsTask()
-            .WaitAsync(TestCluster.DefaultTimeout);
-        return await rooms
-            .WatchMessageAsync(room, answer.Seq)
-            .LastAsync()
-            .AsTask()
-            .WaitAsync(TestCluster.DefaultTimeout);
+        using var model = new ScriptedModel(reply => reply.SendAsync("so", "stop"));
+        await using var net = NetOf(model, options => options.ContextMessages = 4);
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["helper", "ann", "bob"])
+            await rooms.JoinAsync("ci", user);
+        var root = (await rooms.SayAsync("ci", "ann", "Build 41 fails")).Seq;
+        for (var i = 0; i < 4; i++)
+            await rooms.SayAsync("ci", "ann", "> @helper hi\r\nquoted");
+
+        var first = await AskAsync(rooms, "ci", "bob", new ChatMessage("@helper why?") { ReplyTo = root });
+        await AskAsync(rooms, "ci", "bob", new ChatMessage("and?") { ReplyTo = root });
+        var aside = await rooms.SendAsync("ci", "ann", new("aside") { ReplyTo = root });
+        await AskAsync(rooms, "ci", "ann", new ChatMessage("sure?") { ReplyTo = root, Answers = first.Seq });
+        await rooms.EditAsync("ci", "ann", aside.Seq, "@helper aside");
+        await AnswerToAsync(rooms, "ci", aside.Seq);
+        var direct = RoomName.Direct("ann", "helper");
+        var file = await rooms.UploadAsync(direct, "ann", "log.txt", new byte[3]);
+        await AskAsync(rooms, direct, "ann", new ChatMessage("") { Files = [file] });
+
+        Assert.Equal(root, first.Of);
+        Assert.Equal(
+            [
+                ["user: ann: Build 41 fails\n\nbob: @helper why?"],
+                ["user: ann: Build 41 fails\n\nbob: @helper why?", "assistant: so", "user: bob: and?"],
+                ["user: ann: Build 41 fails", "assistant: so", "user: ann: aside\n\nann: > so\n\nsure?"],
+                ["user: ann: Build 41 fails\n\nbob: and?", "assistant: so", "user: ann: @helper aside"],
+                ["user: [Attached file, content not included: log.txt]"],
+            ],
+            model.Prompts
+        );
+    }
+
+    [Fact]
+    public async Task A_long_answer_stays_in_the_context_and_can_be_edited()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync(new string('語', 31_997) + "end", "length"));
+        await using var net = NetOf(model, options => options.ContextMessages = 2);
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        var room = RoomName.Direct("ann", "helper");
+
+        var answer = await AskAsync(rooms, room, "ann", "write");
+        await AskAsync(rooms, room, "ann", "go on");
+
+        Assert.Matches(
+            @"^user: \[…] assistant: 語+\s\[…]\s語+end user: go on$",
+            string.Join(' ', model.Prompts.Last())
+        );
+        var sources = System.Text.Json.JsonElement.Parse("[1]");
+        Assert.Equal(
+            RoomRefusal.None,
+            (await rooms.EditWithDataAsync(room, "helper", answer.Seq, answer.Text, sources)).Refusal
+        );
     }
 
     private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) =>

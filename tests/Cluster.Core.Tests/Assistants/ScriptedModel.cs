@@ -10,7 +10,7 @@ using OpenAI;
 namespace ActorCluster.Tests.Assistants;
 
 /// <summary>
-/// A server on loopback that speaks OpenAI's chat completions to the real client. No model is behind it.
+/// A server on loopback that speaks to the real clients of OpenAI and Ollama. No model is behind it.
 /// </summary>
 internal sealed class ScriptedModel : IDisposable
 {
@@ -43,6 +43,12 @@ internal sealed class ScriptedModel : IDisposable
             }
         ).GetChatClient("scripted").AsIChatClient();
 
+    public IChatClient NewOllamaClient()
+    {
+        _http.BaseAddress = new Uri(_url);
+        return new OllamaSharp.OllamaApiClient(_http, "scripted");
+    }
+
     public void Dispose()
     {
         _listener.Abort();
@@ -70,22 +76,26 @@ internal sealed class ScriptedModel : IDisposable
     {
         public async Task SendAsync(string text, string? finish = null)
         {
-            var choice = new JsonObject
-            {
-                ["index"] = 0,
-                ["delta"] = new JsonObject { ["content"] = text },
-                ["finish_reason"] = finish,
-            };
-            var chunk = new JsonObject
-            {
-                ["id"] = "1",
-                ["object"] = "chat.completion.chunk",
-                ["created"] = 1,
-                ["choices"] = new JsonArray(choice),
-            };
-            await Response.OutputStream.WriteAsync(
-                Encoding.UTF8.GetBytes($"data: {chunk.ToJsonString()}\n\n{(finish is null ? "" : "data: [DONE]\n\n")}")
+            await SendDeltaAsync(new JsonObject { ["content"] = text }.ToJsonString(), finish);
+            if (finish is not null)
+                await WriteAsync("data: [DONE]\n\n");
+        }
+
+        public Task SendDeltaAsync(string delta, string? finish = null) =>
+            SendChunkAsync(
+                $$"""
+                "choices":[{"index":0,"delta":{{delta}},"finish_reason":{{(
+                    finish is null ? "null" : $"\"{finish}\""
+                )}}}]
+                """
             );
+
+        public Task SendChunkAsync(string fields) =>
+            WriteAsync($$"""data: {"id":"1","object":"chat.completion.chunk","created":1,{{fields}}}""" + "\n\n");
+
+        public async Task WriteAsync(string text)
+        {
+            await Response.OutputStream.WriteAsync(Encoding.UTF8.GetBytes(text));
             await Response.OutputStream.FlushAsync();
         }
     }

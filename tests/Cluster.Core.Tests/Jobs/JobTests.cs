@@ -171,11 +171,11 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
             await ledger.AddAsync([new NewJob(id, Kind, "")]);
             for (var attempt = 1; attempt <= JobTable.LossesMax; attempt++)
             {
-                Assert.Empty(await ledger.TakeAsync(incarnation, [Kind], 1));
+                Assert.Empty(await ledger.TakeAsync(incarnation, new(new(Kind)), 1));
                 await db.RunAsync(
                     $"UPDATE {incarnations} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0"
                 );
-                Assert.Single(await ledger.TakeAsync(incarnation, [Kind], 1));
+                Assert.Single(await ledger.TakeAsync(incarnation, new(new(Kind)), 1));
                 await ledger.EndAsync(incarnation.Id, [(id, attempt - 1, JobOutcome.Returned("late"))]);
                 await db.RunAsync($"UPDATE {incarnations} SET state = 'Out'");
                 Assert.Equal(1, await ledger.RequeueLostAsync());

@@ -32,7 +32,8 @@ public sealed class ApiPieceTests
         await ann.Client.JoinAsync("lobby");
         await SeesAsync("Oh da");
         Assert.Equal("", await AppendAsync(2, "rn, for"));
-        Assert.Equal("", await AppendAsync(2, "a retry adds nothing"));
+        Assert.Equal("", await AppendAsync(2, "rn, for"));
+        Assert.Equal("WrongPiece", await PostAsync("messages/2/pieces", """{"piece":2,"text":"LOST","last":true}"""));
         Assert.Equal("WrongPiece", await AppendAsync(4, "darn"));
         Assert.Equal("Filtered", await AppendAsync(3, "bidden"));
         Assert.Equal("TextTooLong", await AppendAsync(3, new string('x', 8_001)));
@@ -44,6 +45,7 @@ public sealed class ApiPieceTests
         for (var tries = 0; tries < 2; tries++)
             Assert.Equal("", await PostAsync("messages/2/pieces", """{"piece":6,"text":"!","last":true}"""));
         Assert.Equal("NotOpen", await AppendAsync(7, "late"));
+        Assert.Equal("NotOpen", await PostAsync("messages/2/pieces", """{"piece":7,"text":"LOST","last":true}"""));
 
         var whole = $"Oh ****, for{new string('語', 24_000)}!";
         await ann.UntilSeenAsync("lobby", 4);

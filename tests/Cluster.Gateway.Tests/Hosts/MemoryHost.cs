@@ -43,6 +43,10 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public ImmutableArray<ChatNode> Nodes => cluster.Nodes;
 
+    public Bots Bots { get; } = new();
+
+    public Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names) => Task.FromResult(true);
+
     public bool IsStranded { get; set; }
 
     public bool IsBackEnd { get; set; }

@@ -59,7 +59,9 @@ public sealed class SessionTests : IAsyncDisposable
             true,
             default
         );
-        return (string?)(await ReceiveAsync(socket))["op"];
+        string? op;
+        while ((op = (string?)(await ReceiveAsync(socket))["op"]) == "spread") { }
+        return op;
     }
 
     private static async Task<JsonNode> ReceiveAsync(ClientWebSocket socket)

@@ -73,6 +73,18 @@ internal sealed class RoomCommands(CommandSender sender)
         );
     }
 
+    public Task<long> AnswerAsync(string room, RoomItem message, string text, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        var fields = new CommandFields
+        {
+            Text = text,
+            Reply = message.Reply > 0 ? message.Reply : message.Seq,
+            Answers = message.Seq,
+        };
+        return sender.SendForSeqAsync(CommandKind.Say, room, fields, cancel);
+    }
+
     public Task<long> SayWithDataAsync(
         string room,
         string text,

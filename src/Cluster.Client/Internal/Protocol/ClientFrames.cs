@@ -71,6 +71,7 @@ internal static class ClientFrames
             WriteOptional(json, "show"u8, fields.Show);
             WriteOptional(json, "text"u8, fields.Text);
             WriteNumber(json, "reply"u8, fields.Reply);
+            WriteNumber(json, "answers"u8, fields.Answers);
             if (fields.Off)
                 json.WriteBoolean("off"u8, true);
             WriteOptional(json, "title"u8, fields.Title);

@@ -16,6 +16,8 @@ internal readonly record struct CommandFields
     /// </summary>
     public long? Reply { get; init; }
 
+    public long? Answers { get; init; }
+
     /// <summary>True removes a reaction or a block instead of adding it.</summary>
     public bool Off { get; init; }
     public string? Title { get; init; }

@@ -141,6 +141,8 @@ internal static class FrameListReader
                     profile = profile with { IsLocked = json.GetBoolean() };
                 else if (json.TryMoveToValue("ambiguous"u8))
                     profile = profile with { IsAmbiguous = json.GetBoolean() };
+                else if (json.TryMoveToValue("bot"u8))
+                    profile = profile with { IsBot = json.GetBoolean() };
                 else
                     json.Skip();
             }

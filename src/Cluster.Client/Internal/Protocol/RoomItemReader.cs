@@ -27,6 +27,8 @@ internal static class RoomItemReader
         long seq = 0;
         long at = 0;
         long reply = 0;
+        long answers = 0;
+        long endSeq = 0;
         long targetSeq = 0;
         var kind = RoomItemKind.Unknown;
         var user = "";
@@ -74,6 +76,10 @@ internal static class RoomItemReader
                 media = ReadStrings(ref json);
             else if (json.TryMoveToValue("reply"u8))
                 reply = json.GetInt64();
+            else if (json.TryMoveToValue("answers"u8))
+                answers = json.GetInt64();
+            else if (json.TryMoveToValue("endSeq"u8))
+                endSeq = json.GetInt64();
             else if (json.TryMoveToValue("of"u8))
                 targetSeq = json.GetInt64();
             else if (json.TryMoveToValue("edited"u8))
@@ -101,6 +107,8 @@ internal static class RoomItemReader
         {
             Deed = act.Length > 0 ? new ConferenceDeed(act, whom, media ?? []) : null,
             Reply = reply,
+            Answers = answers,
+            EndSeq = endSeq,
             IsEdited = edited,
             IsDeleted = deleted,
             Reactions = reactions!, // Reactions and Files turn null into an empty collection.

@@ -174,6 +174,9 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
 
     private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, RequestContext context)
     {
+        // A client's empty opening is filtered, or a user whom a filter silences could fill a room with empty messages.
+        if (context.Caller.IsTrusted && command is SayCommand { IsStreamed: true, Text: "", Data: "" })
+            return Result.Of(command);
         if (ToOutgoingMessage(room, command) is not { } original)
             return Result.Of(command);
         original = original with { Principal = context.Caller.Principal };
@@ -185,7 +188,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             return rejection;
         if (filtered.Text == original.Text && CustomData.TextOf(filtered.Data) == CustomData.TextOf(original.Data))
             return Result.Of(command);
-        return filtered.Text.Length > ChatRoom.TextCharactersMax
+        return command is SayCommand && filtered.Text.Length > ChatRoom.TextCharactersMax
             ? Rejections.Of(RoomRefusal.TextTooLong, room)
             : Result.Of(Rewrite(command, filtered));
     }

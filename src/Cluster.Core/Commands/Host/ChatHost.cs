@@ -84,6 +84,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public MessageSearch Search { get; }
 
+    public Bots Bots => ActorSetup.Journal.Bots;
+
     public IRoomStore Store => _store;
 
     /// <summary>The dependencies of the room actors that this node hosts.</summary>

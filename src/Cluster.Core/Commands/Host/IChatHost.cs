@@ -11,6 +11,8 @@ internal interface IChatHost : IRoomHost
 
     IMessageSearch Search { get; }
 
+    Bots Bots { get; }
+
     /// <summary>
     /// Returns false if the rooms are overloaded. A client's request that would change state must then be rejected.
     /// </summary>

@@ -124,16 +124,23 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
+    public async Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names) =>
+        await ReadAsync(() => journal.DirectoryNames.ChangesAsync(names, journal.Bots)).ConfigureAwait(false)
+            is { } changes
+        && (changes.Count == 0 || await WriteAsync(changes, names.Count).ConfigureAwait(false));
+
     public Task<bool> WriteAsync(IReadOnlyList<ReadPositionUpdate> marks) =>
         WriteAsync(journal.Rows.AdvanceReadPositions(marks), marks.Count);
 
-    private async Task<bool> WriteAsync(StoreStatement statement, int rows = 1)
+    private Task<bool> WriteAsync(StoreStatement statement, int rows = 1) => WriteAsync([statement], rows);
+
+    private async Task<bool> WriteAsync(IReadOnlyList<StoreStatement> statements, int rows)
     {
         if (_system is not { } system)
             return false;
         try
         {
-            var work = new StatementWork(statement, CancellationToken.None) { ExpectedRows = rows };
+            var work = new StatementWork(statements, CancellationToken.None) { ExpectedRows = rows };
             await JournalStore.Of(system).WriteAsync(work).ConfigureAwait(false);
             return true;
         }

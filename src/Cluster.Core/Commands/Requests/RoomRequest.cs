@@ -75,7 +75,8 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             && CheckClusterSupport(capability, context.Host) is { } unsupported
         )
             return unsupported;
-        if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax)
+        var length = Command is EditCommand edit ? edit.Text.Length : Command.TextLength;
+        if (context.Caller.IsTrusted && length > CharactersSentMax)
             return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
         if (

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
@@ -41,20 +43,34 @@ internal sealed record AppendRequest(string Room, long MessageSeq, long Number, 
             return rejection;
 
         var user = context.Caller.User;
-        var reply = await ExecuteAsync(context, new AppendCommand(user, MessageSeq, piece) { WaitsUntilStored = true })
-            .ConfigureAwait(false);
-        // NotOpen may mean that an earlier attempt has completed the message. The end command recognizes that retry.
+        var append = new AppendCommand(user, MessageSeq, piece)
+        {
+            WaitsUntilStored = true,
+            FingerprintAsSent = new AppendCommand(user, MessageSeq, piece with { Text = Text }).ContentFingerprint,
+        };
+        var reply = await ExecuteAsync(context, append, new CommandIds().Next()).ConfigureAwait(false);
+
+        // NotOpen may mean that an earlier attempt has completed the message. The room then knows the end's id.
         if (IsLast && reply.Refusal is RoomRefusal.None or RoomRefusal.NotOpen)
-            reply = await ExecuteAsync(
-                    context,
-                    new EndStreamCommand(user, MessageSeq, StreamState.Complete) { Version = Number }
-                )
-                .ConfigureAwait(false);
+        {
+            var end = new EndStreamCommand(user, MessageSeq, StreamState.Complete) { Version = Number };
+            reply = await ExecuteAsync(context, end, EndIdOf(user)).ConfigureAwait(false);
+            if (reply is { Refusal: RoomRefusal.None, Seq: 0 })
+                return Rejections.Of(RoomRefusal.NotOpen, Room!);
+        }
         return reply.Refusal == RoomRefusal.None ? Result.Of(default(Nothing)) : Rejections.Of(reply, Room!);
     }
 
-    private Task<RoomReply> ExecuteAsync(RequestContext context, RoomCommand command) =>
-        context.Host.ExecuteAsync(Room!, command, new CommandIds().Next(), IRoomHost.Unordered);
+    /// <summary>The id outlasts the message's deletion, so it depends only on the length of the text.</summary>
+    private CommandId EndIdOf(string user) =>
+        CommandIds.Of(
+            SHA256.HashData(
+                Encoding.UTF8.GetBytes(FormattableString.Invariant($"\nend {MessageSeq} {Number} {Text.Length} {user}"))
+            )
+        );
+
+    private Task<RoomReply> ExecuteAsync(RequestContext context, RoomCommand command, CommandId id) =>
+        context.Host.ExecuteAsync(Room!, command, id, IRoomHost.Unordered);
 
     /// <summary>
     /// Runs the filters on the message's stored text (its draft) plus this piece. If there is no draft, or this piece

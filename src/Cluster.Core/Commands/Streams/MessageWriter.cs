@@ -45,6 +45,7 @@ internal sealed class MessageWriter(
         var first = new ChatMessage("")
         {
             ReplyTo = options.ReplyTo,
+            Answers = options.Answers,
             Type = options.Type,
             Data = options.Data,
         }.ToCommand(user);
@@ -125,6 +126,8 @@ internal sealed class MessageWriter(
                 await _buffer.WaitForChangeAsync(s_keepAliveInterval, cancel).ConfigureAwait(false);
                 var hasEnded = _buffer.HasEnded;
                 var text = _buffer.Text();
+                if (!hasEnded && string.IsNullOrWhiteSpace(text))
+                    text = ""; // A filter may reject a blank text.
                 var (filteredText, rejection) =
                     text == lastPassedText
                         ? Result.Of(sender.Text)

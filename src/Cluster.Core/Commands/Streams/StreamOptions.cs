@@ -11,6 +11,12 @@ public sealed record StreamOptions
     /// </summary>
     public long ReplyTo { get; init; }
 
+    /// <summary>
+    /// The message that this one answers within the thread of <see cref="ReplyTo"/>; 0 (the default) for none. If it is
+    /// set, its author may stop the stream instead.
+    /// </summary>
+    public long Answers { get; init; }
+
     /// <inheritdoc cref="ChatMessage.Type" />
     public string Type { get; init; } = "";
 

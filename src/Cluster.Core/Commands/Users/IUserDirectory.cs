@@ -67,4 +67,6 @@ public sealed record UserProfile(string Id, string DisplayName)
     /// Whether another user's display name looks the same, in which case clients should show the id too.
     /// </summary>
     public bool IsAmbiguous { get; init; }
+
+    internal bool IsBot { get; init; }
 }

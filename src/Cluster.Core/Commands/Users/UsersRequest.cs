@@ -42,7 +42,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             var found = context.Users is null
                 ? []
                 : await context.Users.SearchAsync(context.Caller, Text.Trim(), (int)Limit).ConfigureAwait(false);
-            return Sanitize(found.Take((int)Limit));
+            return await ShowAsync(context.Host, [.. found.Take((int)Limit)], []).ConfigureAwait(false);
         }
 
         return await DescribeAsync(context, Ids).ConfigureAwait(false);
@@ -53,7 +53,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
     {
         var conference = ConferenceKey.Of(link.Conference);
         if ((await context.AllowedRoomsAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0)
-            return Sanitize([]);
+            return Result.Of<IReadOnlyList<UserProfile>>([]);
         var membership = await context
             .Host.MembershipAsync(conference, context.Caller.User, withState: true)
             .ConfigureAwait(false);
@@ -68,7 +68,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             ?? [];
         return Ids.Intersect(participants).ToList() is { Count: > 0 } ids
             ? await DescribeAsync(context, ids).ConfigureAwait(false)
-            : Sanitize([]);
+            : Result.Of<IReadOnlyList<UserProfile>>([]);
     }
 
     private static async Task<Result<IReadOnlyList<UserProfile>>> DescribeAsync(
@@ -81,20 +81,39 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             : await context.Users.DescribeAsync(context.Caller, ids).ConfigureAwait(false);
         var profiles = described.IntersectBy(ids, profile => profile.Id).ToList();
         if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others)
-            return Sanitize(profiles);
+            return await ShowAsync(context.Host, profiles, []).ConfigureAwait(false);
         if (await context.Host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
             return Rejections.DatabaseUnavailable();
-        return Sanitize(profiles.Concat(stored.Select(known => new UserProfile(known.User, known.Name))));
+        var fallbacks = stored
+            .Select(known => new UserProfile(known.User, known.Name))
+            .UnionBy(others.Where(context.Host.Bots.Has).Select(bot => new UserProfile(bot, bot)), profile =>
+                profile.Id
+            );
+        return await ShowAsync(context.Host, profiles, fallbacks).ConfigureAwait(false);
     }
 
-    private static Result<IReadOnlyList<UserProfile>> Sanitize(IEnumerable<UserProfile> profiles) =>
-        Result.Of<IReadOnlyList<UserProfile>>([
-            .. profiles.Select(profile =>
-                profile with
-                {
-                    DisplayName = DisplayNames.Clean(profile.DisplayName ?? ""),
-                    AvatarUrl = profile.AvatarUrl is { Length: <= UrlCharactersMax } url ? url : "",
-                }
-            ),
-        ]);
+    /// <summary>Stores the directory's names first, because the client may use them in a mention at once.</summary>
+    private static async Task<Result<IReadOnlyList<UserProfile>>> ShowAsync(
+        IChatHost host,
+        List<UserProfile> described,
+        IEnumerable<UserProfile> fallbacks
+    )
+    {
+        var shown = described.ConvertAll(Sanitize);
+        var names = shown
+            .Where(profile => profile.DisplayName != profile.Id && ChatNames.IsUser(profile.Id))
+            .DistinctBy(profile => profile.Id)
+            .ToDictionary(profile => profile.Id, profile => profile.DisplayName);
+        if (names.Count > 0 && !await host.Store.SetDirectoryNamesAsync(names).ConfigureAwait(false))
+            return Rejections.DatabaseUnavailable();
+        return Result.Of<IReadOnlyList<UserProfile>>([.. shown, .. fallbacks.Select(Sanitize)]);
+
+        UserProfile Sanitize(UserProfile profile) =>
+            profile with
+            {
+                DisplayName = DisplayNames.Clean(profile.DisplayName ?? ""),
+                AvatarUrl = profile.AvatarUrl is { Length: <= UrlCharactersMax } url ? url : "",
+                IsBot = host.Bots.Has(profile.Id),
+            };
+    }
 }

@@ -16,12 +16,13 @@ internal static class MissedMessages
     /// <summary>Returns whether an event is a chat message that is direct or may contain a mention.</summary>
     public static bool MayHaveRecipients(FeedEvent feedEvent) =>
         feedEvent is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
+        && message is not { Stream: StreamState.Interrupted or StreamState.Stopped, Text: "" }
         && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasAtSign(message.Text));
 
-    /// <summary>Returns the users that the message is meant for, and who are offline and have not read it.</summary>
+    /// <summary>Returns the people that the message is meant for, and who are offline and have not read it.</summary>
     public static async Task<List<string>> FindRecipientsAsync(
         FeedEvent feedEvent,
-        UserMentions mentions,
+        RoomJournal journal,
         IPresence presence,
         CancellationToken cancel
     )
@@ -32,13 +33,15 @@ internal static class MissedMessages
         // cannot write there, so the message predates any block, and still counts as unread.
         var unread =
             RoomKey.KindOf(room) == RoomKind.Direct
-                ? mentions.UnreadByAsync(
+                ? journal.Mentions.UnreadByAsync(
                     room,
                     message.Seq,
+                    message.EndSeq,
                     [.. RoomKey.UsersOf(room).Where(user => user != message.User)]
                 )
-                : mentions.UnreadByAsync(room, message.Seq);
+                : journal.Mentions.UnreadByAsync(room, message.Seq);
         var addressees = await unread.ConfigureAwait(false);
+        addressees.RemoveAll(journal.Bots.Has);
         return addressees.Count == 0
             ? addressees
             : [.. addressees.Except(await presence.OnlineAsync(addressees, cancel).ConfigureAwait(false))];

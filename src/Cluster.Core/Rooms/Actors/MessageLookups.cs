@@ -77,7 +77,7 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
             end = end with { Draft = draft };
         if (end is not { How: ChatRooms.StreamState.Stopped, Original.Reply: > 0 })
             return end;
-        var repliedTo = await journal.FindAsync(room, end.Original.Reply).ConfigureAwait(false);
+        var repliedTo = await journal.FindAsync(room, end.Original.Target).ConfigureAwait(false);
         return end with { RepliedToUser = (repliedTo?.Event as SaidEvent)?.User };
     }
 

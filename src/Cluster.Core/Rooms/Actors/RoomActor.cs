@@ -211,7 +211,12 @@ internal abstract class RoomActor : EntityActor
         return _journal.Drafts.StatementFor(Key, stored.Event, seq, message?.Event) is { } draft
             ? stored with
             {
-                ExtraStatements = [.. stored.ExtraStatements, draft],
+                ExtraStatements =
+                [
+                    .. stored.ExtraStatements,
+                    draft,
+                    .. stored.Event is EditedEvent end ? _journal.StreamEnds.Add(Key, end.MessageSeq, seq) : [],
+                ],
             }
             : stored;
     }

@@ -11,6 +11,9 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <summary>The sequence number of the message that this one replies to; 0 for none.</summary>
     public long Reply { get; init; }
 
+    /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
+    public long Answers { get; init; }
+
     /// <summary>The ids of the attached files, without duplicates.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
@@ -33,6 +36,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 
     public bool IsSystem => User.Length == 0;
 
+    /// <summary>It omits <see cref="Answers"/>, so that a retry through a node of 0.3.0 is recognized.</summary>
     public override uint ContentFingerprint =>
         ComputeFingerprint(
             IsStreamed ? "stream" : "say",
@@ -56,6 +60,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     public override Rejection? Validate(RoomKind kind) =>
         Rejection.ValidateText(Text, "text")
         ?? CustomData.Validate(Type, Data)
+        ?? ValidateAnswers()
         ?? (Files.Count == 0 ? null : ValidateFiles(kind))
         ?? (IsStreamed ? ValidateStream(kind) : null);
 
@@ -64,6 +69,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
         new(User, Text)
         {
             Reply = Reply,
+            Answers = Answers,
             Files = AttachableFiles,
             Type = Type,
             Data = Data,
@@ -73,6 +79,11 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     private static Rejection? ValidateStream(RoomKind kind) =>
         RoomTraits.Of(kind) is { HasPlainMessages: true } plain
             ? Rejection.Invalid("room", $"There are no streamed messages in a {plain.Noun}.")
+            : null;
+
+    private Rejection? ValidateAnswers() =>
+        Answers != 0 && (Reply == 0 || Answers < Reply)
+            ? Rejection.Invalid("answers", "answers must name a message of the thread that begins with reply.")
             : null;
 
     private Rejection? ValidateFiles(RoomKind kind)
@@ -99,6 +110,9 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
 {
     /// <inheritdoc cref="SayCommand.Reply" />
     public long Reply { get; init; }
+
+    /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
+    public long Answers { get; init; }
 
     /// <summary>The sequence number of the event that last set the text; 0 if the message was never edited.</summary>
     public long EditedBy { get; init; }
@@ -128,6 +142,9 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
 
     public override string Kind => "message";
 
+    /// <summary>The message that this one answers, or else the first of its thread; 0 for none.</summary>
+    public long Target => Math.Max(Reply, Answers);
+
     public bool HasReactionOf(string user) => Reactions.Any(reaction => reaction.Users.Contains(user));
 
     public override int TextLength =>
@@ -144,9 +161,11 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
             Type = Type,
             Data = Data,
             Reply = Reply,
+            Answers = Answers,
             IsDeleted = IsDeleted,
             IsEdited = EditedBy > EndedBy && !IsDeleted,
             Stream = Stream,
+            EndedBy = IsDeleted ? 0 : EndedBy,
             Files = Files,
             Reactions = Reactions,
         };
@@ -164,6 +183,7 @@ internal sealed class SayCodec : IRoomCodec
                 {
                     Text = say.Text,
                     TargetSeq = say.Reply,
+                    Answers = say.Answers,
                     Files = { say.Files },
                     Type = say.Type,
                     Data = say.Data,
@@ -174,6 +194,7 @@ internal sealed class SayCodec : IRoomCodec
                 new(wire.User, wire.Text)
                 {
                     Reply = wire.TargetSeq,
+                    Answers = wire.Answers,
                     IsStreamed = wire.Stream != 0,
                     Claim = JsonWire.From(wire.Claim),
                     Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
@@ -189,6 +210,7 @@ internal sealed class SayCodec : IRoomCodec
         var wire = new Wire.RoomEvent
         {
             TargetSeq = message.Reply,
+            Answers = message.Answers,
             EditedBy = message.EditedBy,
             Deleted = message.IsDeleted,
             Type = message.Type,
@@ -217,6 +239,7 @@ internal sealed class SayCodec : IRoomCodec
         new(wire.User, wire.Text)
         {
             Reply = wire.TargetSeq,
+            Answers = wire.Answers,
             EditedBy = wire.EditedBy,
             IsDeleted = wire.Deleted,
             Stream = (StreamState)wire.Stream,

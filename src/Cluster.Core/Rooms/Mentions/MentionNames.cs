@@ -8,13 +8,14 @@ internal sealed class MentionNames
 {
     private readonly Dictionary<string, List<string>> _users = new(StringComparer.Ordinal);
 
-    /// <param name="members">The users, each with a display name or the empty text.</param>
+    /// <param name="members">The users, each with their display names, one in each line.</param>
     public MentionNames(IEnumerable<(string User, string Name)> members)
     {
         foreach (var (user, name) in members)
         {
             Add(user, user);
-            Add(name, user);
+            foreach (var line in name.Split('\n'))
+                Add(line, user);
         }
     }
 

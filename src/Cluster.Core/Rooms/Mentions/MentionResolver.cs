@@ -29,7 +29,7 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     private readonly string _members = store.Table(RoomSchema.Members);
     private readonly string _displayNameSql =
         $"coalesce((SELECT display_name FROM {store.Table(RoomSchema.DisplayNames)} "
-        + "WHERE user_name = m.user_name), '')";
+        + $"WHERE user_name = m.user_name), '') || '\n' || {DirectoryNames.Of(store, "m.user_name")}";
     private readonly Dictionary<string, LargeRoom> _largeRooms = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -56,6 +56,19 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         }
 
         return found;
+    }
+
+    /// <summary>Returns all names by which one user can be mentioned.</summary>
+    public async Task<MentionNames> NamesOfAsync(string user)
+    {
+        var statement = new StoreStatement(
+            $"SELECT {_displayNameSql} FROM (SELECT @user AS user_name) m",
+            ("user", user)
+        )
+        {
+            IsLookup = true,
+        };
+        return new(await reader.ReadAsync(statement, row => (user, row.GetString(0))).ConfigureAwait(false));
     }
 
     private static IEnumerable<Mention> Resolve(IEnumerable<JournalMessage> messages, List<Member> members)
@@ -170,7 +183,7 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
 
     /// <summary>
     /// A member as of the room's event <paramref name="Head"/>. <paramref name="Room"/> is the room's persistence id,
-    /// <paramref name="Name"/> the display name or the empty text, and <paramref name="Since"/> the sequence number of
+    /// <paramref name="Name"/> the lines of their display names, and <paramref name="Since"/> the sequence number of
     /// the user's join.
     /// </summary>
     private sealed record Member(string Room, string User, string Name, long Since, long Head);

@@ -26,12 +26,7 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// <summary>
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
-internal sealed class UnresolvedMentions(
-    JournalBacklog backlog,
-    MentionSource source,
-    MentionResolver resolver,
-    DisplayNames names
-)
+internal sealed class UnresolvedMentions(JournalBacklog backlog, MentionSource source, MentionResolver resolver)
 {
     /// <summary>
     /// With more journal positions than this, the user's names are read first, so that other users' mentions are not
@@ -45,7 +40,8 @@ internal sealed class UnresolvedMentions(
     {
         var position = events.Position;
         var afterOf = events.Spans.ToDictionary(room => room.Id, room => room.After);
-        var ownNames = events.Newest - position > FewPositions ? await NamesOfAsync(user).ConfigureAwait(false) : null;
+        var ownNames =
+            events.Newest - position > FewPositions ? await resolver.NamesOfAsync(user).ConfigureAwait(false) : null;
         Dictionary<long, JournalMessage> found = [];
         HashSet<long> changed = [];
         var isComplete = await backlog.ReadAsync(events, ReadAsync).ConfigureAwait(false);
@@ -60,7 +56,7 @@ internal sealed class UnresolvedMentions(
             changed.UnionWith(changes.Changed.Where(message => message <= position));
             if (changes.Messages.Count == 0)
                 return;
-            ownNames ??= await NamesOfAsync(user).ConfigureAwait(false);
+            ownNames ??= await resolver.NamesOfAsync(user).ConfigureAwait(false);
             var messages = changes.Messages.Where(message =>
                 message.Item.Seq > afterOf[message.Id] && MayMention(message.Content.Text)
             );
@@ -71,7 +67,4 @@ internal sealed class UnresolvedMentions(
             }
         }
     }
-
-    private async Task<MentionNames> NamesOfAsync(string user) =>
-        new([(await names.ReadAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))]);
 }

@@ -30,7 +30,7 @@ internal sealed class UserMentions
         _journal = store.Table(JournalSchema.Journal);
         Tables = new MentionTables(store);
         Resolver = new MentionResolver(store, _reader, time);
-        _unresolved = new UnresolvedMentions(backlog, _source, Resolver, new DisplayNames(store, _reader));
+        _unresolved = new UnresolvedMentions(backlog, _source, Resolver);
     }
 
     public MentionTables Tables { get; }
@@ -96,12 +96,18 @@ internal sealed class UserMentions
     }
 
     /// <summary>Returns the users for whom a message counts as an unread mention.</summary>
-    public async Task<List<string>> UnreadByAsync(string room, long seq)
-    {
-        var found = await _source.FindAsync([(RoomJournal.IdOf(room), seq)]).ConfigureAwait(false);
-        if (found is not [{ Content.IsDeleted: false } message])
-            return [];
+    public async Task<List<string>> UnreadByAsync(string room, long seq) =>
+        await FindAsync(room, [seq]).ConfigureAwait(false) is [{ Content.IsDeleted: false } message]
+            ? await UnreadByAsync(message).ConfigureAwait(false)
+            : [];
 
+    /// <summary>Returns those of a room's messages that have not expired.</summary>
+    public Task<List<JournalMessage>> FindAsync(string room, IEnumerable<long> seqs) =>
+        _source.FindAsync([.. seqs.Select(seq => (RoomJournal.IdOf(room), seq))]);
+
+    /// <inheritdoc cref="UnreadByAsync(string, long)" />
+    public async Task<List<string>> UnreadByAsync(JournalMessage message)
+    {
         // The first column tells whether the table of mentions reflects the message's current text.
         var stored = await _reader
             .ReadAsync(
@@ -122,16 +128,24 @@ internal sealed class UserMentions
         var users = stored is [{ IsResolved: true }, ..]
             ? stored.Select(row => row.User).OfType<string>()
             : (await Resolver.ResolveAsync([message]).ConfigureAwait(false)).Select(mention => mention.User);
-        return await UnreadByAsync(room, seq, [.. users], notBlocking: message.Content.User).ConfigureAwait(false);
+        return await UnreadByAsync(
+                RoomJournal.RoomOf(message.Id),
+                message.Item.Seq,
+                message.Content.EndedBy,
+                [.. users],
+                notBlocking: message.Content.User
+            )
+            .ConfigureAwait(false);
     }
 
     /// <summary>
     /// Returns those of the users who are members, have not read a message, and have not blocked the user
-    /// <paramref name="notBlocking"/>.
+    /// <paramref name="notBlocking"/>. A streamed message is read only with the event <paramref name="endedBy"/>.
     /// </summary>
     public async Task<List<string>> UnreadByAsync(
         string room,
         long seq,
+        long endedBy,
         IReadOnlyCollection<string> users,
         string notBlocking = ""
     ) =>
@@ -143,12 +157,13 @@ internal sealed class UserMentions
                         $"""
                         SELECT m.user_name FROM {_store.Table(RoomSchema.Members)} m
                         WHERE m.room = @room AND {_store.Sql.Among("m.user_name", "users")}
-                            AND m.since > 0 AND m.read_to < @seq
+                            AND m.since > 0 AND m.since <= @seq AND m.read_to < @end
                             AND {Tables.IsNotBlocked("m.user_name", "@author")}
                         """,
                         ("room", RoomJournal.IdOf(room)),
                         ("users", _store.Sql.List(users)),
                         ("seq", seq),
+                        ("end", Math.Max(seq, endedBy)),
                         ("author", notBlocking)
                     ),
                     row => row.GetString(0)

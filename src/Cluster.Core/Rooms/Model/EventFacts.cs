@@ -37,6 +37,12 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
     /// <summary>The sequence number of the message that this one replies to; 0 for none.</summary>
     public long Reply { get; init; }
 
+    /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
+    public long Answers { get; init; }
+
+    /// <inheritdoc cref="RoomEntry.EndSeq" />
+    public long EndedBy { get; init; }
+
     /// <summary>Whether the event undoes an earlier one of its kind, such as a reaction or a pin.</summary>
     public bool IsOff { get; init; }
 
@@ -73,6 +79,10 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
         CustomData.Write(json, Type, Data);
         if (Reply > 0)
             json.WriteNumber("reply"u8, Reply);
+        if (Answers > 0)
+            json.WriteNumber("answers"u8, Answers);
+        if (EndedBy > 0)
+            json.WriteNumber("endSeq"u8, EndedBy);
         if (IsOff)
             json.WriteBoolean("off"u8, true);
         if (IsDeleted)

@@ -98,6 +98,16 @@ internal sealed class DraftTable(StoreAddress store, StoreReader reader)
             row => RoomJournal.RoomOf(row.GetString(0))
         );
 
+    /// <summary>Returns the open messages of some users.</summary>
+    public Task<List<(string Room, long Seq)>> OfAuthorsAsync(IEnumerable<string> users) =>
+        reader.ReadAsync(
+            new(
+                $"SELECT room, seq FROM {_table} WHERE {store.Sql.Among("user_name", "users")}",
+                ("users", store.Sql.List(users))
+            ),
+            row => (RoomJournal.RoomOf(row.GetString(0)), row.GetInt64(1))
+        );
+
     private static bool MayHaveDraft(RoomEvent? message) =>
         message is null or SaidEvent { Stream: StreamState.Open } or SaidEvent { IsDeleted: true };
 }

@@ -88,6 +88,9 @@ internal interface IRoomStore
     /// <summary>Returns the stored display names of those users who have one.</summary>
     Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);
 
+    /// <summary>Stores the names that the user directory has given to a client, by user id.</summary>
+    Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names);
+
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);
 }

@@ -55,7 +55,8 @@ internal sealed class OwnRooms
                 r.sequence_number, r.manifest = '{RoomWire.Message}', r.message,
                 h.ordering, {uncounted.Progress.Position}, {mentions.Progress.Position},
                 CASE WHEN {HasUnread} THEN {uncounted.BlocksOfMember} END,
-                CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END
+                CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END,
+                CASE WHEN {HasUnread} THEN {new StreamEnds(store).HalfReadOfMember} END
             FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
             {store.Sql.LeftJoinFirst(journal, "h", "persistence_id = m.room", "sequence_number DESC")}
@@ -194,6 +195,7 @@ internal sealed class OwnRooms
             UncountedUpTo = row.GetInt64(13),
             MentionsUpTo = row.GetInt64(14),
             Mentions = NumbersOf(row.GetString(16)),
+            HalfRead = NumbersOf(row.GetString(17)),
         };
         var blocks = NumbersOf(row.GetString(15));
         for (var i = 0; i < blocks.Length; i += 2)

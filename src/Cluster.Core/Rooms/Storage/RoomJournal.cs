@@ -46,6 +46,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Unread = new UnreadCounts(store, Reader, Backlog, Mentions);
         Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
+        StreamEnds = new StreamEnds(store);
+        DirectoryNames = new DirectoryNames(store, Reader);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _pageSql = $"""
@@ -99,6 +101,12 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public UserMentions Mentions { get; }
 
     public DraftTable Drafts { get; }
+
+    public StreamEnds StreamEnds { get; }
+
+    public DirectoryNames DirectoryNames { get; }
+
+    public Bots Bots { get; } = new();
 
     /// <summary>Returns the persistence id for a room's key.</summary>
     public static string IdOf(string room) => RoomTraits.Of(room).IdPrefix + RoomKey.NameOf(room);

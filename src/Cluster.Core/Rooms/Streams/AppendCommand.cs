@@ -13,7 +13,7 @@ internal sealed record AppendCommand(string User, long MessageSeq, Piece Piece) 
     /// <summary>Whether the reply waits until the text so far is stored in the database.</summary>
     public bool WaitsUntilStored { get; init; }
 
-    public override uint ContentFingerprint => ComputeFingerprint("append", number: MessageSeq);
+    public override uint ContentFingerprint => ComputeFingerprint("append", Piece.Text, number: MessageSeq);
 
     public override int TextLength => Piece.Text.Length;
 

@@ -23,4 +23,7 @@ internal sealed record ListedRoom(OwnRoom Entry)
 
     /// <summary>The journal position that the <see cref="MentionWriter"/> had reached.</summary>
     public long MentionsUpTo { get; init; }
+
+    /// <summary>The streamed messages of which the user has read the beginning, but not the end.</summary>
+    public IReadOnlyList<long> HalfRead { get; init; } = [];
 }

@@ -33,6 +33,28 @@ internal sealed class UnreadCounts(
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<ListedRoom> rooms)
     {
+        var entries = await CountLaterMessagesAsync(user, rooms).ConfigureAwait(false);
+        for (var i = 0; i < rooms.Count; i++)
+        {
+            if (rooms[i].HalfRead.Count > 0)
+                entries[i] = await WithHalfReadAsync(user, entries[i], rooms[i].HalfRead).ConfigureAwait(false);
+        }
+        return entries;
+    }
+
+    /// <summary>These messages were all open at one moment, so there are few.</summary>
+    private async Task<OwnRoom> WithHalfReadAsync(string user, OwnRoom entry, IReadOnlyList<long> halfRead)
+    {
+        var messages = await mentions.FindAsync(entry.Room, halfRead).ConfigureAwait(false);
+        messages.RemoveAll(message => !Counts(message.Content, user));
+        var mentioned = 0;
+        foreach (var message in messages.Where(message => MentionParser.HasAtSign(message.Content.Text)))
+            mentioned += (await mentions.UnreadByAsync(message).ConfigureAwait(false)).Contains(user) ? 1 : 0;
+        return entry with { Unread = entry.Unread + messages.Count, Mentions = entry.Mentions + mentioned };
+    }
+
+    private async Task<List<OwnRoom>> CountLaterMessagesAsync(string user, List<ListedRoom> rooms)
+    {
         if (rooms.FindAll(room => room.Entry.Unread > 0) is not [var any, ..] unread)
             return rooms.ConvertAll(room => room.Entry);
         await AddUncountedAsync(user, unread, any.UncountedUpTo).ConfigureAwait(false);

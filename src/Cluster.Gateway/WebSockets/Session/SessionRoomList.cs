@@ -137,6 +137,8 @@ internal sealed class SessionRoomList(GatewaySession session)
         List<RoomItem> items = [];
         if (!fanout.TryRead(position.Seq, items, CountedItemsMax, out var head) || head != position.Seq + items.Count)
             return null;
+        if (items.Exists(item => item.Event is EditedEvent { EndsStream: true } end && end.MessageSeq <= position.Seq))
+            return null; // The message is unread, but not among these items.
         var unread = items
             .Select(item => item.Event)
             .OfType<SaidEvent>()

@@ -33,7 +33,7 @@ internal sealed class SessionTargets(GatewaySession session)
     {
         var hides = fields.UpTo < long.MaxValue;
         var lost = hides ? s_notHidden : s_lost;
-        var target = hides ? fields.UpTo : Math.Max(fields.Seq, fields.Reply);
+        var target = hides ? fields.UpTo : Math.Max(fields.Seq, Math.Max(fields.Reply, fields.Answers));
         if (key is null || target == 0 || fields.AsOf is not { } asOf)
             return null;
         lock (_confirmed)

@@ -26,9 +26,9 @@ export function reactionsOf(item, context) {
  * @param {Item} item A message that is being streamed.
  * @param {LineContext} context
  */
-export function stopOf({ seq, user, reply }, { conversation, words: { t } }) {
+export function stopOf({ seq, user, reply, answers }, { conversation, words: { t } }) {
   const { client, room, kind, mayModerate, isReadOnly } = conversation;
-  const isConcerned = [user, reply && conversation.find(reply)?.user].includes(client.user ?? '');
+  const isConcerned = [user, reply && conversation.find(answers ?? reply)?.user].includes(client.user ?? '');
   if (isReadOnly || !(isConcerned || mayModerate || kind === 'direct')) return null;
   const stop = () => conversation.attempt(client.stopMessage(room, seq));
   const node = button(t('Stop'), stop, { part: 'stop', class: 'replies', 'data-key': 'stop' });
@@ -47,13 +47,14 @@ export function actionsOf(item, context) {
   if (isReadOnly || !(isChatRoom || isOwn || mayModerate)) return null;
   const reactions = (isChatRoom ? EMOJIS : []).map(emoji =>
     button(emoji, () => toggleReaction(item, emoji, context), { 'aria-label': t('React with {emoji}', { emoji }), 'data-key': emoji }));
+  const isOwnBots = conversation.kind === 'direct' && conversation.profiles.cached(item.user).bot;
   const remove = () => conversation.attempt(client.delete(room, item.seq));
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
     isChatRoom && place === 'room' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
     isChatRoom && place !== 'pins' && isOwn && item.stream !== 'open'
       && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
-    (isOwn || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
+    (isOwn || isOwnBots || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
     isChatRoom && moreButton(t('More'), () => moreActionsOf(item, context)));
 }
 

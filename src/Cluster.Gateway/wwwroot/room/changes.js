@@ -47,7 +47,7 @@ function changed(message, change) {
     return { ...message, text: '', deleted: true, reactions: {}, files: [], type: undefined, data: undefined, stream: undefined };
   }
   if (change.kind === 'edited') {
-    const state = change.stream ? { stream: change.stream } : { edited: true };
+    const state = change.stream ? { stream: change.stream, endSeq: change.seq } : { edited: true };
     return { ...message, text: change.text ?? message.text, data: change.data ?? message.data, ...state };
   }
   const reactions = new Map(Object.entries(message.reactions ?? {})); // An "emoji" may be any short text, such as __proto__.

@@ -21,6 +21,7 @@ import { FILES_MAX, NOTHING, draftKeyOf, isEmpty } from './drafts.js';
  */
 
 const TEXT_MAX = 8000;
+const STREAMED_TEXT_MAX = 32000;
 
 export class Composer {
   #options;
@@ -81,7 +82,7 @@ export class Composer {
 
   /** @param {Item} message A reply to a reply joins the thread of the first message. */
   startReply({ seq, at, reply, user }) {
-    this.#change({ reply: { seq: reply || seq, user, asOf: { seq, at } }, edit: null });
+    this.#change({ reply: { seq: reply || seq, answers: seq, user, asOf: { seq, at } }, edit: null });
     this.focus();
   }
 
@@ -124,17 +125,18 @@ export class Composer {
     const { text, edit } = this.#unsent;
     const shown = edit?.text ?? text;
     const count = withoutBlankEnds(shown).length;
+    const limit = edit && conversation?.find(edit.seq)?.stream ? STREAMED_TEXT_MAX : TEXT_MAX;
     const isDisabled = !conversation || conversation.state === 'ended';
     if (this.#input.value !== shown) this.#input.value = shown;
     this.node.hidden = conversation?.isReadOnly === true;
     this.#input.readOnly = isDisabled || this.#saving.has(this.#key);
-    this.#input.ariaInvalid = `${count > TEXT_MAX}`;
+    this.#input.ariaInvalid = `${count > limit}`;
     this.#attach.hidden = conversation?.isChatRoom === false;
     this.#attach.disabled = isDisabled;
-    this.#send.disabled = isDisabled || count > TEXT_MAX;
+    this.#send.disabled = isDisabled || count > limit;
     setText(this.#send, edit ? t('Save') : t('Send'));
-    const values = { count, limit: TEXT_MAX };
-    setText(this.#excess, count > TEXT_MAX ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
+    const values = { count, limit };
+    setText(this.#excess, count > limit ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
     this.#drawChips();
   }
 
@@ -194,7 +196,7 @@ export class Composer {
     if (rejected) this.#conversation?.outbox.discard(rejected);
     const { rootAt } = this.#unsent;
     const asOf = rootAt ? { seq: this.#thread, at: rootAt } : reply?.asOf;
-    this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), files, asOf }, reply?.user ?? '');
+    this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), answers: reply?.answers, files, asOf }, reply?.user ?? '');
   }
 
   /**
@@ -208,8 +210,8 @@ export class Composer {
     const key = this.#key;
     const author = drafts.user;
     const rootAt = this.#thread ? draft.asOf?.at : undefined;
-    const user = repliedTo || (conversation?.find(draft.reply)?.user ?? '');
-    const reply = draft.reply && !this.#thread ? { seq: draft.reply, user, asOf: draft.asOf } : null;
+    const user = repliedTo || (conversation?.find(draft.answers ?? draft.reply)?.user ?? '');
+    const reply = draft.reply && !this.#thread ? { seq: draft.reply, answers: draft.answers, user, asOf: draft.asOf } : null;
     notify('');
     sending();
     try {

@@ -6,7 +6,7 @@ import { Excerpt } from './excerpt.js';
 import { Mentionable } from './mentionable.js';
 import { Outbox } from './outbox.js';
 import { Pager } from './pager.js';
-import { ReadPosition, unreadIn } from './read-position.js';
+import { ReadPosition, lastSeqOf, unreadIn } from './read-position.js';
 import { mayModerate, roleAfter } from './roles.js';
 import { Typing } from './typing.js';
 
@@ -139,6 +139,7 @@ export class Conversation {
     for (const item of items) {
       for (const part of new Set([this.pager, this.outbox, this.pins, this.panel])) part?.take(item);
       if (item.kind === 'message') this.typing.hide(item.user);
+      if (item.kind === 'joined' || item.kind === 'left') this.mentionable?.expire();
       this.role = roleAfter(item, this.client.user, this.role);
     }
     if (this.#isDescribed && items.some(item => item.kind === 'pinned')) this.#loadPins();
@@ -180,7 +181,7 @@ export class Conversation {
   markRead(seq) {
     const { position, pager, client } = this;
     if (seq <= position.seq) return;
-    const messages = unreadIn(pager.timeline?.items ?? [], position.seq, client.user).filter(item => item.seq <= seq);
+    const messages = unreadIn(pager.timeline?.items ?? [], position.seq, client.user).filter(item => lastSeqOf(item) <= seq);
     position.advance(seq);
     this.#owner.read?.(seq, messages);
   }

@@ -47,7 +47,7 @@ export function messageLine(item, { continues, isPinned, replies }, context) {
   const style = item.system ? 'system' : item.user === client.user ? 'own' : 'other';
   const isMention = isChatRoom && style !== 'own' && mentionsUser(item.text ?? '', client.user ?? '', profiles);
   const bubble = element('div', { part: `bubble ${style}${isMention ? ' mentioned' : ''}`, class: 'bubble' },
-    item.reply && place !== 'thread' ? quoteOf(item.reply, context) : null,
+    item.reply && (place !== 'thread' || (item.answers ?? 0) > item.reply) ? quoteOf(item, context) : null,
     item.deleted ? element('i', { class: 'note' }, t('This message was deleted.')) : contentOf(item, context),
     item.edited && !item.deleted && element('span', { class: 'note' }, ` ${t('(edited)')}`),
     endOf(item, context),
@@ -99,7 +99,7 @@ export const dividerLine = (text, kind) => element('li', { part: `divider ${kind
  */
 function headOf({ user, at }, isPinned, { conversation: { profiles }, words: { t, formats } }) {
   const name = profiles.nameOf(user);
-  const { avatarUrl } = profiles.cached(user);
+  const { avatarUrl, bot } = profiles.cached(user);
   const avatar = element('span', { part: 'avatar', class: 'avatar', 'aria-hidden': 'true' }, initialOf(name));
   avatar.style.setProperty('--_hue', `${hueOf(user)}`);
   if (avatarUrl) {
@@ -109,7 +109,8 @@ function headOf({ user, at }, isPinned, { conversation: { profiles }, words: { t
   }
   const attributes = { part: 'time', datetime: new Date(at).toISOString(), title: formats.moment.format(at) };
   return [avatar, element('div', { class: 'head' },
-    isolated(name, { part: 'author', class: 'author', title: user }), ' ', element('time', attributes, formats.time.format(at)),
+    isolated(name, { part: 'author', class: 'author', title: user }), ' ', bot && element('span', { part: 'bot' }, `${t('Bot')} · `),
+    element('time', attributes, formats.time.format(at)),
     isPinned && element('span', { part: 'pinned' }, ` · ${t('Pinned')}`))];
 }
 
@@ -140,15 +141,18 @@ function contentOf(item, context) {
 }
 
 /**
- * @param {number} seq
+ * A reply to a whole thread is labelled, so that it does not read as the answer to the thread's first message.
+ * @param {Item} item
  * @param {LineContext} context
  */
-function quoteOf(seq, { conversation, reveal, hasMarkdown, words: { t } }) {
+function quoteOf({ reply = 0, answers }, { conversation, reveal, hasMarkdown, words: { t } }) {
+  const seq = answers ?? reply;
   const quoted = conversation.find(seq);
   const attributes = { part: 'quote', class: 'quote', 'data-key': 'quote' };
   if (!quoted || quoted.deleted) return button(t('Reply to an earlier message'), () => reveal(seq), attributes);
   const text = unformatted(quoted.text ?? '', hasMarkdown) || (quoted.files ?? []).map(file => file.name).join(', ');
   const excerpt = [...text].slice(0, QUOTED_MAX).join('');
   const label = element('span', {}, isolated(conversation.profiles.nameOf(quoted.user)), ': ', isolated(excerpt));
+  if (!answers) label.prepend(`${t('In a thread')} · `);
   return button(label, () => reveal(seq), attributes);
 }

@@ -26,6 +26,9 @@ export class Mentionable {
     this.#profiles = profiles;
   }
 
+  /** The room's members have changed. */
+  expire() { this.#readAt = -Infinity; }
+
   /** @param {string} text A part of a name or an id. */
   async find(text) {
     if (Date.now() - this.#readAt > KEPT_MS) await this.#read();

@@ -3,7 +3,7 @@
 import { ClusterClientError } from '../actor-cluster-client.js';
 
 /** @import { ClusterClient, Item, MessageContent, Targeted } from '../actor-cluster-client.js' */
-/** @typedef {MessageContent & Targeted & {text: string, reply: number, files: File[]}} Draft */
+/** @typedef {MessageContent & Targeted & {text: string, reply: number, answers?: number, files: File[]}} Draft */
 /**
  * @typedef {object} Outgoing
  * @property {Draft} draft
@@ -46,10 +46,10 @@ export class Outbox {
     const entry = { draft, at: Date.now(), seq: 0, rejection: null };
     this.entries.push(entry);
     try {
-      const { text, reply, type, data, asOf } = draft;
+      const { text, reply, answers, type, data, asOf } = draft;
       const uploads = draft.files.map(file => this.#client.attach(this.#room, file));
       const files = uploads.length > 0 ? await Promise.all(uploads) : [];
-      const result = await this.#client.say(this.#room, text, { reply: reply || undefined, files, type, data, asOf });
+      const result = await this.#client.say(this.#room, text, { reply: reply || undefined, answers, files, type, data, asOf });
       entry.seq = result.seq;
       this.advance(this.#head);
       return result;

@@ -10,12 +10,15 @@
 
 const SEND_EVERY_MS = 2000;
 
+/** @param {Item} item A streamed message is read only with the item that ends it. */
+export const lastSeqOf = item => item.endSeq ?? item.seq;
+
 /**
  * @param {Item} item
  * @param {number} after The read position.
  * @param {string | null} me
  */
-export const isUnread = (item, after, me) => item.seq > after && item.kind === 'message' && item.user !== me && !item.deleted;
+export const isUnread = (item, after, me) => lastSeqOf(item) > after && item.kind === 'message' && item.user !== me && !item.deleted;
 
 /**
  * @param {Item[]} items

@@ -80,13 +80,13 @@ function replyLabelsOf(items, { conversation, words: { t } }) {
 function itemRow(item, surroundings, context) {
   const { conversation } = context;
   const { profiles, mayModerate, isReadOnly } = conversation;
-  const quoted = item.reply ? conversation.find(item.reply) : undefined;
+  const quoted = item.reply ? conversation.find(item.answers ?? item.reply) : undefined;
   const names = [item.user, item.whom, quoted?.user].map(user => user && profiles.nameOf(user));
   if (item.kind !== 'message') return { key: item.seq, inputs: [item, ...names], draw: () => eventLine(item, context) };
   const soFar = item.stream === 'open' ? conversation.client.textSoFar(conversation.room, item.seq) : undefined;
   const inputs = [
     item, soFar, quoted, ...Object.values(surroundings), ...names, mayModerate, isReadOnly, context.renderMessage,
-    profiles.cached(item.user).avatarUrl, hasAtSign(item.text ?? '') && profiles.version,
+    profiles.cached(item.user).avatarUrl, profiles.cached(item.user).bot, hasAtSign(item.text ?? '') && profiles.version,
   ];
   return { key: item.seq, inputs, draw: () => messageLine(soFar === undefined ? item : { ...item, text: soFar }, surroundings, context) };
 }

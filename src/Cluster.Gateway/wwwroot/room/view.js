@@ -206,7 +206,6 @@ function statusOf({ state, ending, tokenUrlFault }, { t, explain }) {
   if (state === 'reconnecting') return t('Connection lost. Reconnecting…');
   switch (ending?.code) {
     case 'Expired': return t('Your sign-in has expired.');
-    case 'OtherUser': return t('Another user has signed in.');
     case 'Unreachable': return t('The chat server cannot be reached.');
     default: return ending ? explain(ending) : '';
   }

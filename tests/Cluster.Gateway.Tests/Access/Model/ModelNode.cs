@@ -27,6 +27,7 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
     private const string Api = "/api/chat";
 
     private readonly TempFolder _folder = new();
+    private readonly System.Collections.Concurrent.ConcurrentBag<string> _bots = [];
     private WebApplication? _app;
 
     public Uri Url { get; } = new($"http://127.0.0.1:{TestPorts.Next()}");
@@ -44,6 +45,13 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
     public T Get<T>()
         where T : notnull => _app!.Services.GetRequiredService<T>();
 
+    public void AddBot(string user)
+    {
+        _bots.Add(user);
+        if (_app is not null)
+            Get<AkkaConfigurationBuilder>().WithBot(user);
+    }
+
     public async Task StartAsync()
     {
         _app = Builder().Build();
@@ -60,6 +68,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
         _app.MapClusterGateway("/ws");
         _app.MapClusterApi(Api);
         _app.MapClusterHub();
+        foreach (var bot in _bots)
+            Get<AkkaConfigurationBuilder>().WithBot(bot);
         await _app.StartAsync();
         await Eventually.IsAsync(
             "the node is ready",

@@ -22,12 +22,13 @@ internal sealed class Scene : IAsyncDisposable
         [
             new($"ann{dice.Tag}"),
             new($"bob{dice.Tag}"),
-            new($"cat{dice.Tag}"),
+            new($"{(dice.Seed % 2 == 0 ? World.BotPrefix : "cat")}{dice.Tag}"),
             new($"dan{dice.Tag}") { IsOffline = true },
         ];
         Feed = new FeedCheck(World, node.Feed, Findings, Clients[^1].Name);
         foreach (var client in Clients)
             World.Profiles[client.Name] = new Profile(dice.Marker());
+        node.AddBot(World.BotPrefix + dice.Tag);
         node.Policy.Tenants[dice.Tag] = World.Policy;
     }
 

@@ -9,8 +9,14 @@ namespace ActorCluster.ChatRooms;
 /// </param>
 public sealed record ChatMessage(string Text)
 {
-    /// <summary>The sequence number of the message that it replies to; 0 for none.</summary>
+    /// <summary>The sequence number of the first message of its thread; 0 for none.</summary>
     public long ReplyTo { get; init; }
+
+    /// <summary>
+    /// The sequence number of the message within the thread that this one answers; 0 if it replies to the thread as a
+    /// whole.
+    /// </summary>
+    public long Answers { get; init; }
 
     /// <summary>
     /// The application's name for the meaning of <see cref="Data"/>, at most 64 UTF-16 code units; empty for none.
@@ -29,6 +35,7 @@ public sealed record ChatMessage(string Text)
         return new SayCommand(user, Text)
         {
             Reply = ReplyTo,
+            Answers = Answers,
             Type = Type,
             Data = CustomData.TextOf(Data),
             Files = [.. Files.Select(file => file.Id)],

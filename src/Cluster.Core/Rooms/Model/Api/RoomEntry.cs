@@ -63,6 +63,15 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
     /// </summary>
     public long Of { get; init; }
 
+    /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
+    public long Answers { get; init; }
+
+    /// <summary>
+    /// The sequence number of the event that ended a streamed message; otherwise 0. The message is unread until the
+    /// read position reaches that event.
+    /// </summary>
+    public long EndSeq { get; init; }
+
     /// <summary>Whether the message was deleted, or the entry undoes a reaction, pin or block.</summary>
     public bool IsOff { get; init; }
 
@@ -125,6 +134,8 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
             DataText = facts.Data,
             IsEdited = facts.IsEdited,
             Stream = facts.Stream,
+            Answers = facts.Answers,
+            EndSeq = facts.EndedBy,
             Files = ListOf(facts.Files, MessageFile.Of),
             Reactions = ListOf(facts.Reactions, reaction => new MessageReaction(
                 reaction.Emoji,

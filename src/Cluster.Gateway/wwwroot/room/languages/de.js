@@ -99,6 +99,8 @@ export default {
   '{count}+ replies': '{count}+ Antworten',
   '{joined} joined, {left} left': '{joined} beigetreten, {left} gegangen',
   '{name} (guest)': '{name} (Gast)',
+  'Bot': 'Bot',
+  'In a thread': 'In einem Thread',
   '{name} (locked)': '{name} (gesperrt)',
   '{name} and {other} are typing…': '{name} und {other} schreiben…',
   '{name} is empty; there is nothing to send.': '{name} ist leer; es gibt nichts zu senden.',

@@ -100,6 +100,8 @@ export default {
   '{count}+ replies': '{count}+ réponses',
   '{joined} joined, {left} left': 'Arrivées : {joined}, départs : {left}',
   '{name} (guest)': '{name} (invité)',
+  'Bot': 'Bot',
+  'In a thread': 'Dans un fil',
   '{name} (locked)': '{name} (verrouillé)',
   '{name} and {other} are typing…': '{name} et {other} écrivent…',
   '{name} is empty; there is nothing to send.': '{name} est vide ; il n’y a rien à envoyer.',

@@ -98,6 +98,8 @@ export default {
   '{count}+ replies': '{count}件以上の返信',
   '{joined} joined, {left} left': '{joined}人が参加、{left}人が退出',
   '{name} (guest)': '{name}（ゲスト）',
+  'Bot': 'ボット',
+  'In a thread': 'スレッド内',
   '{name} (locked)': '{name}（ロック中）',
   '{name} and {other} are typing…': '{name}さんと{other}さんが入力中…',
   '{name} is empty; there is nothing to send.': '{name}は空のため送信できません。',

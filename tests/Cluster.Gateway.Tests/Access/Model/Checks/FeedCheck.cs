@@ -64,7 +64,8 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
     }
 
     private bool Misses(ChatModel room, Entry message, string user) =>
-        message.Seq > room.Stays[user].ReadTo
+        room.Stays[user].HasNotRead(message)
+        && !World.IsBot(user)
         && (room is ConversationModel ? message.IsMessage && message.User != user : world.Mentions(message, user));
 
     private string? Awaited(RoomModel room, bool withMissed) =>
@@ -89,7 +90,10 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         var shown = new Facts().Allow(
             Facts.Shows(subject, [entry.Title, .. content.Content, .. content.FormerContent])
         );
-        if (entry is { IsMessage: true, LastEdit: null } && entry.User != erased)
+        var isBeingErased =
+            entry.User == erased
+            || (erased is not null && (room as ConversationModel)?.OfBotFor(erased).Contains(entry) == true);
+        if (entry is { IsMessage: true, LastEdit: null } && !isBeingErased)
             shown.Require(Facts.Shows(subject, entry.Content));
         if (entry.Kind == "message" || (erased is not null && entry.Kind == Entry.Unknown))
             shown.AllowAny($"{subject} has ");
@@ -100,7 +104,7 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         var kind = entry.Kind is "scheduled" or "waits" ? "did" : entry.Kind;
         findings.Compare(
             "feed",
-            shown.Add(room.Identity(new Entry(seq, kind, entry.User))),
+            shown.Add(room.Identity(new Entry(seq, kind, entry.User) { Answers = entry.Answers })),
             Observed.Item(room.Label, signal.Data)
         );
         if ((string?)signal.Data["recipient"] is { } user)

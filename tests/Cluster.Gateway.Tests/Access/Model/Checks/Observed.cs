@@ -39,6 +39,8 @@ internal static class Observed
     {
         var subject = $"{label} #{item["seq"]}";
         List<string> facts = [subject, $"{subject} is {item["kind"]} by {item["user"]}", .. Shows(subject, item)];
+        if ((long?)item["answers"] > 0)
+            facts.Add($"{subject} answers {item["answers"]}");
         if ($"{item["kind"]}" == "reacted" && $"{item["text"]}".Length > 0)
             facts.Add($"{subject} has {item["text"]} of {item["user"]}");
         foreach (var (emoji, users) in item["reactions"]?.AsObject() ?? [])

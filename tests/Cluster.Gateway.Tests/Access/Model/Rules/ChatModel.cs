@@ -99,6 +99,7 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
                 ? Outcome.Unchanged
                 : End(message),
             "delete" when isOwn || isAdmin || Moderates(call.User) => Delete(message, call.User),
+            "delete" when Kind == "direct" && World.IsBot(message.User) => Delete(message, call.User),
             "react" => React(call, message),
             "pinMessage" when isAdmin || Curates(call.User) => Pinned.Add(message)
                 ? Add("pinned", call.User)
@@ -141,7 +142,10 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     }
 
     private bool AskedIn(Entry answer, string user) =>
-        From(1).Any(entry => entry.Seq == answer.Reply && entry.Kind == "message" && entry.User == user);
+        From(1)
+            .Any(entry =>
+                entry.Seq == Math.Max(answer.Reply, answer.Answers) && entry.Kind == "message" && entry.User == user
+            );
 
     private Outcome Append(Call call)
     {
@@ -152,7 +156,8 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         if (call.Number("piece") > message.Pieces + 1)
             return "WrongPiece";
         if (call.Number("piece") <= message.Pieces)
-            return Outcome.Done;
+            return call.Text("text") == message.LastPiece ? Outcome.Done : "WrongPiece";
+        message.LastPiece = call.Text("text");
         message.Pieces++;
         message.Draft += call.Text("text");
         if (call.Flag("last"))
@@ -164,6 +169,7 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     {
         var end = Edit(new Call(message.User, "edit") { Fields = { ["text"] = message.Draft } }, message);
         message.Draft = null;
+        message.EndSeq = end.Seq;
         return end;
     }
 

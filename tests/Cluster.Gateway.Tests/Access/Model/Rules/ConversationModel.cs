@@ -28,8 +28,14 @@ internal sealed class ConversationModel(string one, string other)
             _ => Write(call),
         };
 
+    public IEnumerable<Entry> OfBotFor(string user) =>
+        From(ReadsFrom(user) ?? long.MaxValue)
+            .Where(entry => entry.IsMessage && entry.User != user && World.IsBot(entry.User));
+
     public override void Erase(string user)
     {
+        foreach (var message in OfBotFor(user))
+            message.Delete();
         base.Erase(user);
         if (!Users.Contains(user) || !(Exists || Log.Exists(entry => entry.User == user)))
             return;

@@ -45,6 +45,12 @@ internal sealed class Entry(long seq, string kind, string user)
 
     public long Pieces { get; set; }
 
+    public string? LastPiece { get; set; }
+
+    public long EndSeq { get; set; }
+
+    public long Answers { get; set; }
+
     public bool IsDeleted { get; private set; }
 
     /// <summary>It is by a former owner of its user's id.</summary>
@@ -94,6 +100,8 @@ internal sealed class Stay(long since, long from)
     public long From => from;
 
     public long ReadTo { get; set; } = since;
+
+    public bool HasNotRead(Entry message) => message.Seq > Since && Math.Max(message.Seq, message.EndSeq) > ReadTo;
 
     /// <summary>A WebSocket or the hub has streamed it.</summary>
     public bool WasConnected { get; set; }

@@ -22,6 +22,7 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
         call.Name switch
         {
             "join" when !Exists && Kind == "private" => "NotInvited",
+            "join" when !Exists && World.IsBot(call.User) => Admit(Create(call)),
             "create" or "join" when !Exists => Enter(Create(call), Owner),
             "create" => "RoomExists",
             "join" => Join(call),
@@ -65,14 +66,23 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
             return "Removed";
         if (IsClosed && !reclaims)
             return "Closed";
+        return Admit(Add("joined", user));
+    }
+
+    private Entry Admit(Entry joined)
+    {
+        var user = joined.User;
+        var isEmpty = Stays.Count == 0;
         var wasGuest = _formerGuests.Remove(user);
-        var joined = Enter(
-            Add("joined", user),
+        var isFirstPerson = !World.IsBot(user) && _ranks.Keys.All(World.IsBot);
+        var owns = !_ranks.ContainsValue(Owner) && (isFirstPerson || _returnsAsOwner == user);
+        Enter(
+            joined,
             wasGuest ? Guest
-                : isEmpty || reclaims ? Owner
+                : owns ? Owner
                 : Member
         );
-        if (wasGuest || (reclaims && !isEmpty))
+        if (wasGuest || owns != isEmpty)
             Add("did", "");
         return joined;
     }
@@ -82,32 +92,33 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
         if (!Stays.ContainsKey(user))
             return Invited.Remove(user) ? Add("did", user) : Outcome.Unchanged;
         var left = Add("left", user);
-        if (Remove(user, "NotInRoom"))
+        for (var roles = Remove(user, "NotInRoom"); roles > 0; roles--)
             Add("did", "");
         return left;
     }
 
     /// <summary>
-    /// Returns whether the room has lost its last owner and has other members, so that it says who succeeds.
+    /// Returns how many roles the room announces for a lost owner: that of the senior member, and that of the heir.
     /// </summary>
-    private bool Remove(string user, string code)
+    private int Remove(string user, string code)
     {
         Invited.Remove(user);
         EndStay(user, code);
         if (!_ranks.Remove(user, out var rank))
-            return false;
+            return 0;
         if (rank == Guest)
             _formerGuests.Add(user);
         if (rank != Owner || _ranks.ContainsValue(Owner))
-            return false;
+            return 0;
+        var senior = _ranks.Keys.MinBy(other => (-_ranks[other], Stays[other].Since));
         var heir = _ranks
-            .Keys.Where(other => _ranks[other] > Guest)
+            .Keys.Where(other => _ranks[other] > Guest && !World.IsBot(other))
             .MinBy(other => (-_ranks[other], Stays[other].Since));
         if (heir is not null)
             _ranks[heir] = Owner;
         else
             _returnsAsOwner = code == "Removed" ? null : user;
-        return _ranks.Count > 0;
+        return new[] { senior, heir }.OfType<string>().Distinct().Count();
     }
 
     private Outcome Do(Call call, int rank)
@@ -139,13 +150,16 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
     private Outcome Invite(Call call)
     {
         Invited[call.Whom] = call.User;
-        return Add("did", call.User);
+        var did = Add("did", call.User);
+        if (World.IsBot(call.Whom))
+            Admit(Add("joined", call.Whom));
+        return did;
     }
 
     private Outcome Expel(Call call)
     {
         var did = Add("did", call.User);
-        if (Remove(call.Whom, "Removed"))
+        for (var roles = Remove(call.Whom, "Removed"); roles > 0; roles--)
             Add("did", "");
         foreach (
             var (invited, _) in Invited.Where(invitation => call.Act == "ban" && invitation.Value == call.Whom).ToList()

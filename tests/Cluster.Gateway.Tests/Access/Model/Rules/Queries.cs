@@ -64,6 +64,8 @@ internal sealed class Queries(World world, Call call)
             var kept = own.Where(entry => entry.IsMessage && entry.Seq > room.ExpiredUpTo);
             facts.Require(Facts.Shows("export", kept.SelectMany(entry => entry.Content)));
             facts.Allow(Facts.Shows("export", own.SelectMany(entry => entry.Content.Append(entry.Title))));
+            if (room is ConversationModel conversation)
+                facts.Require(Facts.Shows("export", conversation.OfBotFor(User).SelectMany(entry => entry.Content)));
             if (room is not ChatModel chat)
                 continue;
             var files = chat.Log.SelectMany(entry => entry.Files).Concat(chat.Unsent).Where(file => file.User == User);
@@ -172,7 +174,9 @@ internal sealed class Queries(World world, Call call)
             return facts.AllowAny($"{room.Label} has unread");
         if (!room.Stays.TryGetValue(User, out var stay))
             return facts;
-        var unread = room.From(stay.ReadTo + 1).Where(entry => entry.IsMessage && entry.User != User).ToList();
+        var unread = room.From(1)
+            .Where(entry => stay.HasNotRead(entry) && entry.IsMessage && entry.User != User)
+            .ToList();
         if (unread.Count > 0)
             facts.Require($"{room.Label} has unread {unread.Count}");
         if (unread.Count(message => world.Mentions(message, User)) is > 0 and var mentions)

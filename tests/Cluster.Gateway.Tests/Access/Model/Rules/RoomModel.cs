@@ -64,6 +64,8 @@ internal abstract class RoomModel(string kind, string name)
     {
         var item = $"{Label} #{entry.Seq}";
         var facts = new Facts().Require(item);
+        if (entry.Answers > 0)
+            facts.Require($"{item} answers {entry.Answers}");
         return entry.Kind == Entry.Unknown
             ? facts.AllowAny($"{item} is ")
             : facts.Require($"{item} is {entry.Kind} by {entry.User}");
@@ -95,6 +97,7 @@ internal abstract class RoomModel(string kind, string name)
         message.Data = say.Text("data");
         message.Draft = say.Flag("streamed") ? message.Text : null;
         message.Reply = say.Number("reply") ?? 0;
+        message.Answers = say.Number("answers") ?? 0;
         return message;
     }
 

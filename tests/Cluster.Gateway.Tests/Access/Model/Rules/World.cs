@@ -6,6 +6,8 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 /// </summary>
 internal sealed class World
 {
+    public const string BotPrefix = "bot";
+
     private static readonly string[] s_mediaCalls = ["publish", "subscribe", "answer", "candidates", "stop"];
     private static readonly string[] s_ofGuests =
     [
@@ -27,6 +29,8 @@ internal sealed class World
 
     /// <summary>Notifications run behind the steps, so any status that was ever visible may come.</summary>
     public Facts VisibleStatuses { get; } = new();
+
+    public static bool IsBot(string user) => user.StartsWith(BotPrefix, StringComparison.Ordinal);
 
     public bool HasBlocked(string user, string other) =>
         Rooms.OfType<ConversationModel>().Any(room => room.Blockers.Contains(user) && room.NameFor(user) == other);

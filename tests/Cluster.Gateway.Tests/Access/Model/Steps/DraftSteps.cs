@@ -13,13 +13,15 @@ internal sealed class DraftSteps(Scene scene) : Steps(scene)
     {
         var fields = new JsonObject { ["text"] = Dice.Marker(), ["streamed"] = true };
         if (Dice.Chance(60) && AnyMessage(room) is { } question)
-            fields["reply"] = question.Seq;
+            ReplyTo(room, question, fields);
         if (
             await CallAsync(Member(room), "say", room, fields) is not { IsAccepted: true }
             || Scene.Findings.HasDiverged
         )
             return;
         var message = room.Log[^1];
+        var reader = Member(room);
+        await CallAsync(reader, "read", room, new() { ["seq"] = message.Seq });
         for (var i = 0; i < 3; i++)
         {
             await AppendAsync(room, message, message.User, message.Pieces + 1);
@@ -27,6 +29,7 @@ internal sealed class DraftSteps(Scene scene) : Steps(scene)
         }
 
         await AppendAsync(room, message, message.User, message.Pieces + 1, isLast: message.Draft is not null);
+        await CallAsync(reader, "rooms");
     }
 
     private Task MeanwhileAsync(ChatModel room, Entry message)
@@ -63,7 +66,10 @@ internal sealed class DraftSteps(Scene scene) : Steps(scene)
             {
                 ["seq"] = message.Seq,
                 ["piece"] = piece,
-                ["text"] = $" {Dice.Marker()}",
+                ["text"] =
+                    Dice.Chance(30) && message.LastPiece is { } again
+                        ? again
+                        : $" {Dice.Marker()} @{Dice.Of(Accounts)}",
                 ["last"] = isLast,
             }
         );

@@ -35,7 +35,7 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
         if (Dice.Chance(15))
             fields["data"] = Dice.Marker();
         if (Dice.Chance(25) && AnyMessage(room) is { } parent)
-            fields["reply"] = parent.Seq;
+            ReplyTo(room, parent, fields);
         return CallAsync(user ?? Member(room), "say", room, fields);
     }
 

@@ -51,6 +51,13 @@ internal abstract class Steps(Scene scene)
             )
             : null;
 
+    protected void ReplyTo(RoomModel room, Entry message, JsonObject fields)
+    {
+        fields["reply"] = message.Reply > 0 && Dice.Chance(80) ? message.Reply : message.Seq;
+        if (room is ChatModel && Dice.Chance(60))
+            fields["answers"] = message.Seq;
+    }
+
     protected Task<Answer?> CallAsync(string user, string name, RoomModel? room = null, JsonObject? fields = null) =>
         scene.CallAsync(new Call(user, name, room) { Fields = fields ?? [] });
 

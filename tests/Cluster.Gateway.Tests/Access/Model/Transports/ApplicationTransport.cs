@@ -16,6 +16,7 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
         new()
         {
             ["seq"] = entry.Seq,
+            ["answers"] = entry.Answers,
             ["kind"] = entry.Kind switch
             {
                 RoomEntryKind.Said => "message",
@@ -115,6 +116,7 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
         new(call.Text("text"))
         {
             ReplyTo = call.Number("reply") ?? 0,
+            Answers = call.Number("answers") ?? 0,
             Data = DataOf(call),
             Files = [.. call.List("files").Select(id => new MessageFile(id, "", "", 0))],
         };

@@ -1,0 +1,92 @@
+using Microsoft.Extensions.AI;
+
+namespace ActorCluster.AI;
+
+/// <summary>
+/// Interprets the updates of one call to a chat client. A client that invokes tools asks the model again after their
+/// results, so a call has one or more <i>rounds</i>. Only the last round decides whether the answer is complete.
+/// </summary>
+internal sealed class ModelRounds
+{
+    private const string RefusalCode = "Refusal";
+
+    /// <summary>Some chat clients pass their server's own word on.</summary>
+    private static readonly ChatFinishReason[] s_cutShort =
+    [
+        ChatFinishReason.Length,
+        ChatFinishReason.ContentFilter,
+        new("max_tokens"),
+        new("error"),
+        new("abort"),
+    ];
+
+    private ChatFinishReason? _finishReason;
+    private ErrorContent? _error;
+    private bool _hasText;
+    private bool _roundHasText;
+    private bool _hasUsedTool;
+
+    /// <summary>Whether the model has called a tool whose result is still to come.</summary>
+    public bool AwaitsTool { get; private set; }
+
+    /// <summary>Whether another call would repeat neither text nor a tool, and could end differently.</summary>
+    public bool MayRetry => !(_hasText || _hasUsedTool || AwaitsTool) && _finishReason is null;
+
+    /// <summary>Returns the text that an update adds to the answer. Reasoning is not part of it.</summary>
+    public string Take(ChatResponseUpdate update)
+    {
+        var text = "";
+        foreach (var content in update.Contents)
+        {
+            switch (content)
+            {
+                case TextContent { Text.Length: > 0 } piece when update.Role != ChatRole.Tool:
+                    text += Add(piece.Text);
+                    break;
+                case ErrorContent error:
+                    _error = error;
+                    text += error.ErrorCode == RefusalCode ? Add(error.Message) : "";
+                    break;
+                case FunctionCallContent:
+                    AwaitsTool = true;
+                    break;
+                case FunctionResultContent:
+                    AwaitsTool = _roundHasText = false;
+                    _hasUsedTool = true;
+                    _finishReason = null;
+                    break;
+            }
+        }
+        _finishReason = update.FinishReason ?? _finishReason;
+        AwaitsTool |= update.FinishReason == ChatFinishReason.ToolCalls;
+        return text;
+    }
+
+    /// <summary>Returns why the answer is incomplete if the updates end here; null if it is complete.</summary>
+    public string? Judge(bool needsFinishReason)
+    {
+        if (_error is not null)
+            return _error.ErrorCode == RefusalCode
+                ? "The model refused to answer."
+                : $"The model reported the error '{_error.ErrorCode}'.";
+        if (_finishReason is { } reason && s_cutShort.Contains(reason))
+            return $"The model stopped with the finish reason {reason}.";
+        if (AwaitsTool)
+            return "The model called a tool that was not invoked. Build the chat client with UseFunctionInvocation, "
+                + "and use no tools that need approval.";
+        if (_finishReason is null && needsFinishReason)
+            return "The model's answer ended without a finish reason.";
+        return _roundHasText ? null : "The model ended without the text of an answer.";
+    }
+
+    private string Add(string piece)
+    {
+        if (_roundHasText)
+            return piece;
+        if (string.IsNullOrWhiteSpace(piece))
+            return "";
+        var separator = _hasText ? "\n\n" : "";
+        _hasText = _roundHasText = true;
+        return separator + piece.TrimStart('\r', '\n');
+    }
+}

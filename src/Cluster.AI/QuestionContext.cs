@@ -1,0 +1,93 @@
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.AI;
+
+/// <summary>Reads the messages that lead up to a question, as far as its author and the assistant may both read them.</summary>
+internal sealed class QuestionContext(IChatRooms rooms, Assistant assistant, string room, CancellationToken stop)
+{
+    private const int PageMax = 100;
+    private const int PagesMax = 100;
+    private const int AttemptsMax = 40;
+
+    private static readonly TimeSpan s_retryAfter = TimeSpan.FromMilliseconds(250);
+
+    private int Count => assistant.Options.ContextMessages;
+
+    /// <summary>Returns a question; null if it was deleted, or one of the two cannot read it.</summary>
+    public async Task<RoomEntry?> FindAsync(long seq) =>
+        await FindAsync(seq, assistant.User).ConfigureAwait(false) is { IsOff: false, IsSystem: false } question
+            ? await FindAsync(seq, question.User).ConfigureAwait(false)
+            : null;
+
+    /// <summary>Returns the messages, oldest first. The last one is the question.</summary>
+    public async Task<List<RoomEntry>> ReadAsync(RoomEntry question)
+    {
+        var ofAssistant = await ReadAsync(question, assistant.User).ConfigureAwait(false);
+        var ofAuthor = await ReadAsync(question, question.User).ConfigureAwait(false);
+        var shared = ofAuthor.IntersectBy(ofAssistant.Select(message => message.Seq), message => message.Seq);
+        return [.. shared.Where(message => message.Seq < question.Seq).OrderBy(message => message.Seq), question];
+    }
+
+    private async Task<List<RoomEntry>> ReadAsync(RoomEntry question, string reader)
+    {
+        List<RoomEntry> messages = [];
+        if (
+            question.Answers > 0
+            && question.Answers < question.Seq
+            && await FindAsync(question.Answers, reader).ConfigureAwait(false) is { } answered
+        )
+            messages.Add(answered);
+
+        // A client may reply to a reply. The thread is then a chain, which is followed back.
+        for (var link = question; link is { Of: > 0 } && link.Of < link.Seq && messages.Count <= Count; )
+        {
+            messages.AddRange(await RepliesBeforeAsync(link, reader).ConfigureAwait(false));
+            link = await FindAsync(link.Of, reader).ConfigureAwait(false);
+            if (link is not null)
+                messages.Add(link);
+        }
+        if (question.Of == 0 || RoomName.KindOf(room) == RoomKind.Direct)
+            messages.AddRange(await rooms.MessagesAsync(room, question.Seq, Count, reader, stop).ConfigureAwait(false));
+        return messages;
+    }
+
+    private async Task<List<RoomEntry>> RepliesBeforeAsync(RoomEntry reply, string reader)
+    {
+        List<RoomEntry> found = [];
+        var query = new SearchQuery
+        {
+            Room = room,
+            ReplyTo = reply.Of,
+            Before = reply.Seq,
+            Limit = Math.Min(Count, PageMax),
+        };
+        for (var pages = 0; pages < PagesMax && query.Before > 0 && found.Count < Count; pages++)
+        {
+            var page = await SearchAsync(reader, query).ConfigureAwait(false);
+            found.AddRange(page.Messages.Select(hit => hit.Entry));
+            query = query with { Before = page.Before };
+        }
+        return found;
+    }
+
+    /// <summary>A node runs only a few searches at a time, and rejects further ones.</summary>
+    private async Task<SearchResult> SearchAsync(string reader, SearchQuery query)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await rooms.FindMessagesAsync(reader, query, stop).ConfigureAwait(false);
+            }
+            catch (ChatRoomException busy) when (busy.IsTransient && attempt < AttemptsMax)
+            {
+                await Task.Delay(s_retryAfter, stop).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private async Task<RoomEntry?> FindAsync(long seq, string reader) =>
+        (await rooms.MessagesAsync(room, seq + 1, 1, reader, stop).ConfigureAwait(false)).FirstOrDefault(message =>
+            message.Seq == seq
+        );
+}
