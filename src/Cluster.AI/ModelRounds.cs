@@ -36,7 +36,7 @@ internal sealed class ModelRounds
     public string Take(ChatResponseUpdate update)
     {
         var text = "";
-        foreach (var content in update.Contents)
+        foreach (var content in ContentsOf(update))
         {
             switch (content)
             {
@@ -78,6 +78,16 @@ internal sealed class ModelRounds
             return "The model's answer ended without a finish reason.";
         return _roundHasText ? null : "The model ended without the text of an answer.";
     }
+
+    /// <summary>
+    /// OpenAI's client for chat completions has a streamed refusal only in its raw update, whose type this package does
+    /// not reference.
+    /// </summary>
+    private static IList<AIContent> ContentsOf(ChatResponseUpdate update) =>
+        update.RawRepresentation is { } raw
+        && raw.GetType().GetProperty("RefusalUpdate")?.GetValue(raw) is string { Length: > 0 } refusal
+            ? [new ErrorContent(refusal) { ErrorCode = RefusalCode }]
+            : update.Contents;
 
     private string Add(string piece)
     {
