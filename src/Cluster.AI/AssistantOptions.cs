@@ -59,8 +59,8 @@ public sealed class AssistantOptions
     public bool NeedsFinishReason { get; set; } = true;
 
     /// <summary>
-    /// Called after each attempt at an answer, with the services of its job; null for nothing. An exception is logged, and
-    /// does not affect the answer.
+    /// Called after each attempt at an answer, with the services of its job; null for nothing. An exception is logged,
+    /// and does not affect the answer.
     /// </summary>
     public Func<IServiceProvider, AssistantAnswer, Task>? OnAnswered { get; set; }
 

@@ -11,7 +11,8 @@ internal static class Prompt
     private const int QuotedMax = 200;
 
     /// <summary>
-    /// Returns the system instructions, followed by turns that alternate and begin with a user's, as some models demand.
+    /// Returns the system instructions, followed by turns that alternate and begin with a user's, as some models
+    /// demand.
     /// </summary>
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>

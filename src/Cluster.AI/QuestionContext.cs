@@ -2,7 +2,9 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.AI;
 
-/// <summary>Reads the messages that lead up to a question, as far as its author and the assistant may both read them.</summary>
+/// <summary>
+/// Reads the messages that lead up to a question, as far as its author and the assistant may both read them.
+/// </summary>
 internal sealed class QuestionContext(IChatRooms rooms, Assistant assistant, string room, CancellationToken stop)
 {
     private const int PageMax = 100;

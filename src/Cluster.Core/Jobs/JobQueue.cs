@@ -18,8 +18,8 @@ internal sealed class JobQueue(StoreAddress store, StoreSession db)
     private readonly string _owners = store.Table(JobSchema.Owners);
 
     /// <summary>
-    /// Returns the <see cref="NewJob.Condition"/> that records a job's lane and user, unless too many of that user's jobs
-    /// are waiting.
+    /// Returns the <see cref="NewJob.Condition"/> that records a job's lane and user, unless too many of that user's
+    /// jobs are waiting.
     /// </summary>
     public static StoreStatement Admission(StoreAddress store, Guid id, string part, string user) =>
         new(
@@ -77,7 +77,8 @@ internal sealed class JobQueue(StoreAddress store, StoreSession db)
     }
 
     /// <summary>
-    /// Reads each user's oldest jobs of one kind. A job without a known part, as from an older node, joins the first lane.
+    /// Reads each user's oldest jobs of one kind. A job without a known part, as from an older node, joins the first
+    /// lane.
     /// </summary>
     private Task<List<JobClaim>> ReadPartsAsync(List<JobLane> lanes, int slots) =>
         db.ReadAsync(

@@ -44,7 +44,8 @@ internal static class JobSchema
                 CREATE TABLE IF NOT EXISTS {store.Table(Owners)}(
                     id TEXT PRIMARY KEY, part TEXT NOT NULL, owner BIGINT NOT NULL, UNIQUE(owner, id))
                 """,
-            $"CREATE INDEX IF NOT EXISTS {Jobs}_queue ON {store.Table(Jobs)}(state, kind, since) WHERE state = 'Queued'",
+            $"CREATE INDEX IF NOT EXISTS {Jobs}_queue ON {store.Table(Jobs)}(state, kind, since) "
+                + "WHERE state = 'Queued'",
         ];
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>

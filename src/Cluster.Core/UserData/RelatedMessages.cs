@@ -2,7 +2,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.UserData;
 
-/// <summary>Finds the messages that are a user's data, although they are unfinished or a bot has written them.</summary>
+/// <summary>
+/// Finds the messages that are a user's data, although they are unfinished or a bot has written them.
+/// </summary>
 internal sealed class RelatedMessages(RoomJournal journal, string user)
 {
     private const int PageSize = 200;

@@ -29,7 +29,9 @@ internal sealed record RoomFields
     /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
     public long Answers { get; init; }
 
-    /// <summary>The item as of which the client means <see cref="Seq"/> or <see cref="Reply"/>; null if absent.</summary>
+    /// <summary>
+    /// The item as of which the client means <see cref="Seq"/> or <see cref="Reply"/>; null if absent.
+    /// </summary>
     public StreamPosition? AsOf { get; init; }
 
     /// <summary>For <c>join</c>: true to only subscribe, which fails for a user who is not a member.</summary>

@@ -7,11 +7,12 @@ using ActorCluster.Commands;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
-using ActorCluster.UserData;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 using static ActorCluster.Tests.Assistants.Questions;
 
@@ -144,7 +145,27 @@ public abstract class BotTests(ITestOutputHelper output, string? postgres) : IAs
         Assert.True(await rooms.RoomsOfAsync("u2") is [{ Unread: 0, Mentions: 0 }]);
     }
 
-    private sealed class Application(ConcurrentQueue<string> missed)
+    [Fact]
+    public async Task A_stuck_streamed_message_has_the_id_that_its_handler_got()
+    {
+        var node = (await _net.StartInOrderAsync("one"))[0];
+        var room = RoomName.Direct("ann", "helper");
+        var answer = await AskAsync(node.Rooms, room, "ann", "hi");
+        var journal = node.Get<RoomsFeature>().Journal;
+        var end = (await new FeedReader(journal.Store).ReadRoomAsync(room, answer.Seq, long.MaxValue, 1))[0];
+        var setup = new FeedSetup("failing", new(), (_, _, _, _) => throw new IOException()) { WaitsForStreams = true };
+
+        var stuck = await new FeedDelivery(
+            setup,
+            journal,
+            node.Get<IServiceProvider>(),
+            NullLogger.Instance
+        ).AttemptAsync(new(null!, default!), end, default);
+
+        Assert.Equal((new FeedEvent(room, answer).Id, answer.Seq), (stuck!.Id, stuck.Seq));
+    }
+
+    private sealed class Application(ConcurrentQueue<string> notified)
         : IJob,
             IUserDirectory,
             IMessageFilter,
@@ -164,9 +185,9 @@ public abstract class BotTests(ITestOutputHelper output, string? postgres) : IAs
         public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) =>
             new(string.IsNullOrWhiteSpace(message.Text) ? FilterResult.Reject("It is blank.") : FilterResult.Pass);
 
-        public Task HandleAsync(MissedMessage message, CancellationToken cancel)
+        public Task HandleAsync(MissedMessage missed, CancellationToken cancel)
         {
-            missed.Enqueue(message.User);
+            notified.Enqueue(missed.User);
             return Task.CompletedTask;
         }
     }

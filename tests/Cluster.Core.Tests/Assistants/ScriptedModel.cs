@@ -4,6 +4,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using Microsoft.Extensions.AI;
 using OpenAI;
 
@@ -46,7 +47,12 @@ internal sealed class ScriptedModel : IDisposable
     public IChatClient NewOllamaClient()
     {
         _http.BaseAddress = new Uri(_url);
-        return new OllamaSharp.OllamaApiClient(_http, "scripted");
+
+        // The tests run without reflection-based JSON by default.
+        var client = new OllamaSharp.OllamaApiClient(_http, "scripted");
+        client.OutgoingJsonSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
+        client.IncomingJsonSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
+        return client;
     }
 
     public void Dispose()

@@ -8,7 +8,8 @@ namespace ActorCluster.Rooms;
 /// copies, because the directory answers only for a signed-in caller. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A directory may give each caller another name for a user, so a new name does not replace those that are still in use.
+/// A directory may give each caller another name for a user, so a new name does not replace those that are still in
+/// use.
 /// </remarks>
 internal sealed class DirectoryNames(StoreAddress store, StoreReader reader)
 {
@@ -37,8 +38,8 @@ internal sealed class DirectoryNames(StoreAddress store, StoreReader reader)
         );
 
     /// <summary>
-    /// Returns the statements that record the shown names, by user id; none if nothing has changed. A person who is in no
-    /// room is left out, so that the name of an erased user does not return.
+    /// Returns the statements that record the shown names, by user id; none if nothing has changed. A person who is in
+    /// no room is left out, so that the name of an erased user does not return.
     /// </summary>
     public async Task<List<StoreStatement>> ChangesAsync(IReadOnlyDictionary<string, string> shown, Bots bots)
     {

@@ -21,7 +21,8 @@ internal sealed class StreamEnds(StoreAddress store)
         ];
 
     /// <summary>
-    /// The SQL expression for the messages of which the member <c>m</c> has read only the beginning, separated by spaces.
+    /// The SQL expression for the messages of which the member <c>m</c> has read only the beginning, separated by
+    /// spaces.
     /// </summary>
     public string HalfReadOfMember =>
         $"""
