@@ -36,7 +36,8 @@ internal sealed partial class Addressees(RoomJournal journal)
         return found.ConvertAll(mention => mention.User);
     }
 
-    [GeneratedRegex(@"^ {0,3}[>＞].*$", RegexOptions.Multiline)]
+    /// <summary>As in the browser SDK's room/markdown.js, "> 5" is a comparison.</summary>
+    [GeneratedRegex(@"^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N}).*(?:\n>(?:[ \r].*|$))*", RegexOptions.Multiline)]
     private static partial Regex Quotation();
 
     /// <summary>
@@ -53,10 +54,13 @@ internal sealed partial class Addressees(RoomJournal journal)
             .ConfigureAwait(false);
         var previous = recent
             .Select(earlier => (SaidEvent)earlier.Event)
-            .LastOrDefault(earlier => earlier.Reply == message.Reply);
+            .LastOrDefault(earlier => earlier.Reply == message.Reply && !earlier.IsDeleted && !IsOwnFollowUp(earlier));
         return previous is not null && await AuthorOfAsync(room, previous.Target).ConfigureAwait(false) == message.User
             ? previous.User
             : await AuthorOfAsync(room, message.Reply).ConfigureAwait(false);
+
+        bool IsOwnFollowUp(SaidEvent earlier) =>
+            earlier.User == message.User && earlier.Answers == 0 && !MentionParser.HasAtSign(earlier.Text);
     }
 
     private async Task<string?> AuthorOfAsync(string room, long seq) =>

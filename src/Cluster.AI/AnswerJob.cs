@@ -15,6 +15,7 @@ namespace ActorCluster.AI;
 internal sealed partial class AnswerJob(
     AkkaConfigurationBuilder akka,
     IChatRooms rooms,
+    IJobs jobs,
     IServiceProvider services,
     ILogger<AnswerJob> log
 ) : IJob
@@ -41,7 +42,7 @@ internal sealed partial class AnswerJob(
                 "This node has no such assistant. Call WithAssistant with the same ids on every node."
             );
         var seq = long.Parse(seqText, CultureInfo.InvariantCulture);
-        var context = new QuestionContext(rooms, assistant, room, stop);
+        var context = new QuestionContext(rooms, jobs, assistant, room, stop);
         if (await context.FindAsync(seq).ConfigureAwait(false) is not { } message)
             return QuestionGone;
 
@@ -53,9 +54,11 @@ internal sealed partial class AnswerJob(
             Key = run.Id,
         };
         AssistantQuestion.Current = question;
+        var messages = await context.ReadAsync(message).ConfigureAwait(false);
         var prompt = Prompt.Build(
             assistant,
-            await context.ReadAsync(message).ConfigureAwait(false),
+            messages,
+            await context.AnsweredElsewhereAsync(messages).ConfigureAwait(false),
             prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct
         );
         var model = new ModelAnswer(assistant.Options, services);

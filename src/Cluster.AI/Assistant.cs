@@ -23,6 +23,9 @@ internal sealed class Assistant(string user, AssistantOptions options)
 
     public AssistantOptions Options => options;
 
+    /// <summary>Returns the capability by which a node announces that it has an assistant.</summary>
+    public static string CapabilityOf(string user) => $"actorcluster:assistant={Uri.EscapeDataString(user)}";
+
     /// <summary>Returns a node's assistants by user id.</summary>
     public static Dictionary<string, Assistant> GetAll(AkkaConfigurationBuilder akka) =>
         s_all.GetValue(akka, static _ => new(StringComparer.Ordinal));

@@ -37,7 +37,9 @@ public static class AssistantExtensions
 
         all.Add(user, new Assistant(user, options));
         akka.WithBot(user);
-        CoreFeatures.Of(akka).Get<JobsFeature>().Parts.Add(all[user].Lane);
+        var node = CoreFeatures.Of(akka);
+        node.State.Capabilities.Add(Assistant.CapabilityOf(user));
+        node.Get<JobsFeature>().Parts.Add(all[user].Lane);
 
         // All assistants share one feed handler and one kind of job, so only the first one registers them.
         return all.Count > 1

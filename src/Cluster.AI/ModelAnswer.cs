@@ -13,6 +13,8 @@ internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider ser
     private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(30);
 
     private IChatClient? _client;
+    private (int, int, string?) _countedResponse;
+    private UsageDetails _earlierUsage = new();
 
     /// <summary>The usage so far. It is replaced and never changed, so another thread may read it.</summary>
     public UsageDetails Usage { get; private set; } = new();
@@ -35,7 +37,7 @@ internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider ser
                 while (await call.NextAsync().ConfigureAwait(false) is { } update)
                 {
                     foreach (var usage in update.Contents.OfType<UsageContent>())
-                        Count(usage.Details);
+                        Count((attempt, rounds.ToolResults, update.ResponseId), usage.Details);
                     yield return rounds.Take(update);
                 }
 
@@ -53,11 +55,15 @@ internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider ser
             (_client ??= options.Client(services)).GetStreamingResponseAsync(prompt, options.Chat?.Clone(), cancel);
     }
 
-    private void Count(UsageDetails more)
+    /// <summary>Only the last report of a response counts, because some servers send running totals.</summary>
+    private void Count((int Attempt, int Round, string? Id) response, UsageDetails usage)
     {
+        if (response != _countedResponse)
+            _earlierUsage = Usage;
+        _countedResponse = response;
         var sum = new UsageDetails();
-        sum.Add(Usage);
-        sum.Add(more);
+        sum.Add(_earlierUsage);
+        sum.Add(usage);
         Usage = sum;
     }
 

@@ -9,6 +9,7 @@ namespace ActorCluster.AI;
 internal sealed class ModelRounds
 {
     private const string RefusalCode = "Refusal";
+    private const int IndentationMax = 80;
 
     /// <summary>Some chat clients pass their server's own word on.</summary>
     private static readonly ChatFinishReason[] s_cutShort =
@@ -22,15 +23,17 @@ internal sealed class ModelRounds
 
     private ChatFinishReason? _finishReason;
     private ErrorContent? _error;
+    private string _indentation = "";
     private bool _hasText;
     private bool _roundHasText;
-    private bool _hasUsedTool;
+
+    public int ToolResults { get; private set; }
 
     /// <summary>Whether the model has called a tool whose result is still to come.</summary>
     public bool AwaitsTool { get; private set; }
 
     /// <summary>Whether another call would repeat neither text nor a tool, and could end differently.</summary>
-    public bool MayRetry => !(_hasText || _hasUsedTool || AwaitsTool) && _finishReason is null;
+    public bool MayRetry => !(_hasText || ToolResults > 0 || AwaitsTool) && _finishReason is null;
 
     /// <summary>Returns the text that an update adds to the answer. Reasoning is not part of it.</summary>
     public string Take(ChatResponseUpdate update)
@@ -52,7 +55,7 @@ internal sealed class ModelRounds
                     break;
                 case FunctionResultContent:
                     AwaitsTool = _roundHasText = false;
-                    _hasUsedTool = true;
+                    ToolResults++;
                     _finishReason = null;
                     break;
             }
@@ -73,7 +76,7 @@ internal sealed class ModelRounds
             return $"The model stopped with the finish reason {reason}.";
         if (AwaitsTool)
             return "The model called a tool that was not invoked. Build the chat client with UseFunctionInvocation, "
-                + "and use no tools that need approval.";
+                + "check its MaximumIterationsPerRequest, and use no tools that need approval.";
         if (_finishReason is null && needsFinishReason)
             return "The model's answer ended without a finish reason.";
         return _roundHasText ? null : "The model ended without the text of an answer.";
@@ -93,10 +96,12 @@ internal sealed class ModelRounds
     {
         if (_roundHasText)
             return piece;
+        piece = (_indentation + piece).TrimStart('\r', '\n');
+        _indentation = string.IsNullOrWhiteSpace(piece) && piece.Length <= IndentationMax ? piece : "";
         if (string.IsNullOrWhiteSpace(piece))
             return "";
         var separator = _hasText ? "\n\n" : "";
         _hasText = _roundHasText = true;
-        return separator + piece.TrimStart('\r', '\n');
+        return separator + piece;
     }
 }

@@ -8,6 +8,7 @@ namespace ActorCluster.AI;
 internal static class Prompt
 {
     private const string Omission = "\n[…]\n";
+    private const string Elsewhere = "[This is handled in a separate answer.]";
     private const int QuotedMax = 200;
 
     /// <summary>
@@ -16,10 +17,16 @@ internal static class Prompt
     /// </summary>
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>
+    /// <param name="answeredElsewhere">The earlier questions that get a note in place of their answers.</param>
     /// <param name="prefixesAuthors">
     /// Whether each text is prefixed with its author's id, because several users take part.
     /// </param>
-    public static List<ModelMessage> Build(Assistant assistant, IReadOnlyList<RoomEntry> messages, bool prefixesAuthors)
+    public static List<ModelMessage> Build(
+        Assistant assistant,
+        IReadOnlyList<RoomEntry> messages,
+        IReadOnlySet<long> answeredElsewhere,
+        bool prefixesAuthors
+    )
     {
         List<ModelMessage> prompt = [];
         foreach (var message in WithQuotation(Fit(messages, assistant.Options)))
@@ -35,6 +42,8 @@ internal static class Prompt
                 prompt[^1] = new(role, $"{last.Text}\n\n{text}");
             else
                 prompt.Add(new(role, text));
+            if (answeredElsewhere.Contains(message.Seq))
+                prompt.Add(new(ChatRole.Assistant, Elsewhere));
         }
 
         if (assistant.Options.Instructions is { Length: > 0 } instructions)

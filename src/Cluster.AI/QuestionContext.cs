@@ -1,11 +1,20 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Feed;
+using ActorCluster.Jobs;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.AI;
 
 /// <summary>
 /// Reads the messages that lead up to a question, as far as its author and the assistant may both read them.
 /// </summary>
-internal sealed class QuestionContext(IChatRooms rooms, Assistant assistant, string room, CancellationToken stop)
+internal sealed class QuestionContext(
+    IChatRooms rooms,
+    IJobs jobs,
+    Assistant assistant,
+    string room,
+    CancellationToken stop
+)
 {
     private const int PageMax = 100;
     private const int PagesMax = 100;
@@ -30,6 +39,40 @@ internal sealed class QuestionContext(IChatRooms rooms, Assistant assistant, str
         return [.. shared.Where(message => message.Seq < question.Seq).OrderBy(message => message.Seq), question];
     }
 
+    /// <summary>
+    /// Returns the earlier questions among some messages whose answers are unfinished, or are not among them. The model
+    /// must not take these up again, or it would repeat their tools.
+    /// </summary>
+    public async Task<HashSet<long>> AnsweredElsewhereAsync(List<RoomEntry> messages)
+    {
+        HashSet<long> found = [];
+        foreach (var earlier in messages.SkipLast(1).Where(MayBeQuestion))
+        {
+            if (
+                messages.Exists(message =>
+                    IsAnswerTo(earlier, message)
+                    && message
+                        is { IsOff: false, Stream: not StreamState.Open }
+                            and not { Stream: StreamState.Stopped, Text: "" }
+                )
+            )
+                continue;
+            if (
+                await jobs.FindAsync(new FeedEvent(room, earlier).IdFor(assistant.User), stop).ConfigureAwait(false)
+                is not null
+            )
+                found.Add(earlier.Seq);
+        }
+        return found;
+    }
+
+    private bool MayBeQuestion(RoomEntry message) =>
+        message.User != assistant.User
+        && (RoomName.KindOf(room) == RoomKind.Direct || message.Of > 0 || MentionParser.HasAtSign(message.Text));
+
+    private bool IsAnswerTo(RoomEntry question, RoomEntry message) =>
+        message.User == assistant.User && Math.Max(message.Of, message.Answers) == question.Seq;
+
     private async Task<List<RoomEntry>> ReadAsync(RoomEntry question, string reader)
     {
         List<RoomEntry> messages = [];
@@ -48,6 +91,10 @@ internal sealed class QuestionContext(IChatRooms rooms, Assistant assistant, str
             if (link is not null)
                 messages.Add(link);
         }
+
+        // A thread that begins with a question continues from the context of that question.
+        if (messages is [.., var root] && messages.Exists(message => IsAnswerTo(root, message)))
+            messages.AddRange(await rooms.MessagesAsync(room, root.Seq, Count, reader, stop).ConfigureAwait(false));
         if (question.Of == 0 || RoomName.KindOf(room) == RoomKind.Direct)
             messages.AddRange(await rooms.MessagesAsync(room, question.Seq, Count, reader, stop).ConfigureAwait(false));
         return messages;

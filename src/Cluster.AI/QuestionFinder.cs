@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
+using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Rooms;
 using Akka.Hosting;
@@ -32,13 +33,13 @@ internal sealed partial class QuestionFinder(
         var (room, entry) = feedEvent;
         if (feedEvent.Conference is not null)
             return;
-        if (entry.Act == RoomAct.Invite && _assistants.ContainsKey(entry.Whom))
+        if (entry.Act == RoomAct.Invite && Find(entry.Whom) is not null)
             await AcceptAsync(room, entry.Whom, cancel).ConfigureAwait(false);
         if (await MessageOfAsync(feedEvent).ConfigureAwait(false) is not { } item || !MayBeQuestion(item.Event))
             return;
         foreach (var user in await new Addressees(_journal).OfAsync(room, item).ConfigureAwait(false))
         {
-            if (_assistants.TryGetValue(user, out var assistant))
+            if (Find(user) is { } assistant)
                 await SubmitAsync(assistant, FeedEvent.Of(room, item), cancel).ConfigureAwait(false);
         }
     }
@@ -58,7 +59,18 @@ internal sealed partial class QuestionFinder(
     )]
     private static partial void TooManyWaiting(ILogger log, string user, long seq, int limit);
 
-    /// <summary>A room on a node of 0.3.0 does not let a bot join with its invitation.</summary>
+    /// <summary>Also finds an assistant that only other members have, as during its deployment.</summary>
+    private Assistant? Find(string user)
+    {
+        if (_assistants.TryGetValue(user, out var assistant))
+            return assistant;
+        var capability = Assistant.CapabilityOf(user);
+        return CoreFeatures.Of(akka).State.Snapshot.Members.Any(member => member.Has(capability))
+            ? new(user, new())
+            : null;
+    }
+
+    /// <summary>A room whose node does not know the bot has only recorded the invitation.</summary>
     private async Task AcceptAsync(string room, string user, CancellationToken cancel)
     {
         if (
@@ -100,6 +112,8 @@ internal sealed partial class QuestionFinder(
             return;
         var input = AnswerJob.FormatInput(assistant.User, room, message.Seq);
         var id = question.IdFor(assistant.User);
+        if (message.IsEdited && await jobs.FindAsync(id, cancel).ConfigureAwait(false) is not null)
+            return;
         if (!assistant.TryCountQuestion(room, message.User))
             RateLimited(log, assistant.User, message.Seq);
         else if (!await jobs.TrySubmitForAsync(message.User, assistant.Lane, input, id, cancel).ConfigureAwait(false))

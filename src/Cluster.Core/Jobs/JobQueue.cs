@@ -77,7 +77,7 @@ internal sealed class JobQueue(StoreAddress store, StoreSession db)
     }
 
     /// <summary>
-    /// Reads each user's oldest jobs of one kind. A job without a known part, as from an older node, joins the first
+    /// Reads each user's oldest jobs of one kind. A job without a part, as from an older node, joins the first
     /// lane.
     /// </summary>
     private Task<List<JobClaim>> ReadPartsAsync(List<JobLane> lanes, int slots) =>
@@ -94,11 +94,12 @@ internal sealed class JobQueue(StoreAddress store, StoreSession db)
                     SELECT part, owner, j.id, since,
                         row_number() OVER (PARTITION BY part, owner ORDER BY since) AS of_owner
                     FROM {_jobs} j LEFT JOIN {_owners} o ON o.id = j.id
-                    WHERE {JobTable.IsDue(store, "@kind")}) due
+                    WHERE {JobTable.IsDue(store, "@kind")} AND (part IS NULL OR {store.Sql.Among("part", "parts")})) due
                 WHERE of_owner <= {JobTurns.QuarterOf(slots)}) heads
             WHERE place <= {CandidatesMax + slots}
             ORDER BY place
             """,
-            ("kind", lanes[0].Kind)
+            ("kind", lanes[0].Kind),
+            ("parts", store.Sql.List(lanes.Select(lane => lane.Part)))
         );
 }

@@ -208,6 +208,49 @@ public sealed class AssistantTests(ITestOutputHelper output)
         );
     }
 
+    [Fact]
+    public async Task Quick_follow_ups_keep_the_first_context_and_do_not_ask_the_open_question_again()
+    {
+        using var model = new ScriptedModel(_ => new TaskCompletionSource().Task);
+        await using var net = NetOf(model, _ => { });
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["helper", "ann"])
+            await rooms.JoinAsync("shop", user);
+        await rooms.SayAsync("shop", "ann", "42 broke");
+        var root = (await rooms.SayAsync("shop", "ann", ">_< @helper refund")).Seq;
+        await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
+
+        foreach (var text in (string[])["thanks", "bye"])
+            await rooms.SendAsync("shop", "ann", new(text) { ReplyTo = root });
+
+        await TestCluster.UntilAsync("both are questions", () => model.Prompts.Count == 3);
+        Assert.Equal(
+            [
+                "user: ann: 42 broke\n\nann: >_< @helper refund",
+                "assistant: [This is handled in a separate answer.]",
+                "user: ann: thanks",
+            ],
+            model.Prompts.Single(prompt => prompt[^1] == "user: ann: thanks")
+        );
+    }
+
+    [Fact]
+    public async Task An_assistant_answers_as_soon_as_one_worker_has_it()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync("so", "stop"));
+        var assistant = "helper";
+        await using var net = new TestNet(output)
+        {
+            Services = (_, services) => services.AddSingleton(model.NewClient()),
+            With = akka => akka.WithAssistant(assistant),
+        };
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        assistant = "tutor";
+        await net.StartInOrderAsync("two");
+
+        Assert.Equal("so", (await AskAsync(rooms, RoomName.Direct("ann", "tutor"), "ann", "hi")).Text);
+    }
+
     private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) =>
         new(output)
         {

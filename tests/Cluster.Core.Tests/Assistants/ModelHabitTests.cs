@@ -102,7 +102,7 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
                 _ => reply.SendAsync(step),
             }
         );
-        if (step is "tool" or "stop")
+        for (var totals = 0; totals < 2 && step is "tool" or "stop"; totals++)
             await reply.SendChunkAsync(""" "choices":[],"usage":{"prompt_tokens":7,"completion_tokens":2} """);
     }
 

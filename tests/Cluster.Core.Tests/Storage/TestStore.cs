@@ -80,6 +80,8 @@ internal sealed class TestStore : IDisposable
                     .. RoomSchema.ForApplications(Address),
                     .. new MentionTables(Address).Statements,
                     .. new UncountedTable(Address).Statements,
+                    .. new StreamEnds(Address).Statements,
+                    .. DirectoryNames.Statements(Address),
                     .. RoomSchema.ForConversations(Address),
                     .. FileTables.Statements(Address),
                     .. FileTables.StatementsForStores(Address),
