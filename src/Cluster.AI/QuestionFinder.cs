@@ -2,6 +2,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Membership;
 using ActorCluster.Rooms;
 using Akka.Hosting;
 using Microsoft.Extensions.Logging;
@@ -59,13 +60,15 @@ internal sealed partial class QuestionFinder(
     )]
     private static partial void TooManyWaiting(ILogger log, string user, long seq, int limit);
 
-    /// <summary>Also finds an assistant that only other members have, as during its deployment.</summary>
+    /// <summary>Also finds an assistant that only another node has, even if that node is still joining.</summary>
     private Assistant? Find(string user)
     {
         if (_assistants.TryGetValue(user, out var assistant))
             return assistant;
         var capability = Assistant.CapabilityOf(user);
-        return CoreFeatures.Of(akka).State.Snapshot.Members.Any(member => member.Has(capability))
+        return CoreFeatures
+            .Of(akka)
+            .State.Snapshot.Incarnations.Any(node => node.State != IncarnationState.Down && node.Has(capability))
             ? new(user, new())
             : null;
     }
