@@ -51,6 +51,7 @@ internal sealed class DisplayNameWriter(
 
     /// <summary>
     /// Bots do not sign in, so their names are requested from the directory on a user's behalf, which stores them.
+    /// <see cref="UserLookup"/> logs a failure of the directory. After any failure, the next sign-in tries again.
     /// </summary>
     private async Task StoreBotNamesAsync(Caller caller)
     {
@@ -63,13 +64,18 @@ internal sealed class DisplayNameWriter(
         }
         await _botsDescribed!.ConfigureAwait(false);
 
-        async Task<bool> DescribeAsync() =>
-            (
-                await dispatcher
-                    .DispatchAsync(caller, new UsersRequest([.. host.Bots.Ids], null, 0))
-                    .ConfigureAwait(false)
-            ).Rejection
-                is null;
+        async Task<bool> DescribeAsync()
+        {
+            foreach (var bots in host.Bots.Ids.Chunk(UsersRequest.IdsMax))
+            {
+                var result = await dispatcher
+                    .DispatchAsync(caller, new UsersRequest(bots, null, 0))
+                    .ConfigureAwait(false);
+                if (result.Rejection is not null)
+                    return false;
+            }
+            return true;
+        }
     }
 
     private async Task WriteAsync(string user, string name)

@@ -124,7 +124,10 @@ export class ClusterClient {
   /** {seq}: ends the membership and forgets the room. */
   leave(room, { upTo } = {}) { return this.#run('leave', room, given({ upTo })); }
 
-  /** {seq} of the message, which comes in the stream as well. reply: the first message of its thread. answers: the one there that it answers. files: 10 at most, as attach() gave them. */
+  /**
+   * {seq} of the message, which comes in the stream as well. reply: the first message of its thread.
+   * answers: the one there that it answers. files: 10 at most, as attach() gave them.
+   */
   say(room, text, { reply, answers, files = [], type, data, asOf } = {}) {
     const fields = given({ reply, answers, type, data, asOf: positionOf(asOf) });
     return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) });

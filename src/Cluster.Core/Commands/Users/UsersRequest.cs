@@ -14,7 +14,8 @@ namespace ActorCluster.Commands;
 internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, long Limit)
     : Request<IReadOnlyList<UserProfile>>(Room: null)
 {
-    private const int IdsMax = 500;
+    public const int IdsMax = 500;
+
     private const int UrlCharactersMax = 1_000;
 
     /// <inheritdoc cref="PresenceQuery.UnknownCount" />
