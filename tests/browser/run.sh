@@ -8,15 +8,7 @@ case "$*" in "" | --without-browser) ;; *) echo "browser: '$*' is not known; the
 work=$(mktemp -d) || exit 2
 trap 'rm -rf "$work"' EXIT
 
-if ! cmp -s package-lock.json node_modules/.installed-lock; then
-  if ! npm ci --ignore-scripts >"$work/install" 2>&1; then
-    cat "$work/install" >&2
-    echo "browser: npm ci failed; it needs Node.js 20 or newer, npm, and a registry." >&2
-    echo "0 passed, 1 failed"
-    exit 1
-  fi
-  cp package-lock.json node_modules/.installed-lock
-fi
+tests/browser/install.sh || { echo "0 passed, 1 failed"; exit 1; }
 
 # Each check prints "ok NAME" or "failed NAME: why".
 check() { # name, command

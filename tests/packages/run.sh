@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the server of docs/getting-started.md as its reader would: from the packages built here, and from the projects of this clone.
 # Then, from the packages: the template, the manual's examples, a program with the runtime alone, and the folders of examples/.
-# ./run.sh --without-browser: leaves out the chats in Chromium. tests/browser/run.sh installs the tools from npm.
+# ./run.sh --without-browser: leaves out the chats in Chromium.
 # ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, Aspire, and Blazor WebAssembly.
 # Needs a Release build of the solution. Ends with "N passed, N failed".
 set -u
@@ -12,6 +12,7 @@ stop_jobs() { kill $(jobs -p) 2>/dev/null; wait; }
 trap 'stop_jobs; rm -rf "$work"' EXIT
 browser=$([ "${1:-}" = --without-browser ] || echo yes)
 is_long=$([ "${1:-}" != --long ] || echo yes) only=${*:2}
+"$root/tests/browser/install.sh" || exit 1
 unset CI # The reader's project has no lock file.
 cd "$work" && mkdir readers installed || exit 2
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using ActorCluster.AI;
 using ActorCluster.ChatRooms;
 using ActorCluster.Tests.Hosting;
@@ -35,10 +36,12 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
     ];
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Only_a_whole_last_round_completes_an_answer_and_tools_know_who_asks(bool isOllama)
+    [InlineData("OpenAI")]
+    [InlineData("Azure")]
+    [InlineData("Ollama")]
+    public async Task Only_a_whole_last_round_completes_an_answer_and_tools_know_who_asks(string provider)
     {
+        var isOllama = provider == "Ollama";
         using var model = new ScriptedModel(async reply =>
         {
             // A tool's result is the rest of the script.
@@ -46,16 +49,33 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
             foreach (var step in round.Split(' ', StringSplitOptions.RemoveEmptyEntries))
                 await (isOllama ? PlayOllamaAsync(reply, step) : PlayOpenAiAsync(reply, step));
         });
-        var plain = isOllama ? model.NewOllamaClient() : model.NewClient();
+        var plain = provider switch
+        {
+            "Ollama" => model.NewOllamaClient(),
+            "Azure" => model.NewAzureClient(),
+            _ => model.NewClient(),
+        };
         using var invoking = new FunctionInvokingChatClient(plain);
         ConcurrentDictionary<Guid, int> toolCalls = [];
         ConcurrentDictionary<string, AssistantAnswer> reports = [];
+        ConcurrentDictionary<string, Activity?> spans = [];
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "ActorCluster",
+            Sample = (ref asked) =>
+                asked.Name == "process assistant-answer" ? ActivitySamplingResult.AllData : ActivitySamplingResult.None,
+        };
+        ActivitySource.AddActivityListener(listener);
         await using var net = new TestNet(output) { With = akka => akka.WithAssistant("helper", options =>
                 {
                     options.Client = _ => AssistantQuestion.Current!.User == "Uninvoked tool" ? plain : invoking;
                     options.Chat = new() { Tools = [AIFunctionFactory.Create(LookUpAsync, "look")] };
                     options.Silence = s_silence;
-                    options.OnAnswered = (_, answer) => Task.FromResult(reports[answer.Question.User] = answer);
+                    options.OnAnswered = (_, answer) =>
+                    {
+                        spans[answer.Question.User] = Activity.Current;
+                        return Task.FromResult(reports[answer.Question.User] = answer);
+                    };
                 }) };
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
         var cases = isOllama ? s_common : [.. s_common, .. s_ofOpenAi];
@@ -71,8 +91,13 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
             Assert.Equal((script, text, state), (script, answer.Text, answer.Stream));
             Assert.Contains(cause, reports[script].Cause, StringComparison.Ordinal);
             Assert.Equal(script.Count('/'), toolCalls.GetValueOrDefault(reports[script].Question.Key));
+            var line = $"{reports[script].Question.Key} is interrupted. {reports[script].Cause}";
+            Assert.Equal(cause.Length > 0, net.Notes.Any(note => note.Contains(line, StringComparison.Ordinal)));
+            Assert.Equal(cause.Length > 0, spans[script]!.Status == ActivityStatusCode.Error);
         }
         Assert.True(reports["Look tool/tool/Shipped stop"].Usage is { InputTokenCount: 21, OutputTokenCount: 6 });
+        string[] tags = ["gen_ai.agent.id", "gen_ai.usage.input_tokens", "gen_ai.usage.output_tokens"];
+        Assert.Equal(["helper", 21L, 6L], tags.Select(spans["Look tool/tool/Shipped stop"]!.GetTagItem));
 
         async Task<string> LookUpAsync()
         {

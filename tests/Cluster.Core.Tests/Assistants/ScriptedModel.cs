@@ -11,7 +11,7 @@ using OpenAI;
 namespace ActorCluster.Tests.Assistants;
 
 /// <summary>
-/// A server on loopback that speaks to the real clients of OpenAI and Ollama. No model is behind it.
+/// A server on loopback that speaks to the real clients of OpenAI, Azure OpenAI and Ollama. No model is behind it.
 /// </summary>
 internal sealed class ScriptedModel : IDisposable
 {
@@ -43,6 +43,16 @@ internal sealed class ScriptedModel : IDisposable
                 Transport = new HttpClientPipelineTransport(_http),
             }
         ).GetChatClient("scripted").AsIChatClient();
+
+    public IChatClient NewAzureClient()
+    {
+        var options = new Azure.AI.OpenAI.AzureOpenAIClientOptions
+        {
+            Transport = new HttpClientPipelineTransport(_http),
+        };
+        var client = new Azure.AI.OpenAI.AzureOpenAIClient(new Uri(_url), new ApiKeyCredential("none"), options);
+        return client.GetChatClient("scripted").AsIChatClient();
+    }
 
     public IChatClient NewOllamaClient()
     {
