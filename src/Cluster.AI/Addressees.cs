@@ -55,6 +55,15 @@ internal sealed partial class Addressees(RoomJournal journal)
         var previous = recent
             .Select(earlier => (SaidEvent)earlier.Event)
             .LastOrDefault(earlier => earlier.Reply == message.Reply && !earlier.IsDeleted && !IsOwnFollowUp(earlier));
+        // A quick follow-up can precede the answer to the thread's first message.
+        if (
+            previous is null
+            && await journal.FindAsync(room, message.Reply).ConfigureAwait(false) is { Event: SaidEvent } root
+            && root.Event.User == message.User
+        )
+            return await MentionedAsync(room, root.ToItem(message.Reply)).ConfigureAwait(false) is [var asked]
+                ? asked
+                : null;
         return previous is not null && await AuthorOfAsync(room, previous.Target).ConfigureAwait(false) == message.User
             ? previous.User
             : await AuthorOfAsync(room, message.Reply).ConfigureAwait(false);

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Jobs;
@@ -22,8 +21,7 @@ internal sealed partial class AnswerJob(
 {
     public const string Kind = "assistant-answer";
 
-    private const string QuestionGone =
-        "The question was deleted, or its author or the assistant can no longer read it.";
+    private long _answerSeq;
 
     /// <summary>
     /// Returns the job's input. It only references the question, so that a deleted message's text does not remain in
@@ -44,7 +42,7 @@ internal sealed partial class AnswerJob(
         var seq = long.Parse(seqText, CultureInfo.InvariantCulture);
         var context = new QuestionContext(rooms, jobs, assistant, room, stop);
         if (await context.FindAsync(seq).ConfigureAwait(false) is not { } message)
-            return QuestionGone;
+            return ModelAnswer.Unwanted;
 
         var question = new AssistantQuestion
         {
@@ -55,17 +53,23 @@ internal sealed partial class AnswerJob(
         };
         AssistantQuestion.Current = question;
         var messages = await context.ReadAsync(message).ConfigureAwait(false);
-        var prompt = Prompt.Build(
+        var prompts = Prompt.BuildWithFallbacks(
             assistant,
             messages,
             await context.AnsweredElsewhereAsync(messages).ConfigureAwait(false),
             prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct
         );
-        var model = new ModelAnswer(assistant.Options, services);
+        var model = new ModelAnswer(
+            assistant.Options,
+            services,
+            cancel => context.IsWantedAsync(seq, _answerSeq, cancel),
+            rejection => Narrowed(log, rejection, user, run.Id)
+        );
         var end = (State: StreamState.Open, Cause: "The attempt was cancelled or has failed.");
         try
         {
-            end = await WriteAsync(question, AskAsync(CancellationToken.None), run.Attempt, stop).ConfigureAwait(false);
+            end = await WriteAsync(question, model.StreamAsync(prompts, CancellationToken.None), run.Attempt, stop)
+                .ConfigureAwait(false);
             return end.Cause.Length == 0 ? $"{end.State}" : $"{end.State}: {end.Cause}";
         }
         finally
@@ -79,16 +83,14 @@ internal sealed partial class AnswerJob(
             };
             await ReportAsync(assistant.Options, answer).ConfigureAwait(false);
         }
-
-        async IAsyncEnumerable<string> AskAsync([EnumeratorCancellation] CancellationToken cancel)
-        {
-            // An erasure finds an answer only once it is open. So check that none has run until then.
-            if (await context.FindAsync(seq).ConfigureAwait(false) is null)
-                throw new ModelException(QuestionGone);
-            await foreach (var piece in model.StreamAsync(prompt, cancel).ConfigureAwait(false))
-                yield return piece;
-        }
     }
+
+    [LoggerMessage(
+        2605,
+        LogLevel.Warning,
+        "The provider rejected the prompt of assistant {User} in job {Job}. It is sent with fewer earlier messages."
+    )]
+    private static partial void Narrowed(ILogger log, Exception cause, string user, Guid job);
 
     [LoggerMessage(2601, LogLevel.Warning, "The answer of assistant {User} in job {Job} is interrupted. {Reason}")]
     private static partial void Interrupted(ILogger log, Exception? cause, string user, Guid job, string reason);
@@ -113,6 +115,7 @@ internal sealed partial class AnswerJob(
             Answers = message.Seq,
             Once = question.Key,
             Attempt = attempt,
+            Opened = seq => _answerSeq = seq,
         };
         try
         {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Jobs;
 using Akka.Hosting;
@@ -40,4 +41,8 @@ internal sealed class Assistant(string user, AssistantOptions options)
         var isGuaranteed = _guaranteed.Take($"{asker}\n{room}", now) == 0;
         return _rateLimit.Take(room, now) == 0 || isGuaranteed;
     }
+
+    /// <summary>Returns whether a message is this assistant's answer to a question.</summary>
+    public bool Answers(RoomEntry question, RoomEntry message) =>
+        message.User == User && Math.Max(message.Of, message.Answers) == question.Seq;
 }

@@ -3,16 +3,25 @@ using Microsoft.Extensions.AI;
 
 namespace ActorCluster.AI;
 
-/// <summary>The model failed, stalled or did not finish its answer.</summary>
-internal sealed class ModelException(string message, Exception? cause = null) : Exception(message, cause);
-
 /// <summary>Streams one answer from the model, with the assistant's timeouts and retries.</summary>
-internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider services)
+/// <param name="options">The assistant's options.</param>
+/// <param name="services">The answer's scope.</param>
+/// <param name="isWanted">Returns whether the answer may go on. It is asked before each call and each tool.</param>
+/// <param name="narrowed">Gets the rejection after which a shorter prompt is tried.</param>
+internal sealed class ModelAnswer(
+    AssistantOptions options,
+    IServiceProvider services,
+    Func<CancellationToken, Task<bool>> isWanted,
+    Action<ModelException> narrowed
+)
 {
+    public const string Unwanted = "The question was withdrawn, or its author or the assistant can no longer read it.";
+
     /// <summary>While the model or a tool is silent, an empty piece this often keeps the message open.</summary>
     private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(30);
 
     private IChatClient? _client;
+    private volatile bool _isUnwanted;
     private (int, int, string?) _countedResponse;
     private UsageDetails _earlierUsage = new();
 
@@ -20,16 +29,22 @@ internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider ser
     public UsageDetails Usage { get; private set; } = new();
 
     /// <summary>Returns the pieces of the answer's text as they arrive.</summary>
+    /// <param name="prompts">The prompt, followed by shorter ones for the case that the provider rejects it.</param>
+    /// <param name="stop">Cancels the answer.</param>
     /// <exception cref="ModelException">The answer is incomplete.</exception>
     public async IAsyncEnumerable<string> StreamAsync(
-        IReadOnlyList<ChatMessage> prompt,
+        Queue<List<ChatMessage>> prompts,
         [EnumeratorCancellation] CancellationToken stop = default
     )
     {
         using var answerTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
         answerTimeout.CancelAfter(options.Timeout);
+        var failures = 0;
         for (var attempt = 1; ; attempt++)
         {
+            // An erasure finds an answer only once it is open. So the first call needs this check too.
+            if (!await isWanted(stop).ConfigureAwait(false))
+                throw new ModelException(Unwanted);
             var rounds = new ModelRounds();
             var call = new Call(options, rounds, Start, answerTimeout.Token);
             await using (call.ConfigureAwait(false))
@@ -42,17 +57,39 @@ internal sealed class ModelAnswer(AssistantOptions options, IServiceProvider ser
                 }
 
                 stop.ThrowIfCancellationRequested();
+                if (_isUnwanted)
+                    throw new ModelException(Unwanted);
                 if (call.Failure is not { } failure)
                     yield break;
-                if (!rounds.MayRetry || attempt == options.Calls || answerTimeout.IsCancellationRequested)
+                if (rounds.IsBlank && (failure.RejectsPrompt || rounds.IsFiltered) && prompts.Count > 1)
+                {
+                    narrowed(failure);
+                    prompts.Dequeue();
+                    continue;
+                }
+
+                if (!rounds.MayRetry || ++failures == options.Calls || answerTimeout.IsCancellationRequested)
                     throw failure;
             }
 
-            await Task.Delay(TimeSpan.FromSeconds(attempt), stop).ConfigureAwait(false);
+            await Task.Delay(TimeSpan.FromSeconds(failures), stop).ConfigureAwait(false);
         }
 
-        IAsyncEnumerable<ChatResponseUpdate> Start(CancellationToken cancel) =>
-            (_client ??= options.Client(services)).GetStreamingResponseAsync(prompt, options.Chat?.Clone(), cancel);
+        IAsyncEnumerable<ChatResponseUpdate> Start(CancellationToken cancel)
+        {
+            var chat = AnswerTool.WrapAll(options.Chat, services, () => CheckAsync(answerTimeout));
+            return (_client ??= options.Client(services)).GetStreamingResponseAsync(prompts.Peek(), chat, cancel);
+        }
+    }
+
+    /// <summary>It cancels the answer, because the chat client would report a mere exception to the model.</summary>
+    private async Task CheckAsync(CancellationTokenSource answer)
+    {
+        if (await isWanted(answer.Token).ConfigureAwait(false))
+            return;
+        _isUnwanted = true;
+        await answer.CancelAsync().ConfigureAwait(false);
+        throw new OperationCanceledException(Unwanted);
     }
 
     /// <summary>Only the last report of a response counts, because some servers send running totals.</summary>

@@ -19,6 +19,8 @@ internal sealed class ModelRounds
         new("max_tokens"),
         new("error"),
         new("abort"),
+        new("insufficient_system_resource"),
+        new("model_length"),
     ];
 
     private ChatFinishReason? _finishReason;
@@ -33,7 +35,12 @@ internal sealed class ModelRounds
     public bool AwaitsTool { get; private set; }
 
     /// <summary>Whether another call would repeat neither text nor a tool, and could end differently.</summary>
-    public bool MayRetry => !(_hasText || ToolResults > 0 || AwaitsTool) && _finishReason is null;
+    public bool MayRetry => IsBlank && _finishReason is null;
+
+    /// <summary>Whether the model has sent neither text nor a tool call.</summary>
+    public bool IsBlank => !(_hasText || ToolResults > 0 || AwaitsTool);
+
+    public bool IsFiltered => _finishReason == ChatFinishReason.ContentFilter;
 
     /// <summary>Returns the text that an update adds to the answer. Reasoning is not part of it.</summary>
     public string Take(ChatResponseUpdate update)

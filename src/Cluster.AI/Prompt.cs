@@ -9,27 +9,63 @@ internal static class Prompt
 {
     private const string Omission = "\n[…]\n";
     private const string Elsewhere = "[This is handled in a separate answer.]";
+    private const string Failed =
+        "[This answer broke off. Its actions may have run, and are repeated only on request.]";
+    private const string Narrowed = "[Some earlier messages are not available.]";
     private const int QuotedMax = 200;
 
     /// <summary>
-    /// Returns the system instructions, followed by turns that alternate and begin with a user's, as some models
-    /// demand.
+    /// Returns the prompt, and then shorter ones: without the questions whose answers failed, with the newest quarter
+    /// of the rest, and with the question alone. Otherwise one message that the provider rejects would spoil all
+    /// answers for as long as it is in their context.
     /// </summary>
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>
-    /// <param name="answeredElsewhere">The earlier questions that get a note in place of their answers.</param>
+    /// <param name="answeredElsewhere">The earlier questions whose answers are not among the messages.</param>
     /// <param name="prefixesAuthors">
     /// Whether each text is prefixed with its author's id, because several users take part.
     /// </param>
-    public static List<ModelMessage> Build(
+    public static Queue<List<ModelMessage>> BuildWithFallbacks(
         Assistant assistant,
         IReadOnlyList<RoomEntry> messages,
         IReadOnlySet<long> answeredElsewhere,
         bool prefixesAuthors
     )
     {
-        List<ModelMessage> prompt = [];
-        foreach (var message in WithQuotation(Fit(messages, assistant.Options)))
+        var all = Fit(messages, assistant.Options);
+        var sound = all.FindAll(message => message.Seq == all[^1].Seq || NoteFor(message) != Failed);
+        List<RoomEntry>[] choices = [all, sound, [.. sound.TakeLast((sound.Count + 3) / 4)], [all[^1]]];
+        return new(
+            choices
+                .DistinctBy(kept => kept.Count)
+                .Select(kept => Build(assistant, kept, NoteFor, prefixesAuthors, isNarrowed: kept.Count < all.Count))
+        );
+
+        // A question whose answer the model does not see needs a note, or the model would repeat its tools.
+        string? NoteFor(RoomEntry question) =>
+            messages.LastOrDefault(message => assistant.Answers(question, message)) switch
+            {
+                null => answeredElsewhere.Contains(question.Seq) ? Elsewhere : null,
+                var answer when all.Exists(kept => kept.Seq == answer.Seq) => null,
+                { Stream: StreamState.Interrupted or StreamState.Stopped } => Failed,
+                _ => Elsewhere,
+            };
+    }
+
+    /// <summary>
+    /// Returns the system instructions, followed by turns that alternate and begin with a user's, as some models
+    /// demand.
+    /// </summary>
+    private static List<ModelMessage> Build(
+        Assistant assistant,
+        List<RoomEntry> messages,
+        Func<RoomEntry, string?> noteFor,
+        bool prefixesAuthors,
+        bool isNarrowed
+    )
+    {
+        List<ModelMessage> prompt = isNarrowed ? [new(ChatRole.User, Narrowed)] : [];
+        foreach (var message in WithQuotation(messages))
         {
             var role = message.User == assistant.User ? ChatRole.Assistant : ChatRole.User;
             var text =
@@ -42,8 +78,8 @@ internal static class Prompt
                 prompt[^1] = new(role, $"{last.Text}\n\n{text}");
             else
                 prompt.Add(new(role, text));
-            if (answeredElsewhere.Contains(message.Seq))
-                prompt.Add(new(ChatRole.Assistant, Elsewhere));
+            if (role == ChatRole.User && message.Seq != messages[^1].Seq && noteFor(message) is { } note)
+                prompt.Add(new(ChatRole.Assistant, note));
         }
 
         if (assistant.Options.Instructions is { Length: > 0 } instructions)

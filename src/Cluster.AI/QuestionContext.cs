@@ -30,6 +30,23 @@ internal sealed class QuestionContext(
             ? await FindAsync(seq, question.User).ConfigureAwait(false)
             : null;
 
+    /// <summary>Returns whether a question stands, and its answer is open. It waits through an outage.</summary>
+    public async Task<bool> IsWantedAsync(long question, long answer, CancellationToken cancel)
+    {
+        while (true)
+        {
+            try
+            {
+                return await FindAsync(question).ConfigureAwait(false) is not null
+                    && await FindAsync(answer, assistant.User).ConfigureAwait(false) is { Stream: StreamState.Open };
+            }
+            catch (ChatRoomException failure) when (failure.IsTransient)
+            {
+                await Task.Delay(s_retryAfter, cancel).ConfigureAwait(false);
+            }
+        }
+    }
+
     /// <summary>Returns the messages, oldest first. The last one is the question.</summary>
     public async Task<List<RoomEntry>> ReadAsync(RoomEntry question)
     {
@@ -40,7 +57,7 @@ internal sealed class QuestionContext(
     }
 
     /// <summary>
-    /// Returns the earlier questions among some messages whose answers are unfinished, or are not among them. The model
+    /// Returns the earlier questions among some messages whose answers are not among them. The model
     /// must not take these up again, or it would repeat their tools.
     /// </summary>
     public async Task<HashSet<long>> AnsweredElsewhereAsync(List<RoomEntry> messages)
@@ -48,30 +65,21 @@ internal sealed class QuestionContext(
         HashSet<long> found = [];
         foreach (var earlier in messages.SkipLast(1).Where(MayBeQuestion))
         {
-            if (
-                messages.Exists(message =>
-                    IsAnswerTo(earlier, message)
-                    && message
-                        is { IsOff: false, Stream: not StreamState.Open }
-                            and not { Stream: StreamState.Stopped, Text: "" }
-                )
-            )
+            if (messages.Exists(message => assistant.Answers(earlier, message)))
                 continue;
-            if (
-                await jobs.FindAsync(new FeedEvent(room, earlier).IdFor(assistant.User), stop).ConfigureAwait(false)
-                is not null
-            )
+            if (await HasJobAsync(earlier).ConfigureAwait(false))
                 found.Add(earlier.Seq);
         }
         return found;
     }
 
+    private async Task<bool> HasJobAsync(RoomEntry message) =>
+        await jobs.FindAsync(new FeedEvent(room, message).IdFor(assistant.User), stop).ConfigureAwait(false)
+            is not null;
+
     private bool MayBeQuestion(RoomEntry message) =>
         message.User != assistant.User
         && (RoomName.KindOf(room) == RoomKind.Direct || message.Of > 0 || MentionParser.HasAtSign(message.Text));
-
-    private bool IsAnswerTo(RoomEntry question, RoomEntry message) =>
-        message.User == assistant.User && Math.Max(message.Of, message.Answers) == question.Seq;
 
     private async Task<List<RoomEntry>> ReadAsync(RoomEntry question, string reader)
     {
@@ -93,7 +101,13 @@ internal sealed class QuestionContext(
         }
 
         // A thread that begins with a question continues from the context of that question.
-        if (messages is [.., var root] && messages.Exists(message => IsAnswerTo(root, message)))
+        if (
+            messages is [.., var root]
+            && (
+                messages.Exists(message => assistant.Answers(root, message))
+                || await HasJobAsync(root).ConfigureAwait(false)
+            )
+        )
             messages.AddRange(await rooms.MessagesAsync(room, root.Seq, Count, reader, stop).ConfigureAwait(false));
         if (question.Of == 0 || RoomName.KindOf(room) == RoomKind.Direct)
             messages.AddRange(await rooms.MessagesAsync(room, question.Seq, Count, reader, stop).ConfigureAwait(false));

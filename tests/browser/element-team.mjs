@@ -85,7 +85,7 @@ export const teamCases = {
     assert.deepEqual(await seriousFindings(page), []);
     await page.evaluate(() => document.querySelector('actor-cluster-room').remove());
     await gateway.frame({ op: 'closed' });
-    assert.equal(gateway.commands('read').at(-1).seq, 3);
+    assert.equal(gateway.commands('read').at(-1).seq, 4); // The mention behind the thread is 5.
   },
 
   async 'only moderators and admins are offered to pin, delete and ban'({ gateway, open, part, page }) {
@@ -129,5 +129,24 @@ export const teamCases = {
     await part('input').press('Enter');
     await part('limit', 'This text has 10,009 characters. Shorten it to 8,000').waitFor();
     assert.deepEqual([(await part('input').inputValue()).length, gateway.commands('say').length], [10_009, 1]);
+  },
+
+  async 'a reply that is seen in a thread is read, although the thread covers the room'({ gateway, open, part }) {
+    gateway.store({ text: 'Why?' });
+    await open();
+    await act(part('message', 'Why?'), 'More', 'Open the thread');
+    await gateway.frame({ cmd: 'search' });
+    const { seq } = gateway.post({ text: 'Because, @ann', reply: 1 });
+    await gateway.frame({ cmd: 'read', seq });
+  },
+
+  async 'a slight scroll upwards is not undone by the next message'({ gateway, open, part }) {
+    gateway.fill(40);
+    await open();
+    await part('message', 'm40.').waitFor();
+    const top = await part('messages').evaluate(list => (list.scrollTop -= 10));
+    gateway.post({ text: 'next' });
+    await part('message', 'next').waitFor();
+    assert.equal(await part('messages').evaluate(list => list.scrollTop), top);
   },
 };

@@ -21,7 +21,9 @@ internal readonly record struct JobLimit(int Slots, bool KeepsReserve);
 internal sealed class JobTurns
 {
     private readonly Dictionary<JobLane, long> _lastTurns = [];
+    private Dictionary<long, long> _lastOwnerTurns = [];
     private long _turn;
+    private long _ownerTurn;
 
     /// <summary>Returns both the most slots that one user gets, and the most that are kept free.</summary>
     public static int QuarterOf(int slots) => Math.Max(1, slots / 4);
@@ -38,6 +40,12 @@ internal sealed class JobTurns
         var byLane = running.CountBy(job => job.Lane).ToDictionary();
         var byOwner = running.Where(job => job.Owner != 0).CountBy(job => job.Owner).ToDictionary();
         var queues = waiting.GroupBy(job => (job.Lane, job.Owner)).Select(jobs => new Queue<JobClaim>(jobs)).ToList();
+        // Only waiting users are remembered. A newcomer goes before the user who had the last turn.
+        if (queues.Exists(queue => queue.Peek().Owner != 0))
+            _lastOwnerTurns = queues
+                .Select(queue => queue.Peek().Owner)
+                .Distinct()
+                .ToDictionary(owner => owner, owner => _lastOwnerTurns.GetValueOrDefault(owner, _ownerTurn - 1));
         List<JobClaim> chosen = [];
         while (
             queues.Where(queue => queue.Count > 0 && MayStart(queue.Peek())).MinBy(queue => RankOf(queue.Peek()))
@@ -48,16 +56,19 @@ internal sealed class JobTurns
             chosen.Add(job);
             _lastTurns[job.Lane] = ++_turn;
             byLane[job.Lane] = byLane.GetValueOrDefault(job.Lane) + 1;
-            if (job.Owner != 0)
-                byOwner[job.Owner] = byOwner.GetValueOrDefault(job.Owner) + 1;
+            if (job.Owner == 0)
+                continue;
+            byOwner[job.Owner] = byOwner.GetValueOrDefault(job.Owner) + 1;
+            _lastOwnerTurns[job.Owner] = ++_ownerTurn;
         }
         return chosen;
 
-        (int, long, int) RankOf(JobClaim job) =>
+        (int, long, int, long) RankOf(JobClaim job) =>
             (
                 byLane.GetValueOrDefault(job.Lane),
                 _lastTurns.GetValueOrDefault(job.Lane),
-                byOwner.GetValueOrDefault(job.Owner)
+                byOwner.GetValueOrDefault(job.Owner),
+                _lastOwnerTurns.GetValueOrDefault(job.Owner)
             );
 
         bool MayStart(JobClaim job)

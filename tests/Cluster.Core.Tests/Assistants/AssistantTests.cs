@@ -218,7 +218,6 @@ public sealed class AssistantTests(ITestOutputHelper output)
             await rooms.JoinAsync("shop", user);
         await rooms.SayAsync("shop", "ann", "42 broke");
         var root = (await rooms.SayAsync("shop", "ann", ">_< @helper refund")).Seq;
-        await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
 
         foreach (var text in (string[])["thanks", "bye"])
             await rooms.SendAsync("shop", "ann", new(text) { ReplyTo = root });
@@ -249,6 +248,28 @@ public sealed class AssistantTests(ITestOutputHelper output)
         await net.StartInOrderAsync("two");
 
         Assert.Equal("so", (await AskAsync(rooms, RoomName.Direct("ann", "tutor"), "ann", "hi")).Text);
+    }
+
+    [Fact]
+    public async Task A_message_that_the_provider_rejects_spoils_no_later_answer()
+    {
+        ScriptedModel model = null!;
+        using var owned = model = new ScriptedModel(reply =>
+            model.Prompts.Last().Any(line => line.Contains("poison", StringComparison.Ordinal))
+                ? Task.FromResult(reply.Response.StatusCode = 400)
+                : reply.SendAsync("so", "stop")
+        );
+        await using var net = NetOf(model, _ => { });
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["ann", "helper"])
+            await rooms.JoinAsync("shop", user);
+        await rooms.SayAsync("shop", "ann", "42 broke");
+
+        Assert.Equal(StreamState.Interrupted, (await AskAsync(rooms, "shop", "ann", "@helper poison")).Stream);
+        Assert.Equal("so", (await AskAsync(rooms, "shop", "ann", "@helper why?")).Text);
+        Assert.Contains("42 broke", model.Prompts.Last()[0], StringComparison.Ordinal);
+        await rooms.SayAsync("shop", "ann", "poison, but no question");
+        Assert.Equal("so", (await AskAsync(rooms, "shop", "ann", "@helper hours?")).Text);
     }
 
     private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) =>

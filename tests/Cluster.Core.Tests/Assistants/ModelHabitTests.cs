@@ -115,10 +115,7 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
             {
                 "think" => reply.SendDeltaAsync("""{"reasoning_content":"Hm"}"""),
                 "refuse" => reply.SendDeltaAsync("""{"refusal":"I cannot."}"""),
-                "tool" => reply.SendDeltaAsync(
-                    $$$"""{"tool_calls":[{"index":0,"id":"{{{Guid.NewGuid()}}}","function":{"name":"look","arguments":"{}"}}]}""",
-                    "tool_calls"
-                ),
+                "tool" => reply.CallToolAsync(),
                 "azure" => reply.WriteAsync(
                     """data: {"id":"","object":"","created":0,"choices":[],"prompt_filter_results":[]}""" + "\n\n"
                 ),

@@ -106,6 +106,12 @@ internal sealed class ScriptedModel : IDisposable
                 """
             );
 
+        public Task CallToolAsync() =>
+            SendDeltaAsync(
+                $$$"""{"tool_calls":[{"index":0,"id":"{{{Guid.NewGuid()}}}","function":{"name":"look","arguments":"{}"}}]}""",
+                "tool_calls"
+            );
+
         public Task SendChunkAsync(string fields) =>
             WriteAsync($$"""data: {"id":"1","object":"chat.completion.chunk","created":1,{{fields}}}""" + "\n\n");
 

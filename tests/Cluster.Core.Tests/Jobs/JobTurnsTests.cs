@@ -28,6 +28,19 @@ public sealed class JobTurnsTests
         Assert.Equal(Parse(chosen), new JobTurns().Choose(limits, Parse(running), Parse(waiting)));
     }
 
+    [Fact]
+    public void Users_take_turns_in_a_single_slot()
+    {
+        var turns = new JobTurns();
+        Dictionary<JobLane, JobLimit> limits = new() { [new("a")] = new(1, KeepsReserve: true) };
+        string[] queues = ["a1 a1", "a1 a2", "a1 a2", "a1 a2"];
+
+        Assert.Equal(
+            Parse("a1 a2 a1 a2"),
+            queues.SelectMany(waiting => turns.Choose(limits, [], Parse(waiting))).ToList()
+        );
+    }
+
     private static List<JobClaim> Parse(string jobs) =>
         [
             .. jobs.Split(' ', StringSplitOptions.RemoveEmptyEntries)

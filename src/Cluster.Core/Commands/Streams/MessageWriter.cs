@@ -75,6 +75,7 @@ internal sealed class MessageWriter(
         var opened = await opening.ConfigureAwait(false);
         if (opened.Refusal != RoomRefusal.None)
             return new StreamResult(0, StreamState.None, "") { Refusal = opened.Refusal };
+        options.Opened?.Invoke(opened.Seq);
         var sender = new DraftSender(calls, room, user, opened.Seq, options.Attempt);
         try
         {

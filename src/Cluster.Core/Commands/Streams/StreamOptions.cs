@@ -34,6 +34,9 @@ public sealed record StreamOptions
     /// message and replaces its text. To allow that, a cancelled attempt leaves the message open for 30 seconds.
     /// </summary>
     public int Attempt { get; init; }
+
+    /// <summary>Gets the message's sequence number, before the first piece is read.</summary>
+    internal Action<long>? Opened { get; init; }
 }
 
 /// <summary>How a streamed message has ended.</summary>

@@ -118,11 +118,11 @@ function headOf({ user, at }, isPinned, { conversation: { profiles }, words: { t
  * @param {Item} item
  * @param {LineContext} context
  */
-function endOf({ stream }, { words: { t } }) {
+function endOf({ stream, text: written, answers }, { words: { t } }) {
   const note = (/** @type {string} */ text) => element('span', { part: 'stream', class: 'note' }, ` ${text}`);
   if (stream === 'open') return note(t('(writing…)'));
   if (stream === 'stopped') return note(t('(stopped)'));
-  return stream === 'interrupted' && note(t('(interrupted)'));
+  return stream === 'interrupted' && note(written || !answers ? t('(interrupted)') : t('No answer could be written. Ask again.'));
 }
 
 /**

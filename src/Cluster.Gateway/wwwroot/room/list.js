@@ -5,8 +5,9 @@ import { Sight } from './sight.js';
 
 /** @import { Row } from './rows.js' */
 
-/** Within this many pixels of the end, the list follows new messages. */
+/** A list that is scrolled down to within this many pixels of the end follows new messages. */
 const END_PX = 40;
+const ROUNDING_PX = 2;
 /** Within this many pixels of the start or the end, more messages are loaded. */
 const NEAR_PX = 200;
 /** A message with less than this on the screen does not count as shown. */
@@ -160,8 +161,8 @@ export class LineList {
   #readPosition() {
     const { scrollTop } = this.node;
     if (scrollTop === this.#scrollTop || !this.isVisible) return;
+    this.follows = this.#mayFollow && this.#distanceToEnd < (scrollTop < this.#scrollTop ? ROUNDING_PX : END_PX);
     this.#scrollTop = scrollTop;
-    this.follows = this.#mayFollow && this.#distanceToEnd < END_PX;
   }
 
   /** @param {number} top */

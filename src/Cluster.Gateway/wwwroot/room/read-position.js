@@ -6,6 +6,7 @@
  * @typedef {object} Shown The part of a timeline that is on the screen.
  * @property {number} first Messages before this one are above it.
  * @property {number} last Messages after this one reach below it.
+ * @property {number} [thread] The first message of the only thread that is shown.
  */
 
 const SEND_EVERY_MS = 2000;
@@ -37,7 +38,7 @@ export const unreadIn = (items, after, me) => items.filter(item => isUnread(item
 export function positionAfter(timeline, position, shown, me) {
   const unread = unreadIn(timeline.items, position, me);
   if (timeline.from > position + 1 || unread[0]?.seq < shown.first) return null;
-  const next = unread.find(item => item.seq > shown.last);
+  const next = unread.find(item => item.seq > shown.last || (shown.thread && ![item.seq, item.reply].includes(shown.thread)));
   return Math.max(position, next ? next.seq - 1 : timeline.to);
 }
 

@@ -2,6 +2,7 @@
 
 import { button, element, isComposing, isTouchScreen, setText } from './dom.js';
 import { Pane } from './pane.js';
+import { positionAfter } from './read-position.js';
 
 /** @import { Conversation } from './conversation.js' */
 
@@ -50,6 +51,17 @@ export class SidePane {
     this.#pane.draw(context, root
       ? { place: 'thread', items, outgoing: outbox.entries.filter(entry => entry.draft.reply === root), isComplete: true }
       : { place: 'pins', items: items.filter(item => !item.deleted), outgoing: [], isComplete: true });
+    if (root && conversation.state !== 'ended') this.#look(conversation, root);
+  }
+
+  /**
+   * @param {Conversation} conversation
+   * @param {number} thread
+   */
+  #look(conversation, thread) {
+    const { pager: { timeline }, position, client } = conversation;
+    const { shown } = this.#pane.list;
+    if (timeline && shown) conversation.markRead(positionAfter(timeline, position.seq, { ...shown, thread }, client.user) ?? 0);
   }
 
   /** @param {Conversation} conversation */
