@@ -11,16 +11,48 @@ internal sealed partial class Addressees(RoomJournal journal)
     private const int LookBackMax = 200;
 
     /// <summary>
-    /// Returns both users of a direct conversation, or else the mentioned members. If none is mentioned, it returns the
-    /// user to whom the message replies.
+    /// Returns both users of a direct conversation, or else those whom the message names. A message in a thread that
+    /// names nobody continues its author's dialogue there.
     /// </summary>
     public async Task<IReadOnlyList<string>> OfAsync(string room, RoomItem item)
     {
         if (RoomName.KindOf(room) == RoomKind.Direct)
             return RoomName.UsersOf(room);
-        if (await MentionedAsync(room, item).ConfigureAwait(false) is [_, ..] mentioned)
+        var named = await NamedAsync(room, item).ConfigureAwait(false);
+        if (named.Count > 0 || item.Event is not SaidEvent { Reply: > 0 } message)
+            return named;
+
+        var recent = await journal
+            .MessagesAsync(room, message.Reply - 1, item.Seq - 1, LookBackMax, newest: true)
+            .ConfigureAwait(false);
+        foreach (var earlier in Enumerable.Reverse(recent))
+        {
+            var said = (SaidEvent)earlier.Event;
+            if (said.IsDeleted || (said.Reply != message.Reply && earlier.Seq != message.Reply))
+                continue;
+            if (said.User != message.User)
+            {
+                if (await AuthorOfAsync(room, said.Target).ConfigureAwait(false) == message.User)
+                    return [said.User];
+                break;
+            }
+
+            if (await NamedAsync(room, earlier).ConfigureAwait(false) is [_, ..] asked)
+                return asked;
+        }
+
+        return await AuthorOfAsync(room, message.Reply).ConfigureAwait(false) is { } starter ? [starter] : [];
+    }
+
+    /// <summary>Returns the mentioned members, or else the other user whose message this one answers.</summary>
+    private async Task<IReadOnlyList<string>> NamedAsync(string room, RoomItem item)
+    {
+        var mentioned = await MentionedAsync(room, item).ConfigureAwait(false);
+        if (mentioned.Count > 0 || item.Event is not SaidEvent { Answers: > 0 } message)
             return mentioned;
-        return await RepliedToAsync(room, item).ConfigureAwait(false) is { } user ? [user] : [];
+        return await AuthorOfAsync(room, message.Answers).ConfigureAwait(false) is { } user && user != message.User
+            ? [user]
+            : [];
     }
 
     /// <summary>Returns the members who are mentioned outside quotations.</summary>
@@ -39,38 +71,6 @@ internal sealed partial class Addressees(RoomJournal journal)
     /// <summary>As in the browser SDK's room/markdown.js, "> 5" is a comparison.</summary>
     [GeneratedRegex(@"^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N}).*(?:\n>(?:[ \r].*|$))*", RegexOptions.Multiline)]
     private static partial Regex Quotation();
-
-    /// <summary>
-    /// A reply to a whole thread continues a dialogue if the thread's previous message has answered the same user.
-    /// </summary>
-    private async Task<string?> RepliedToAsync(string room, RoomItem item)
-    {
-        if (item.Event is not SaidEvent { Reply: > 0 } message)
-            return null;
-        if (message.Answers > 0)
-            return await AuthorOfAsync(room, message.Answers).ConfigureAwait(false);
-        var recent = await journal
-            .MessagesAsync(room, message.Reply, item.Seq - 1, LookBackMax, newest: true)
-            .ConfigureAwait(false);
-        var previous = recent
-            .Select(earlier => (SaidEvent)earlier.Event)
-            .LastOrDefault(earlier => earlier.Reply == message.Reply && !earlier.IsDeleted && !IsOwnFollowUp(earlier));
-        // A quick follow-up can precede the answer to the thread's first message.
-        if (
-            previous is null
-            && await journal.FindAsync(room, message.Reply).ConfigureAwait(false) is { Event: SaidEvent } root
-            && root.Event.User == message.User
-        )
-            return await MentionedAsync(room, root.ToItem(message.Reply)).ConfigureAwait(false) is [var asked]
-                ? asked
-                : null;
-        return previous is not null && await AuthorOfAsync(room, previous.Target).ConfigureAwait(false) == message.User
-            ? previous.User
-            : await AuthorOfAsync(room, message.Reply).ConfigureAwait(false);
-
-        bool IsOwnFollowUp(SaidEvent earlier) =>
-            earlier.User == message.User && earlier.Answers == 0 && !MentionParser.HasAtSign(earlier.Text);
-    }
 
     private async Task<string?> AuthorOfAsync(string room, long seq) =>
         ((await journal.FindAsync(room, seq).ConfigureAwait(false))?.Event as SaidEvent)?.User;

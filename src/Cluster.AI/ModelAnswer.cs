@@ -15,13 +15,13 @@ internal sealed class ModelAnswer(
     Action<ModelException> narrowed
 )
 {
-    public const string Unwanted = "The question was withdrawn, or its author or the assistant can no longer read it.";
+    public const string Unwanted = "The question was withdrawn or edited, or its author or the assistant lost access.";
 
     /// <summary>While the model or a tool is silent, an empty piece this often keeps the message open.</summary>
     private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(30);
 
     private IChatClient? _client;
-    private volatile bool _isUnwanted;
+    private volatile string? _whyNoTool;
     private (int, int, string?) _countedResponse;
     private UsageDetails _earlierUsage = new();
 
@@ -46,7 +46,7 @@ internal sealed class ModelAnswer(
             if (!await isWanted(stop).ConfigureAwait(false))
                 throw new ModelException(Unwanted);
             var rounds = new ModelRounds();
-            var call = new Call(options, rounds, Start, answerTimeout.Token);
+            var call = new Call(options, rounds, cancel => Start(rounds, cancel), answerTimeout.Token);
             await using (call.ConfigureAwait(false))
             {
                 while (await call.NextAsync().ConfigureAwait(false) is { } update)
@@ -57,8 +57,8 @@ internal sealed class ModelAnswer(
                 }
 
                 stop.ThrowIfCancellationRequested();
-                if (_isUnwanted)
-                    throw new ModelException(Unwanted);
+                if (_whyNoTool is { } reason)
+                    throw new ModelException(reason);
                 if (call.Failure is not { } failure)
                     yield break;
                 if (rounds.IsBlank && (failure.RejectsPrompt || rounds.IsFiltered) && prompts.Count > 1)
@@ -75,21 +75,23 @@ internal sealed class ModelAnswer(
             await Task.Delay(TimeSpan.FromSeconds(failures), stop).ConfigureAwait(false);
         }
 
-        IAsyncEnumerable<ChatResponseUpdate> Start(CancellationToken cancel)
+        IAsyncEnumerable<ChatResponseUpdate> Start(ModelRounds rounds, CancellationToken cancel)
         {
-            var chat = AnswerTool.WrapAll(options.Chat, services, () => CheckAsync(answerTimeout));
+            var chat = AnswerTool.WrapAll(options.Chat, services, () => CheckAsync(rounds, answerTimeout));
             return (_client ??= options.Client(services)).GetStreamingResponseAsync(prompts.Peek(), chat, cancel);
         }
     }
 
     /// <summary>It cancels the answer, because the chat client would report a mere exception to the model.</summary>
-    private async Task CheckAsync(CancellationTokenSource answer)
+    private async Task CheckAsync(ModelRounds rounds, CancellationTokenSource answer)
     {
-        if (await isWanted(answer.Token).ConfigureAwait(false))
+        // A client that invokes tools by its own means may not report their calls first.
+        var reason = rounds.JudgeRound(options.NeedsFinishReason && rounds.AwaitsTool);
+        if (reason is null && await isWanted(answer.Token).ConfigureAwait(false))
             return;
-        _isUnwanted = true;
+        _whyNoTool = reason ?? Unwanted;
         await answer.CancelAsync().ConfigureAwait(false);
-        throw new OperationCanceledException(Unwanted);
+        throw new OperationCanceledException(_whyNoTool);
     }
 
     /// <summary>Only the last report of a response counts, because some servers send running totals.</summary>

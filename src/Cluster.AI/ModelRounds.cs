@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Extensions.AI;
 
 namespace ActorCluster.AI;
@@ -26,6 +27,7 @@ internal sealed class ModelRounds
     private ChatFinishReason? _finishReason;
     private ErrorContent? _error;
     private string _indentation = "";
+    private bool _hasMalformedCall;
     private bool _hasText;
     private bool _roundHasText;
 
@@ -57,7 +59,8 @@ internal sealed class ModelRounds
                     _error = error;
                     text += error.ErrorCode == RefusalCode ? Add(error.Message) : "";
                     break;
-                case FunctionCallContent:
+                case FunctionCallContent call:
+                    _hasMalformedCall |= IsMalformed(call);
                     AwaitsTool = true;
                     break;
                 case FunctionResultContent:
@@ -75,18 +78,29 @@ internal sealed class ModelRounds
     /// <summary>Returns why the answer is incomplete if the updates end here; null if it is complete.</summary>
     public string? Judge(bool needsFinishReason)
     {
+        if (JudgeRound(needsFinishReason) is { } reason)
+            return reason;
+        if (AwaitsTool)
+            return "The model called a tool that was not invoked. Build the chat client with UseFunctionInvocation, "
+                + "check its MaximumIterationsPerRequest, and use no tools that need approval.";
+        return _roundHasText ? null : "The model ended without the text of an answer.";
+    }
+
+    /// <summary>
+    /// Returns why the round that has just ended is broken; null if its tools may run. Chat clients invoke even a call
+    /// that was cut off, with default values for its arguments.
+    /// </summary>
+    public string? JudgeRound(bool needsFinishReason)
+    {
         if (_error is not null)
             return _error.ErrorCode == RefusalCode
                 ? "The model refused to answer."
                 : $"The model reported the error '{_error.ErrorCode}'.";
         if (_finishReason is { } reason && s_cutShort.Contains(reason))
             return $"The model stopped with the finish reason {reason}.";
-        if (AwaitsTool)
-            return "The model called a tool that was not invoked. Build the chat client with UseFunctionInvocation, "
-                + "check its MaximumIterationsPerRequest, and use no tools that need approval.";
         if (_finishReason is null && needsFinishReason)
             return "The model's answer ended without a finish reason.";
-        return _roundHasText ? null : "The model ended without the text of an answer.";
+        return _hasMalformedCall ? "The model called a tool with arguments that cannot be read." : null;
     }
 
     /// <summary>
@@ -98,6 +112,11 @@ internal sealed class ModelRounds
         && raw.GetType().GetProperty("RefusalUpdate")?.GetValue(raw) is string { Length: > 0 } refusal
             ? [new ErrorContent(refusal) { ErrorCode = RefusalCode }]
             : update.Contents;
+
+    /// <summary>Some servers send no arguments as an empty text, which fails to parse too.</summary>
+    private static bool IsMalformed(FunctionCallContent call) =>
+        call.Exception?.GetBaseException() is { } cause
+        && !(cause is JsonException && cause.Message.Contains("any JSON tokens", StringComparison.Ordinal));
 
     private string Add(string piece)
     {

@@ -72,6 +72,8 @@ internal static class Prompt
                 prefixesAuthors && role == ChatRole.User && !message.IsSystem
                     ? $"{message.User}: {message.Text}"
                     : message.Text;
+            if (role == ChatRole.Assistant && message.Stream is StreamState.Interrupted or StreamState.Stopped)
+                text += $"\n\n{Failed}";
             if (prompt.Count == 0 && role == ChatRole.Assistant)
                 prompt.Add(new(ChatRole.User, Omission.Trim()));
             if (prompt is [.., var last] && last.Role == role)

@@ -30,14 +30,14 @@ internal sealed class QuestionContext(
             ? await FindAsync(seq, question.User).ConfigureAwait(false)
             : null;
 
-    /// <summary>Returns whether a question stands, and its answer is open. It waits through an outage.</summary>
-    public async Task<bool> IsWantedAsync(long question, long answer, CancellationToken cancel)
+    /// <summary>Returns whether a question is unchanged and its answer is open. It waits through an outage.</summary>
+    public async Task<bool> IsWantedAsync(RoomEntry question, long answer, CancellationToken cancel)
     {
         while (true)
         {
             try
             {
-                return await FindAsync(question).ConfigureAwait(false) is not null
+                return (await FindAsync(question.Seq).ConfigureAwait(false))?.Text == question.Text
                     && await FindAsync(answer, assistant.User).ConfigureAwait(false) is { Stream: StreamState.Open };
             }
             catch (ChatRoomException failure) when (failure.IsTransient)

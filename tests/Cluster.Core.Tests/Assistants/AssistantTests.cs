@@ -198,7 +198,7 @@ public sealed class AssistantTests(ITestOutputHelper output)
         await AskAsync(rooms, room, "ann", "go on");
 
         Assert.Matches(
-            @"^user: \[…] assistant: 語+\s\[…]\s語+end user: go on$",
+            @"^user: \[…] assistant: 語+\s\[…]\s語+end\s+\[This answer broke off.*] user: go on$",
             string.Join(' ', model.Prompts.Last())
         );
         var sources = System.Text.Json.JsonElement.Parse("[1]");
@@ -270,6 +270,24 @@ public sealed class AssistantTests(ITestOutputHelper output)
         Assert.Contains("42 broke", model.Prompts.Last()[0], StringComparison.Ordinal);
         await rooms.SayAsync("shop", "ann", "poison, but no question");
         Assert.Equal("so", (await AskAsync(rooms, "shop", "ann", "@helper hours?")).Text);
+    }
+
+    [Fact]
+    public async Task A_dialogue_goes_on_after_a_quick_follow_up_and_a_reply_to_oneself()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync("so", "stop"));
+        await using var net = NetOf(model, _ => { });
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["ann", "bob", "helper"])
+            await rooms.JoinAsync("ci", user);
+        var root = (await rooms.SayAsync("ci", "bob", "It fails")).Seq;
+        var asked = (await rooms.SendAsync("ci", "ann", new("@helper why?") { ReplyTo = root })).Seq;
+
+        foreach (var answers in (long[])[0, asked, 0])
+            Assert.Equal(
+                "so",
+                (await AskAsync(rooms, "ci", "ann", new ChatMessage("and?") { ReplyTo = root, Answers = answers })).Text
+            );
     }
 
     private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) =>

@@ -25,11 +25,16 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
         ("tool/Cut length", "Cut", "length"),
         ("think stop", "", "without the text"),
         ("Uninvoked tool", "Uninvoked", "UseFunctionInvocation"),
+        ("call length", "", "length"),
+        ("call", "", "without a finish reason"),
         ("Cut error", "Cut", "The model"),
     ];
 
     private static readonly (string Script, string Text, string Cause)[] s_ofOpenAi =
     [
+        ("half", "", "arguments"),
+        ("bare/Yes stop", "Yes", ""),
+        ("call content_filter", "", "content_filter"),
         ("refuse stop", "I cannot.", "refused"),
         ("azure Yes azure stop", "Yes", ""),
         ("azure Cut content_filter", "Cut", "content_filter"),
@@ -116,6 +121,9 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
                 "think" => reply.SendDeltaAsync("""{"reasoning_content":"Hm"}"""),
                 "refuse" => reply.SendDeltaAsync("""{"refusal":"I cannot."}"""),
                 "tool" => reply.CallToolAsync(),
+                "call" => reply.CallToolAsync(finish: null),
+                "half" => reply.CallToolAsync("{"),
+                "bare" => reply.CallToolAsync(""),
                 "azure" => reply.WriteAsync(
                     """data: {"id":"","object":"","created":0,"choices":[],"prompt_filter_results":[]}""" + "\n\n"
                 ),
@@ -133,7 +141,7 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
         var fields = step switch
         {
             "think" => """ "content":"","thinking":"Hm" """,
-            "tool" => """ "content":"","tool_calls":[{"function":{"name":"look","arguments":{}}}] """,
+            "tool" or "call" => """ "content":"","tool_calls":[{"function":{"name":"look","arguments":{}}}] """,
             "stop" or "length" => """ "content":"" """,
             _ => $""" "content":"{step}" """,
         };

@@ -106,10 +106,10 @@ internal sealed class ScriptedModel : IDisposable
                 """
             );
 
-        public Task CallToolAsync() =>
+        public Task CallToolAsync(string arguments = "{}", string? finish = "tool_calls") =>
             SendDeltaAsync(
-                $$$"""{"tool_calls":[{"index":0,"id":"{{{Guid.NewGuid()}}}","function":{"name":"look","arguments":"{}"}}]}""",
-                "tool_calls"
+                $$$"""{"tool_calls":[{"index":0,"id":"{{{Guid.NewGuid()}}}","function":{"name":"look","arguments":"{{{arguments}}}"}}]}""",
+                finish
             );
 
         public Task SendChunkAsync(string fields) =>

@@ -30,7 +30,7 @@ public sealed class ToolTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task No_tool_starts_after_a_stop_a_deletion_or_a_ban()
+    public async Task No_tool_starts_after_a_stop_a_deletion_an_edit_or_a_ban()
     {
         Func<Task> withdraw = null!;
         using var model = new ScriptedModel(async reply =>
@@ -41,7 +41,7 @@ public sealed class ToolTests(ITestOutputHelper output)
         await using var net = NetOf(model);
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
 
-        foreach (var room in (string[])["stop", "delete", "ban"])
+        foreach (var room in (string[])["stop", "delete", "edit", "ban"])
         {
             foreach (var user in (string[])["ann", "bob", "helper"])
                 await rooms.JoinAsync(room, user);
@@ -49,6 +49,7 @@ public sealed class ToolTests(ITestOutputHelper output)
                 room switch
                 {
                     "stop" => rooms.StopMessageAsync(room, "bob", 5),
+                    "edit" => rooms.EditAsync(room, "bob", 4, "@helper do not refund"),
                     "delete" => rooms.DeleteAsync(room, "bob", 4),
                     _ => rooms.DoAsync(room, "ann", RoomAct.Ban, "bob"),
                 };
@@ -58,7 +59,7 @@ public sealed class ToolTests(ITestOutputHelper output)
 
         Assert.Empty(_scopes);
         Assert.Equal(
-            [StreamState.Stopped, StreamState.Interrupted, StreamState.Interrupted],
+            [StreamState.Stopped, StreamState.Interrupted, StreamState.Interrupted, StreamState.Interrupted],
             _answers.Select(answer => answer.State)
         );
     }
