@@ -43,6 +43,13 @@ public sealed class BalancerTests
             await (await AtAsync(node.Name, () => nginx.Client(bob), tries: 60)).DisposeAsync();
         }
 
+        await using (var negotiated = nginx.Client(bob, "?id=0"))
+        {
+            await negotiated.ConnectAsync();
+            for (var i = 0; i < 8; i++)
+                await (await AtAsync(negotiated.Node, () => nginx.Client(bob, "?id=1"), tries: 1)).DisposeAsync();
+        }
+
         await using ClusterClient first = await AtAsync(kept, () => haproxy.Client(ann), tries: 1),
             second = await AtAsync(kept, () => nginx.Client(bob), tries: 60);
         await first.JoinAsync("lobby").WaitAsync(Patience);

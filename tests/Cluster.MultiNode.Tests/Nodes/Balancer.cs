@@ -68,11 +68,11 @@ internal sealed class Balancer : IAsyncDisposable
             BaseAddress = Url,
         };
 
-    public ClusterClient Client(CookieContainer cookies) =>
+    public ClusterClient Client(CookieContainer cookies, string query = "") =>
         new(
             new ClusterClientOptions
             {
-                Hosts = [Url],
+                Hosts = [new Uri(Url, query)],
                 ConfigureSocket = socket =>
                 {
                     (socket.Cookies, socket.RemoteCertificateValidationCallback) = (cookies, (_, shown, _, _) =>
