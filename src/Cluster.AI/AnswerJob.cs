@@ -62,7 +62,7 @@ internal sealed partial class AnswerJob(
         var model = new ModelAnswer(
             assistant.Options,
             services,
-            cancel => context.IsWantedAsync(message, _answerSeq, cancel),
+            (forTool, cancel) => context.IsWantedAsync(message, _answerSeq, forTool, cancel),
             rejection => Narrowed(log, rejection, user, run.Id)
         );
         var end = (State: StreamState.Open, Cause: "The attempt was cancelled or has failed.");

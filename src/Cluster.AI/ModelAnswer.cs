@@ -6,12 +6,12 @@ namespace ActorCluster.AI;
 /// <summary>Streams one answer from the model, with the assistant's timeouts and retries.</summary>
 /// <param name="options">The assistant's options.</param>
 /// <param name="services">The answer's scope.</param>
-/// <param name="isWanted">Returns whether the answer may go on. It is asked before each call and each tool.</param>
+/// <param name="isWanted">Returns whether the answer may go on with a tool (true) or a call (false).</param>
 /// <param name="narrowed">Gets the rejection after which a shorter prompt is tried.</param>
 internal sealed class ModelAnswer(
     AssistantOptions options,
     IServiceProvider services,
-    Func<CancellationToken, Task<bool>> isWanted,
+    Func<bool, CancellationToken, Task<bool>> isWanted,
     Action<ModelException> narrowed
 )
 {
@@ -43,7 +43,7 @@ internal sealed class ModelAnswer(
         for (var attempt = 1; ; attempt++)
         {
             // An erasure finds an answer only once it is open. So the first call needs this check too.
-            if (!await isWanted(stop).ConfigureAwait(false))
+            if (!await isWanted(false, stop).ConfigureAwait(false))
                 throw new ModelException(Unwanted);
             var rounds = new ModelRounds();
             var call = new Call(options, rounds, cancel => Start(rounds, cancel), answerTimeout.Token);
@@ -87,7 +87,7 @@ internal sealed class ModelAnswer(
     {
         // A client that invokes tools by its own means may not report their calls first.
         var reason = rounds.JudgeRound(options.NeedsFinishReason && rounds.AwaitsTool);
-        if (reason is null && await isWanted(answer.Token).ConfigureAwait(false))
+        if (reason is null && await isWanted(true, answer.Token).ConfigureAwait(false))
             return;
         _whyNoTool = reason ?? Unwanted;
         await answer.CancelAsync().ConfigureAwait(false);

@@ -30,6 +30,8 @@ internal sealed class ModelRounds
     private bool _hasMalformedCall;
     private bool _hasText;
     private bool _roundHasText;
+    private ChatResponseUpdate? _lastWithText;
+    private bool _isAfterGap;
 
     public int ToolResults { get; private set; }
 
@@ -48,6 +50,7 @@ internal sealed class ModelRounds
     public string Take(ChatResponseUpdate update)
     {
         var text = "";
+        SeparateMessages(update);
         foreach (var content in ContentsOf(update))
         {
             switch (content)
@@ -117,6 +120,21 @@ internal sealed class ModelRounds
     private static bool IsMalformed(FunctionCallContent call) =>
         call.Exception?.GetBaseException() is { } cause
         && !(cause is JsonException && cause.Message.Contains("any JSON tokens", StringComparison.Ordinal));
+
+    /// <summary>
+    /// A tool that the provider runs divides one response into several messages. Another id alone does not show that,
+    /// because some servers give each piece its own.
+    /// </summary>
+    private void SeparateMessages(ChatResponseUpdate update)
+    {
+        var wasAfterGap = _isAfterGap;
+        _isAfterGap = update.Text.Length == 0;
+        if (_isAfterGap)
+            return;
+        if (wasAfterGap && _lastWithText is { MessageId.Length: > 0 } last && update.MessageId is { Length: > 0 } id)
+            _roundHasText &= id == last.MessageId || update.ResponseId != last.ResponseId;
+        _lastWithText = update;
+    }
 
     private string Add(string piece)
     {

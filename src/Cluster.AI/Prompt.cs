@@ -32,7 +32,7 @@ internal static class Prompt
         bool prefixesAuthors
     )
     {
-        var all = Fit(messages, assistant.Options);
+        var all = Fit(messages, assistant);
         var sound = all.FindAll(message => message.Seq == all[^1].Seq || NoteFor(message) != Failed);
         List<RoomEntry>[] choices = [all, sound, [.. sound.TakeLast((sound.Count + 3) / 4)], [all[^1]]];
         return new(
@@ -65,7 +65,7 @@ internal static class Prompt
     )
     {
         List<ModelMessage> prompt = isNarrowed ? [new(ChatRole.User, Narrowed)] : [];
-        foreach (var message in WithQuotation(messages))
+        foreach (var message in messages.Select((_, index) => WithQuotation(messages, index)))
         {
             var role = message.User == assistant.User ? ChatRole.Assistant : ChatRole.User;
             var text =
@@ -90,17 +90,19 @@ internal static class Prompt
     }
 
     /// <summary>
-    /// Keeps what the limits allow: first the messages that the question refers to, and then the newest. A message that
-    /// does not fit gets half of the remaining space.
+    /// Keeps what the limits allow: first the messages that the question refers to, then its thread, and then the
+    /// newest. A message that does not fit gets half of the remaining space. Each answer follows its question.
     /// </summary>
-    private static List<RoomEntry> Fit(IReadOnlyList<RoomEntry> messages, AssistantOptions options)
+    private static List<RoomEntry> Fit(IReadOnlyList<RoomEntry> messages, Assistant assistant)
     {
+        var options = assistant.Options;
         var question = WithFileNames(messages[^1]);
         var candidates = messages
             .SkipLast(1)
             .Select(WithFileNames)
             .Where(message => !string.IsNullOrWhiteSpace(message.Text) && message.Stream != StreamState.Open)
-            .OrderByDescending(message => (message.Seq == question.Answers || message.Seq == question.Of, message.Seq));
+            .OrderByDescending(message => message.Seq == question.Answers || message.Seq == question.Of)
+            .ThenByDescending(message => (IsInThreadOf(question, message), message.Seq));
         List<RoomEntry> kept = [question];
         var space = options.ContextCharacters - question.Text.Length;
         foreach (var message in candidates.Take(options.ContextMessages - 1))
@@ -110,18 +112,34 @@ internal static class Prompt
             kept.Add(message.Text.Length > space ? message with { Text = Shorten(message.Text, space / 2) } : message);
             space -= kept[^1].Text.Length;
         }
-        return [.. kept.OrderBy(message => message.Seq)];
+        return [.. kept.OrderBy(message => (PlaceOf(message), message.Seq))];
+
+        long PlaceOf(RoomEntry message) =>
+            (
+                kept.Find(asked => asked.Seq < message.Seq && assistant.Answers(asked, message) && message.Answers > 0)
+                ?? message
+            ).Seq;
     }
 
-    /// <summary>Lets the question quote the message that it answers, unless it follows that message directly.</summary>
-    private static List<RoomEntry> WithQuotation(List<RoomEntry> messages)
+    /// <summary>
+    /// Lets a reply quote the message that it answers, or else the first and last of its thread, unless it follows them
+    /// directly. Streamed messages quote nothing, or the model would imitate that.
+    /// </summary>
+    private static RoomEntry WithQuotation(List<RoomEntry> messages, int index)
     {
-        var question = messages[^1];
-        if (messages.SkipLast(2).FirstOrDefault(message => message.Seq == question.Answers) is not { } quoted)
-            return messages;
-        var quotation = Shorten(quoted.Text, QuotedMax).ReplaceLineEndings(" ");
-        return [.. messages[..^1], question with { Text = $"> {quotation}\n\n{question.Text}" }];
+        var reply = messages[index];
+        var related = messages[..index]
+            .FindAll(message => reply.Answers > 0 ? message.Seq == reply.Answers : IsInThreadOf(reply, message));
+        if (reply.Stream != StreamState.None || related.Count == 0 || related[^1].Seq == messages[index - 1].Seq)
+            return reply;
+        var lines = related
+            .Where((_, at) => at == 0 || at == related.Count - 1)
+            .Select(quoted => $"> {Shorten(quoted.Text, QuotedMax).ReplaceLineEndings(" ")}\n");
+        return reply with { Text = $"{string.Concat(lines)}\n{reply.Text}" };
     }
+
+    private static bool IsInThreadOf(RoomEntry reply, RoomEntry message) =>
+        reply.Of > 0 && (message.Seq == reply.Of || message.Of == reply.Of);
 
     private static RoomEntry WithFileNames(RoomEntry message)
     {

@@ -30,14 +30,18 @@ internal sealed class QuestionContext(
             ? await FindAsync(seq, question.User).ConfigureAwait(false)
             : null;
 
-    /// <summary>Returns whether a question is unchanged and its answer is open. It waits through an outage.</summary>
-    public async Task<bool> IsWantedAsync(RoomEntry question, long answer, CancellationToken cancel)
+    /// <summary>
+    /// Returns whether a question exists and its answer is open. For a tool, the question must also be unchanged. It
+    /// waits through an outage.
+    /// </summary>
+    public async Task<bool> IsWantedAsync(RoomEntry question, long answer, bool forTool, CancellationToken cancel)
     {
         while (true)
         {
             try
             {
-                return (await FindAsync(question.Seq).ConfigureAwait(false))?.Text == question.Text
+                return await FindAsync(question.Seq).ConfigureAwait(false) is { } current
+                    && (!forTool || current.Text == question.Text)
                     && await FindAsync(answer, assistant.User).ConfigureAwait(false) is { Stream: StreamState.Open };
             }
             catch (ChatRoomException failure) when (failure.IsTransient)

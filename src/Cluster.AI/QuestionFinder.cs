@@ -34,13 +34,13 @@ internal sealed partial class QuestionFinder(
         var (room, entry) = feedEvent;
         if (feedEvent.Conference is not null)
             return;
-        if (entry.Act == RoomAct.Invite && Find(entry.Whom) is not null)
+        if (entry.Act == RoomAct.Invite && await FindAsync(entry.Whom).ConfigureAwait(false) is not null)
             await AcceptAsync(room, entry.Whom, cancel).ConfigureAwait(false);
         if (await MessageOfAsync(feedEvent).ConfigureAwait(false) is not { } item || !MayBeQuestion(item.Event))
             return;
         foreach (var user in await new Addressees(_journal).OfAsync(room, item).ConfigureAwait(false))
         {
-            if (Find(user) is { } assistant)
+            if (await FindAsync(user).ConfigureAwait(false) is { } assistant)
                 await SubmitAsync(assistant, FeedEvent.Of(room, item), cancel).ConfigureAwait(false);
         }
     }
@@ -60,15 +60,17 @@ internal sealed partial class QuestionFinder(
     )]
     private static partial void TooManyWaiting(ILogger log, string user, long seq, int limit);
 
-    /// <summary>Also finds an assistant that only another node has, even if that node is still joining.</summary>
-    private Assistant? Find(string user)
+    /// <summary>Also finds an assistant that only another node has, even if that node is joining or down.</summary>
+    private async Task<Assistant?> FindAsync(string user)
     {
         if (_assistants.TryGetValue(user, out var assistant))
             return assistant;
         var capability = Assistant.CapabilityOf(user);
-        return CoreFeatures
-            .Of(akka)
-            .State.Snapshot.Incarnations.Any(node => node.State != IncarnationState.Down && node.Has(capability))
+        var features = CoreFeatures.Of(akka);
+        return
+            features.State.Snapshot.Incarnations.Any(node =>
+                node.State != IncarnationState.Down && node.Has(capability)
+            ) || await features.Get<JobsFeature>().Offered.HasAsync(new(AnswerJob.Kind, user)).ConfigureAwait(false)
             ? new(user, new())
             : null;
     }

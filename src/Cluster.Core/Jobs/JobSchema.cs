@@ -37,12 +37,19 @@ internal static class JobSchema
     /// </summary>
     public const string Owners = "ac_job_owner";
 
+    /// <summary>The table of <see cref="OfferedParts"/>.</summary>
+    public const string Parts = "ac_job_part";
+
     /// <summary>The second migration, with which jobs take turns.</summary>
     public static IReadOnlyList<string> ForTurns(StoreAddress store) =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Owners)}(
                     id TEXT PRIMARY KEY, part TEXT NOT NULL, owner BIGINT NOT NULL, UNIQUE(owner, id))
+                """,
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Parts)}(
+                    kind TEXT NOT NULL, part TEXT NOT NULL, offered_at BIGINT NOT NULL, PRIMARY KEY(kind, part))
                 """,
             $"CREATE INDEX IF NOT EXISTS {Jobs}_queue ON {store.Table(Jobs)}(state, kind, since) "
                 + "WHERE state = 'Queued'",

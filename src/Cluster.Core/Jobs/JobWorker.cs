@@ -46,6 +46,7 @@ internal sealed partial class JobWorker(
     private readonly Dictionary<string, (double Ms, int Count)> _durations = [];
     private readonly JobTurns _turns = new();
     private readonly SemaphoreSlim _wake = new(0);
+    private readonly OfferedParts _offered = new(connection, clock);
     private List<JobKind> _kinds = [];
     private int _jobsOnController;
     private long _reconciledAt;
@@ -211,6 +212,7 @@ internal sealed partial class JobWorker(
                 )
                 .ConfigureAwait(false);
         _areKindsPublished = acceptsJobs;
+        await _offered.OfferAsync(Parts).ConfigureAwait(false);
         foreach (var (kind, (ms, count)) in _durations)
             await connection
                 .WriteAsync(db => new JobKindTable(connection.Store, db).RecordDurationAsync(kind, ms / count))

@@ -40,6 +40,8 @@ internal sealed class JobsFeature(
     /// <summary>The lanes of those kinds that are divided into parts.</summary>
     public List<JobLane> Parts { get; } = [];
 
+    public OfferedParts Offered => field ??= new(_connection, node.Clock);
+
     /// <summary>Completes once the node is a member.</summary>
     public Task<JobIntake> Intake => _intake.Task;
 

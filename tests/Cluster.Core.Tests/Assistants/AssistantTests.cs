@@ -245,9 +245,67 @@ public sealed class AssistantTests(ITestOutputHelper output)
         };
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
         assistant = "tutor";
-        await net.StartInOrderAsync("two");
+        var two = (await net.StartInOrderAsync("two"))[0];
+        var room = RoomName.Direct("ann", "tutor");
 
-        Assert.Equal("so", (await AskAsync(rooms, RoomName.Direct("ann", "tutor"), "ann", "hi")).Text);
+        Assert.Equal("so", (await AskAsync(rooms, room, "ann", "hi")).Text);
+
+        await two.StopAsync();
+        await Task.Delay(TimeSpan.FromSeconds(2));
+        var asked = await rooms.SayAsync(room, "ann", "still there?");
+        await AskAsync(rooms, RoomName.Direct("ann", "helper"), "ann", "hi");
+        await net.StartInOrderAsync("three");
+        Assert.Equal("so", (await AnswerToAsync(rooms, room, asked.Seq)).Text);
+    }
+
+    [Fact]
+    public async Task The_prompt_keeps_answers_with_their_questions_and_replies_with_their_thread()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync($"{reply.Question[^1]} is sent", "stop"));
+        await using var net = NetOf(model, options => options.ContextMessages = 5);
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+        var room = RoomName.Direct("ann", "helper");
+        var first = await AskAsync(rooms, room, "ann", "order A");
+        var asked = (await Task.WhenAll("BC".Select(order => rooms.SayAsync(room, "ann", $"order {order}")))).Select(
+            said => said.Seq
+        );
+        await Task.WhenAll(asked.Select(seq => AnswerToAsync(rooms, room, seq)));
+
+        await AskAsync(rooms, room, "ann", "order D");
+        Assert.Matches(
+            @"^(user: order (.) assistant: \2 is sent ){2}user: order D$",
+            string.Join(' ', model.Prompts.Last())
+        );
+
+        await AskAsync(rooms, room, "ann", new ChatMessage("refund it") { ReplyTo = first.Of });
+        Assert.Equal(
+            [
+                "user: order A",
+                "assistant: A is sent",
+                "user: order D",
+                "assistant: D is sent",
+                "user: > order A\n> A is sent\n\nrefund it",
+            ],
+            model.Prompts.Last()
+        );
+    }
+
+    [Fact]
+    public async Task An_edit_does_not_end_the_retries()
+    {
+        IChatRooms rooms = null!;
+        var room = RoomName.Direct("ann", "helper");
+        using var model = new ScriptedModel(async reply =>
+        {
+            await rooms.EditAsync(room, "ann", (await rooms.MessagesAsync(room))[0].Seq, "hello");
+            await (
+                reply.Number == 1 ? Task.FromResult(reply.Response.StatusCode = 429) : reply.SendAsync("so", "stop")
+            );
+        });
+        await using var net = NetOf(model, _ => { });
+        rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+
+        Assert.Equal("so", (await AskAsync(rooms, room, "ann", "helo")).Text);
     }
 
     [Fact]

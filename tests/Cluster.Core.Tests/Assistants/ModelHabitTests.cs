@@ -113,6 +113,35 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
         }
     }
 
+    [Fact]
+    public async Task Two_messages_of_one_response_are_two_paragraphs()
+    {
+        using var model = new ScriptedModel(_ => Task.CompletedTask);
+        ChatResponseUpdate[] updates =
+        [
+            new(ChatRole.Assistant, "order 1") { ResponseId = "r", MessageId = "a" },
+            new(ChatRole.Assistant, "2") { ResponseId = "r", MessageId = "a" },
+            new() { ResponseId = "r" },
+            new(ChatRole.Assistant, "3 parcels")
+            {
+                ResponseId = "r",
+                MessageId = "b",
+                FinishReason = ChatFinishReason.Stop,
+            },
+        ];
+        using var client = model.NewClient().AsBuilder().Use(null, (_, _, _, _) => updates.ToAsyncEnumerable()).Build();
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithAssistant("helper", options => options.Client = _ => client),
+        };
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+
+        Assert.Equal(
+            "order 12\n\n3 parcels",
+            (await AskAsync(rooms, RoomName.Direct("ann", "helper"), "ann", "hi")).Text
+        );
+    }
+
     private static async Task PlayOpenAiAsync(ScriptedModel.Reply reply, string step)
     {
         await (

@@ -122,7 +122,7 @@ function endOf({ stream, text: written, answers }, { words: { t } }) {
   const note = (/** @type {string} */ text) => element('span', { part: 'stream', class: 'note' }, ` ${text}`);
   if (stream === 'open') return note(t('(writing…)'));
   if (stream === 'stopped') return note(t('(stopped)'));
-  return stream === 'interrupted' && note(written || !answers ? t('(interrupted)') : t('No answer could be written. Ask again.'));
+  return stream === 'interrupted' && note(written || !answers ? t('(interrupted)') : t('No answer could be written.'));
 }
 
 /**

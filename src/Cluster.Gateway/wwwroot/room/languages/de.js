@@ -73,7 +73,7 @@ export default {
   'You are not signed in.': 'Sie sind nicht angemeldet.',
   'Your reply': 'Ihre Antwort',
   'Your sign-in has expired.': 'Ihre Anmeldung ist abgelaufen.',
-  'No answer could be written. Ask again.': 'Es konnte keine Antwort geschrieben werden. Fragen Sie erneut.',
+  'No answer could be written.': 'Es konnte keine Antwort geschrieben werden.',
   'error BadRoomName': 'Ein Name hat 1 bis 64 Zeichen und keine Steuerzeichen. „.“ und „..“ sind nicht möglich.',
   'error Blocked': 'Diese Person nimmt keine Nachrichten oder Einladungen von Ihnen an.',
   'error Closed': 'Der Raum ist geschlossen und kann nur gelesen werden.',

@@ -73,7 +73,7 @@ export default {
   'You are not signed in.': 'Vous n’êtes pas connecté.',
   'Your reply': 'Votre réponse',
   'Your sign-in has expired.': 'Votre session a expiré.',
-  'No answer could be written. Ask again.': 'Aucune réponse n’a pu être rédigée. Reposez la question.',
+  'No answer could be written.': 'Aucune réponse n’a pu être rédigée.',
   'error BadRoomName':
     'Un nom compte de 1 à 64 caractères, sans caractère de contrôle, et ne peut être ni « . » ni « .. ».',
   'error Blocked': 'Cette personne n’accepte ni vos messages ni vos invitations.',

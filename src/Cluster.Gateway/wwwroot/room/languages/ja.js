@@ -72,7 +72,7 @@ export default {
   'You are not signed in.': 'サインインしていません。',
   'Your reply': '返信を入力',
   'Your sign-in has expired.': 'サインインの有効期限が切れました。',
-  'No answer could be written. Ask again.': '回答を作成できませんでした。もう一度質問してください。',
+  'No answer could be written.': '回答を作成できませんでした。',
   'error BadRoomName': '名前は制御文字を含まない1〜64文字にしてください。「.」と「..」は使えません。',
   'error Blocked': 'この人はあなたからのメッセージや招待を受け付けていません。',
   'error Closed': 'このルームは閉じられており、閲覧のみ可能です。',
