@@ -56,7 +56,11 @@ public sealed class ClusterClient : IAsyncDisposable
         _activity = new UserActivity(_sender);
         _files = new FileTransfers(_sender, _driver, options);
         _configuredUser = options.User ?? "";
+        Inbox = new ClientInbox(_sender, _events, _driver, options.Time);
     }
+
+    /// <summary>Last messages, receipts, choices of notices, the deletion of rooms, and the outbox.</summary>
+    public ClientInbox Inbox { get; }
 
     /// <summary>
     /// Raised with the items of the rooms that the user has joined: in order, once each and without gaps, except for

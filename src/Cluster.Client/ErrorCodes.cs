@@ -241,4 +241,10 @@ public static class ErrorCodes
 
     /// <summary>The connection has reached its limit of 100 entity subscriptions.</summary>
     public const string TooManyEntities = "TooManyEntities";
+
+    /// <summary>A room's stream has ended because the room was deleted.</summary>
+    public const string RoomDeleted = "RoomDeleted";
+
+    /// <summary>A message has waited in the outbox for 23 hours, and is sent only if it is retried.</summary>
+    public const string Outdated = "Outdated";
 }

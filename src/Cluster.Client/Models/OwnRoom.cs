@@ -41,6 +41,15 @@ public sealed record OwnRoom(string Room)
     /// The time of the room's last activity, by the server's clock; null if the server does not report it.
     /// </summary>
     public DateTimeOffset? At { get; init; }
+
+    /// <summary>The level that <see cref="ClientInbox.SetNotifyAsync"/> has set.</summary>
+    public string Notify { get; init; } = "default";
+
+    /// <summary>The end of the room's mute, which may have passed; null for none.</summary>
+    public DateTimeOffset? MutedUntil { get; init; }
+
+    /// <summary>From <see cref="ClientInbox.RoomsAsync"/>: a preview of the newest message; null for none.</summary>
+    public RoomItem? LastMessage { get; init; }
 }
 
 /// <summary>A member of a room.</summary>

@@ -71,6 +71,9 @@ public enum RoomItemKind
     /// room.
     /// </summary>
     Erased,
+
+    /// <summary>The user deleted the room. This ends its stream.</summary>
+    RoomDeleted,
 }
 
 /// <summary>

@@ -61,18 +61,32 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
     /// <summary>Whether the room uses the owner role; see <see cref="ChatRoomMetadata.IsOwned"/>.</summary>
     private bool _isOwned;
     private bool _isClosed;
+    private Succession? _succession;
 
     /// <summary>The messages that are still being streamed.</summary>
     public OpenMessages OpenMessages { get; } = new();
 
     int IRoomRules.Members => _members.Count;
 
-    private Succession Succession => field ??= new(_members, IsBot);
+    public long DeletedSeq { get; private set; }
+
+    public bool SharesHistory { get; private set; }
+
+    private Succession Succession => _succession ??= new(_members, IsBot);
 
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
     public long ReadsFrom(string user) =>
-        Math.Max(RoomAccess.FirstOf(_kind, JoinedSeq(user)), _erased?.ReadsFrom(user) ?? 0);
+        Math.Max(
+            SharesHistory ? 1 : RoomAccess.FirstOf(_kind, JoinedSeq(user)),
+            _erased?.ReadsFrom(user) ?? DeletedSeq + 1
+        );
+
+    /// <summary>Returns whether the other members may learn that a user has read up to an event.</summary>
+    public bool ShowsReceipt(string user, long read) =>
+        _members.Count <= ReadReceipt.MembersMax
+        && _blockers.Count == 0
+        && read > _members.GetValueOrDefault(user)?.Since;
 
     bool IRoomRules.IsClosed => _isClosed;
 
@@ -104,9 +118,12 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
             case CreatedEvent created:
                 _createdBy = created.User;
                 _isOwned = created.IsOwned;
+                SharesHistory = created.SharesHistory;
                 return _kind == RoomKind.Direct
                     ? [.. RoomKey.UsersOf(key).Select(user => SetMember(user, seq, RoomRole.Member))]
                     : [SetMember(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
+            case RoomDeletedEvent:
+                return [Clear(seq)];
             case JoinedEvent(var user):
                 _invited.Remove(user);
                 Succession.OnJoining(user);
@@ -156,6 +173,8 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
                     Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
                     FirstReadable = _erased?.Save() ?? [],
                     OpenMessages = OpenMessages.Save(),
+                    DeletedSeq = DeletedSeq,
+                    SharesHistory = SharesHistory,
                 }
             ),
         };
@@ -166,6 +185,8 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
         _createdBy = snapshot.CreatedBy;
         _isOwned = snapshot.Metadata.IsOwned;
         _isClosed = snapshot.Metadata.IsClosed;
+        DeletedSeq = snapshot.Metadata.DeletedSeq;
+        SharesHistory = snapshot.Metadata.SharesHistory;
         foreach (var member in snapshot.Members)
             _members[member.User] = member;
         _pinned = snapshot.State as PinnedMessages ?? PinnedMessages.None;
@@ -231,7 +252,8 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
     }
 
     /// <summary>
-    /// Step 4: decides the commands that create, join or leave the room. A conversation's first message creates it.
+    /// Step 4: decides the commands that create, delete, join or leave the room. A conversation's first message
+    /// creates it.
     /// </summary>
     private RoomDecision? DecideEntryOrExit(RoomCommand command)
     {
@@ -241,6 +263,10 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
                 return Create(command);
             case SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User):
                 return Say(first, new CreatedEvent(first.User));
+            case SayCommand { Seen: > 0 } late when late.Seen <= DeletedSeq:
+                return RoomRefusal.NotInRoom;
+            case DeleteRoomCommand delete:
+                return Delete(delete);
             case CreateCommand:
                 return RoomRefusal.RoomExists;
             case JoinCommand join:
@@ -365,8 +391,29 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
         var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
         if (command is not CreateCommand create)
             return new(created) { Then = Succession.AfterJoinOf(command.User, created.IsOwned) };
-        created = created with { Type = create.Type, Data = create.Data };
+        created = created with { Type = create.Type, Data = create.Data, SharesHistory = create.SharesHistory };
         return isDirect ? created : created with { Title = create.Title, Topic = create.Topic };
+    }
+
+    private RoomDecision Delete(DeleteRoomCommand delete)
+    {
+        var member = delete.IsAdmin ? AsOwner(delete.User) : _members.GetValueOrDefault(delete.User);
+        if (member is null || _createdBy is null)
+            return RoomRefusal.NotInRoom;
+        return _kind != RoomKind.Direct && member.Role == RoomRole.Owner
+            ? new RoomDeletedEvent(delete.User)
+            : RoomRefusal.NotAllowed;
+    }
+
+    private MemberChange Clear(long tombstone)
+    {
+        var change = MemberChange.Gone("") with { Affected = [.. _members.Keys, .. _invited.Keys] };
+        _members.Clear();
+        _invited.Clear();
+        _banned.Clear();
+        _succession = null;
+        Restore(new(null, [], []) { Metadata = ChatRoomMetadata.None with { DeletedSeq = tombstone } });
+        return change;
     }
 
     private bool MaySetData(SetDataCommand set)

@@ -46,6 +46,11 @@ internal sealed class ChatRoomActor : RoomActor
                 if (TryAdmit(call, sender))
                     Append(call, sender, mayLoad: true);
                 break;
+            case RoomReceipt receipt:
+                var read = Math.Min(receipt.Read, CommittedSeq);
+                if (_room.ShowsReceipt(receipt.User, read))
+                    Outbox.Broadcast(receipt with { Read = read });
+                break;
             case Loaded loaded:
                 HandleLoaded(loaded);
                 break;

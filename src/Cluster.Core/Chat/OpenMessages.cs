@@ -71,6 +71,8 @@ internal sealed class OpenMessages
             _authors[seq] = roomEvent.User;
         else if (roomEvent is ChangedEvent { EndsStream: true } end)
             _authors.Remove(end.MessageSeq);
+        else if (roomEvent is RoomDeletedEvent)
+            _authors.Clear();
     }
 
     public IReadOnlyList<(long Seq, string User)> Save() =>

@@ -345,4 +345,45 @@ public abstract class DelegatingChatRooms : IChatRooms
         JsonElement? data = null,
         CancellationToken cancel = default
     ) => Inner.EditSystemMessageAsync(room, seq, text, data, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<RoomReply> CreateWithHistoryAsync(
+        string room,
+        string user,
+        string title = "",
+        string topic = "",
+        CancellationToken cancel = default
+    ) => Inner.CreateWithHistoryAsync(room, user, title, topic, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<RoomReply> DeleteRoomAsync(
+        string room,
+        string user,
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    ) => Inner.DeleteRoomAsync(room, user, isAdmin, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<IReadOnlyList<OwnRoom>> InboxOfAsync(string user, CancellationToken cancel = default) =>
+        Inner.InboxOfAsync(user, cancel);
+
+    /// <inheritdoc />
+    public virtual Task<IReadOnlyList<ReadReceipt>> ReceiptsAsync(string room, CancellationToken cancel = default) =>
+        Inner.ReceiptsAsync(room, cancel);
+
+    /// <inheritdoc />
+    public virtual Task SetNotifyAsync(
+        string room,
+        string user,
+        NotifyLevel level,
+        CancellationToken cancel = default
+    ) => Inner.SetNotifyAsync(room, user, level, cancel);
+
+    /// <inheritdoc />
+    public virtual Task MuteAsync(
+        string room,
+        string user,
+        DateTimeOffset? until,
+        CancellationToken cancel = default
+    ) => Inner.MuteAsync(room, user, until, cancel);
 }

@@ -605,6 +605,57 @@ public interface IChatRooms
     ) => throw Unsupported();
 
     /// <summary>
+    /// Creates a private room whose members may read the messages from before their join. That cannot be changed.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<RoomReply> CreateWithHistoryAsync(
+        string room,
+        string user,
+        string title = "",
+        string topic = "",
+        CancellationToken cancel = default
+    ) => throw Unsupported();
+
+    /// <summary>
+    /// Deletes a public or private room with its messages, files and members. The user must be an owner, unless
+    /// <paramref name="isAdmin"/> is set. The name can be used again at once.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<RoomReply> DeleteRoomAsync(
+        string room,
+        string user,
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
+
+    /// <summary>
+    /// Like <see cref="RoomsOfAsync"/>, with each room's <see cref="OwnRoom.LastMessage"/>.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<IReadOnlyList<OwnRoom>> InboxOfAsync(string user, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>
+    /// Returns how far the members of a room of up to 20 have read. It needs <see cref="InboxOptions.Receipts"/>.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task<IReadOnlyList<ReadReceipt>> ReceiptsAsync(string room, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>
+    /// Chooses of which messages in a room a member is notified. It throws for a user who is no member.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task SetNotifyAsync(string room, string user, NotifyLevel level, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>
+    /// Notifies a member of no message in a room until a time; null ends that. It throws for a user who is no member.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/exception" />
+    Task MuteAsync(string room, string user, DateTimeOffset? until, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>
     /// Creates the exception that members added after release 0.2.0 throw by default. They have default bodies so that
     /// implementations written for that release still compile and load.
     /// </summary>

@@ -97,7 +97,7 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     private async ValueTask<FeedEvent?> BuildEventAsync(FeedRow row)
     {
         var room = row.Room!;
-        if (row.Item is not { } item)
+        if (row.Item is not { } item || (item.Event is RoomDeletedEvent && !setup.Options.WithRoomDeletions))
             return null;
         // A streamed message is one whose text arrives in parts. If the handler waits for complete messages, skip the
         // message's own event. The complete message is delivered below, in place of the edit that ends its stream.

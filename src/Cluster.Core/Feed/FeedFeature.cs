@@ -1,3 +1,4 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Hosting;
@@ -16,7 +17,8 @@ internal sealed class FeedFeature(
     NodeState node,
     ControllerRegistry controllers,
     RoomJournal journal,
-    PresenceFeature presence
+    PresenceFeature presence,
+    InboxOptions inbox
 ) : NodeFeature, IPreparationStep
 {
     /// <summary>
@@ -74,6 +76,28 @@ internal sealed class FeedFeature(
             )
         );
 
+    /// <summary>Adds a feed that calls a handler for messages that stay unread.</summary>
+    /// <inheritdoc cref="Add" path="/exception" />
+    public void AddNotices(
+        string name,
+        FeedOptions options,
+        Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle
+    )
+    {
+        var notices = new UnreadNotices(journal);
+        Add(
+            new FeedSetup(name, options, (scope, message, user, cancel) =>
+                notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel))
+            )
+            {
+                Recipients = (_, message, _) => notices.FindRecipientsAsync(message),
+                Wants = UnreadNotices.IsMessage,
+                Delay = inbox.NoticeDelay,
+                WaitsForStreams = true,
+            }
+        );
+    }
+
     private void AddMissed(
         string name,
         FeedOptions options,
@@ -91,6 +115,7 @@ internal sealed class FeedFeature(
                     ),
                 Wants = MissedMessages.MayHaveRecipients,
                 Delay = MissedMessages.Delay,
+                NeedsPresence = true,
                 WaitsForStreams = true,
             }
         );
@@ -100,7 +125,7 @@ internal sealed class FeedFeature(
     {
         var sender = new RoomWebhook(options);
         var feed = $"webhook-{name.ToLowerInvariant()}";
-        if (options.Types.Any(type => type != WebhookBody.Missed))
+        if (options.Types.Any(type => type is not (WebhookBody.Missed or WebhookBody.Unread)))
         {
             Add(
                 new FeedSetup(feed, options.Feed, (_, feedEvent, _, cancel) => sender.HandleAsync(feedEvent, cancel))
@@ -111,6 +136,10 @@ internal sealed class FeedFeature(
             );
         }
 
+        if (options.Types.Contains(WebhookBody.Unread))
+            AddNotices($"{feed}-unread", options.Feed, (_, message, notice, cancel) =>
+                sender.HandleNoticeAsync(message, notice, cancel)
+            );
         if (options.Types.Contains(WebhookBody.Missed))
             AddMissed($"{feed}-missed", options.Feed, (_, message, user, cancel) =>
                 sender.HandleMissedAsync(message, user, cancel)
@@ -120,7 +149,7 @@ internal sealed class FeedFeature(
     public override void Configure(NodeContext context)
     {
         var isPresenceEnabled = presence.Plan is not null;
-        if (!isPresenceEnabled && _setups.Find(setup => setup.Recipients is not null) is { } missed)
+        if (!isPresenceEnabled && _setups.Find(setup => setup.NeedsPresence) is { } missed)
             throw new ClusterStartException(
                 $"Feed handler '{missed.Name}' needs to know who is offline. Call WithPresence()."
             );

@@ -14,6 +14,9 @@ public sealed class FeedOptions
     /// </summary>
     public bool FromBeginning { get; set; }
 
+    /// <summary>Whether the handler also gets entries of the kind <c>RoomDeleted</c>; false by default.</summary>
+    public bool WithRoomDeletions { get; set; }
+
     internal IEnumerable<string> Validate()
     {
         if (Concurrency is < 1 or > 256)

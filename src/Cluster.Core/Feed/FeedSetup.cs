@@ -29,6 +29,8 @@ internal sealed record FeedSetup(
     /// </summary>
     public bool WaitsForStreams { get; init; }
 
+    public bool NeedsPresence { get; init; }
+
     /// <summary>How old an event must be before it is delivered.</summary>
     public TimeSpan Delay { get; init; }
 

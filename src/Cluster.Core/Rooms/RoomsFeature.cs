@@ -30,6 +30,7 @@ internal sealed class RoomsFeature(
         new("mentions", 1, store => new MentionTables(store).Statements),
         new("unread", 1, store => new UncountedTable(store).Statements),
         new("unread", 2, store => new StreamEnds(store).Statements),
+        new("inbox", 1, store => [.. RoomStarts.Statements(store), .. NotifyChoices.Statements(store)]),
         new("names", 1, DirectoryNames.Statements),
     ];
 
@@ -39,6 +40,7 @@ internal sealed class RoomsFeature(
     /// </summary>
     private static readonly TimeSpan s_shortDelay = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_firstCleanUp = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_purgeEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_hourly = TimeSpan.FromHours(1);
 
     public RoomJournal Journal => rooms.Journal;
@@ -57,6 +59,16 @@ internal sealed class RoomsFeature(
                 FirstAfter = s_firstCleanUp,
                 StepMax = s_hourly,
                 RetryMax = TimeSpan.FromSeconds(30),
+                Clock = node.Clock,
+            }
+        );
+        var purge = new RoomPurge(writer.DisposeWith(context.System), node.Clock);
+        context.Run(
+            new("deleted-rooms", "Deleted rooms keep their data", s_purgeEvery, stop => PurgeAsync(purge, stop))
+            {
+                ShouldRunHere = TakesItsShare,
+                IsPaused = () => Journal.IsUnavailable(),
+                StepMax = s_hourly,
                 Clock = node.Clock,
             }
         );
@@ -100,6 +112,14 @@ internal sealed class RoomsFeature(
         }
 
         return NextStep.After(pass.IsUnfinished ? s_shortDelay : s_hourly * Math.Max(1, node.Snapshot.Members.Count()));
+    }
+
+    private async Task<NextStep> PurgeAsync(RoomPurge purge, CancellationToken stop)
+    {
+        var hasPurged = await purge.PassAsync(stop).ConfigureAwait(false);
+        if (hasPurged)
+            Journal.Files.NeedsCleanUp = true;
+        return NextStep.SoonIf(hasPurged);
     }
 
     private async Task<NextStep> CleanUpFilesAsync(CancellationToken stop)

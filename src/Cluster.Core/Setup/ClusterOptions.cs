@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorCluster.Backups;
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Feed;
@@ -108,6 +109,9 @@ public sealed class ClusterOptions : ISettingsRoot
 
     /// <summary>The settings for message search.</summary>
     public SearchOptions Search { get; set; } = new();
+
+    /// <summary>Receipts, notices and the deletion of rooms.</summary>
+    public InboxOptions Inbox { get; set; } = new();
 
     /// <summary>
     /// What a running node does when it is downed: <c>Rejoin</c> as a new incarnation in the same process, or

@@ -113,6 +113,7 @@ internal static class ClusterOptionsValidator
             .. options.Files.Validate(),
             .. options.Hooks.Validate(),
             .. options.Notify.Validate(),
+            .. options.Inbox.Validate(),
             .. options.Webhooks.SelectMany(w => w.Value.Validate(w.Key, options.Secrets)),
             .. options.Schedules.SelectMany(s => s.Value.Validate(s.Key)),
             .. options.Checkers.SelectMany(c => c.Value.Validate(c.Key)),

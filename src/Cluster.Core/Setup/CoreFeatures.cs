@@ -58,7 +58,7 @@ internal static class CoreFeatures
 
         var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge, state.Clock);
         var limits = RoomSettingsOf(options);
-        var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters);
+        var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters) { Inbox = options.Inbox };
         var rooms = new RoomServices(limits, host, host.ActorSetup);
         var chat = new ChatFeature(state, rooms);
         var presence = new PresenceFeature(state, host.Presence);
@@ -75,7 +75,7 @@ internal static class CoreFeatures
         node.Add(new EffectsFeature(state, kinds, chat, host, jobs));
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
-        var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence));
+        var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence, options.Inbox));
         foreach (var (name, webhook) in options.Webhooks)
             feed.AddWebhook(name, webhook);
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));

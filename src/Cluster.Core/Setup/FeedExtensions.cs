@@ -99,6 +99,23 @@ public static class FeedExtensions
         return akka;
     }
 
+    /// <summary>Notifies <typeparamref name="T"/> of messages that stay unread, as their recipients wish.</summary>
+    /// <inheritdoc cref="WithFeedHandler" path="/*[not(self::summary)]" />
+    public static AkkaConfigurationBuilder WithNoticeHandler<T>(
+        this AkkaConfigurationBuilder akka,
+        string name,
+        Action<FeedOptions>? configure = null
+    )
+        where T : class, INoticeHandler
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        FeedOf(akka)
+            .AddNotices(name.ToLowerInvariant(), OptionsOf(configure), (scope, _, notice, cancel) =>
+                ScopedInstance.CallAsync<T>(scope, handler => handler.HandleAsync(notice, cancel))
+            );
+        return akka;
+    }
+
     private static FeedFeature FeedOf(AkkaConfigurationBuilder akka) => CoreFeatures.Of(akka).Get<FeedFeature>();
 
     private static FeedOptions OptionsOf(Action<FeedOptions>? configure)

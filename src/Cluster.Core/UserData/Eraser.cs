@@ -123,7 +123,14 @@ internal sealed class Eraser(
 
         // A room deletes the user's rows in these tables itself. Delete them here too, for rooms that cannot be
         // started. A name from the directory may be stored again until the last membership is gone.
-        string[] tables = [RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks, DirectoryNames.Name];
+        string[] tables =
+        [
+            RoomSchema.Members,
+            RoomSchema.Hidden,
+            RoomSchema.Blocks,
+            DirectoryNames.Name,
+            NotifyChoices.Name,
+        ];
         await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.MarkDone(erasure, remains)], stop)
             .ConfigureAwait(false);
     }

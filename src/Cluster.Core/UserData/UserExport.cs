@@ -176,6 +176,10 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
                 json.WriteString("title", room.Title);
                 // Since is the sequence number of the user's join, and 0 if they are only invited.
                 json.WriteString("role", room.Since > 0 ? $"{room.Role}" : "Invited");
+                if (room.Notify != default)
+                    json.WriteString("notify", $"{room.Notify}");
+                if (room.MutedUntil is { } until)
+                    json.WriteString("mutedUntil", until);
                 json.WriteEndObject();
             }
         }

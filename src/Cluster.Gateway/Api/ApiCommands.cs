@@ -49,7 +49,7 @@ internal sealed class ApiCommands
                 await call.ReplyAsync(json => json.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
                 return;
             }
-            // The remaining commands (append, read and status) are unordered, and their replies have no fields.
+            // The remaining commands such as read are unordered, and their replies have no fields.
             var request = ((UnorderedBinding)binding).CreateRequest(room, command);
             await call.DispatchAsync((Request<Nothing>)request).ConfigureAwait(false);
             call.Context.Response.StatusCode = StatusCodes.Status204NoContent;

@@ -26,7 +26,8 @@ internal static class ApiQueries
         List<OwnRoom> ownRooms = [];
         for (var skip = 0L; skip < OwnRooms.SearchedMax; )
         {
-            var batch = await call.DispatchAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
+            var batch = await call.DispatchAsync(new OwnRoomsRequest(skip) { WithLast = call.Input.Flag("withLast") })
+                .ConfigureAwait(false);
             ownRooms.AddRange(batch.Rooms);
             skip = batch.Next > 0 ? batch.Next : long.MaxValue;
         }
@@ -96,6 +97,15 @@ internal static class ApiQueries
                     WriteNext(json, page.Next);
             })
             .ConfigureAwait(false);
+    }
+
+    public static async Task ReceiptsAsync(ApiCall call)
+    {
+        var room = await call.ResolveRoomAsync().ConfigureAwait(false);
+        if (ConferenceKey.Is(room))
+            throw ApiProblem.Invalid("There are no receipts in a conference.");
+        var receipts = await call.DispatchAsync(new ReceiptsRequest(room)).ConfigureAwait(false);
+        await call.ReplyAsync(json => InboxFrames.WriteReceipts(json, receipts)).ConfigureAwait(false);
     }
 
     public static async Task BlockedAsync(ApiCall call)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using ActorCluster.Rooms;
@@ -20,6 +21,9 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     private long _lastItemAt = start.At;
 
     /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
+    /// <summary>The unsent receipt of each member; null if the client wants none.</summary>
+    private ConcurrentDictionary<string, long>? Receipts { get; init; }
+
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
     /// <summary>
@@ -35,6 +39,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         Subscriber subscriber,
         string key,
         StreamPosition from,
+        bool withReceipts,
         [EnumeratorCancellation] CancellationToken stop
     )
     {
@@ -42,7 +47,10 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         if (stop.IsCancellationRequested || !gateway.AcceptsClients)
             throw ApiProblem.Retryable("Unavailable", "This node cannot serve requests now; try again.");
 
-        var subscription = new EventSubscription(subscriber, key, RoomFrames.AddressFor(subscriber.User, key), start);
+        var subscription = new EventSubscription(subscriber, key, RoomFrames.AddressFor(subscriber.User, key), start)
+        {
+            Receipts = withReceipts ? [] : null,
+        };
         subscription.Open();
         try
         {
@@ -86,6 +94,12 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
             foreach (var growth in TakeDraftUpdates().TakeWhile(_ => _endReason is null))
                 yield return new StreamEvent("grow", After, _lastItemAt, ServerFrames.Grow(growth));
+            foreach (var user in Receipts?.Keys ?? [])
+            {
+                if (_endReason is null && FanoutIfMember is not null && Receipts!.TryRemove(user, out var read))
+                    yield return new StreamEvent("receipt", After, _lastItemAt, InboxFrames.Receipt(user, read));
+            }
+
             if (_endReason is null && Fanout is not null && Now >= PendingDigest?.DueAt)
                 yield return EventOf(TakePendingDigest()!);
             if (outcome == ReadOutcome.Skipped)
@@ -122,6 +136,14 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     }
 
     public override void RoomChanged(RoomFanout fanout) => Wake();
+
+    public override void OnReceipt(RoomReceipt receipt)
+    {
+        if (Receipts is null || receipt.User == User)
+            return;
+        Receipts.AddOrUpdate(receipt.User, receipt.Read, (_, unsent) => Math.Max(unsent, receipt.Read));
+        Wake();
+    }
 
     protected override void Wake() => _wakeUps.Writer.TryWrite(true);
 

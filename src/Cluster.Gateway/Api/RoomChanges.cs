@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
-using System.Text;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
@@ -72,6 +71,6 @@ internal sealed class RoomChanges
     /// </summary>
     private static CommandId IdOf(string user, string sent) =>
         sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key
-            ? CommandIds.Of(SHA256.HashData(Encoding.UTF8.GetBytes($"{user}\n{key}")))
+            ? CommandIds.Of(user, key)
             : throw ApiProblem.Invalid($"An idempotency key must have 1 to {KeyCharactersMax} characters.");
 }

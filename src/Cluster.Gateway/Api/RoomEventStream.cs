@@ -48,7 +48,14 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
         await using var events = EventSubscription
-            .StreamAsync(call.Gateway, subscriber, room, PositionOf(call), ending.Token)
+            .StreamAsync(
+                call.Gateway,
+                subscriber,
+                room,
+                PositionOf(call),
+                call.Input.Flag("withReceipts"),
+                ending.Token
+            )
             .GetAsyncEnumerator(ending.Token);
         // The first MoveNextAsync checks access before the response starts, so a rejection still gets its status code.
         var next = Task.FromResult(await events.MoveNextAsync().ConfigureAwait(false));

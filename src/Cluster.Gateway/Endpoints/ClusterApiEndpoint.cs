@@ -103,6 +103,10 @@ public static class ClusterApiEndpoint
             ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
             ("PUT", $"{Room}/pins/{{seq}}", commands.HandlerFor("pinMessage", WithSeq)),
             ("DELETE", $"{Room}/pins/{{seq}}", commands.HandlerFor("unpinMessage", WithSeq)),
+            // This is no DELETE on the room's own path, to which clients shorten a path such as "pins/..".
+            ("POST", $"{Room}/deletion", commands.HandlerFor("deleteRoom")),
+            ("GET", $"{Room}/receipts", ApiQueries.ReceiptsAsync),
+            ("PATCH", $"{Room}/notify", commands.HandlerFor("notify")),
             ("PUT", $"{Room}/read", commands.HandlerFor("read")),
             ("GET", $"{Room}/search", ApiQueries.SearchAsync),
             ("GET", $"{Room}/events", RoomEventStream.ServeAsync),

@@ -65,7 +65,14 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
         {
             var call = session.NewCall();
             var (_, room) = await call.ResolveAsync(sent.Command).ConfigureAwait(false);
-            var events = EventSubscription.StreamAsync(call.Gateway, session.Subscriber, room!, from, cancel);
+            var events = EventSubscription.StreamAsync(
+                call.Gateway,
+                session.Subscriber,
+                room!,
+                from,
+                sent.Command.Fields.WithReceipts,
+                cancel
+            );
             await foreach (var next in events.ConfigureAwait(false))
             {
                 yield return next;

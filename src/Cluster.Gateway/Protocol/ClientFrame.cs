@@ -116,9 +116,9 @@ internal abstract record ClientFrame
     public static ClientFrame Parse(JsonElement fields, string name, string? address) =>
         ParseFields(fields, long.MaxValue, name, address) switch
         {
-            Command { Fields: { IfMember: true } or { AsOf: not null } } => new BadCommand(
+            Command { Fields: { IfMember: true } or { AsOf: not null } or { OutboxKey: not "" } } => new BadCommand(
                 long.MaxValue,
-                $"{name}: ifMember and asOf work only on a WebSocket."
+                $"{name}: outboxKey, ifMember and asOf work only on a WebSocket."
             ),
             var parsed => parsed,
         };

@@ -94,6 +94,17 @@ internal static class CommandBindings
             (room, frame) => new ReadUpToRequest(room!, frame.Fields.Seq),
             describeMissing: RequireSeq
         ),
+        ["deleteRoom"] = new RoomBinding(AddressRequirement.ChatRoom, (user, _) => new DeleteRoomCommand(user)),
+        ["receipts"] = new UnorderedBinding<IReadOnlyList<ReadReceipt>>(
+            AddressRequirement.ChatRoom,
+            (room, _) => new ReceiptsRequest(room!),
+            (json, receipts, _) => InboxFrames.WriteReceipts(json, receipts)
+        ),
+        ["notify"] = new UnorderedBinding<Nothing>(
+            AddressRequirement.ChatRoom,
+            InboxFrames.BindNotify,
+            describeMissing: InboxFrames.RequireChoice
+        ),
         ["typing"] = new(AddressRequirement.ChatRoom),
         ["focus"] = new(AddressRequirement.OptionalRoom),
         ["history"] = new(AddressRequirement.Room, RequireHistoryRange),
@@ -143,7 +154,7 @@ internal static class CommandBindings
         ),
         ["rooms"] = new UnorderedBinding<OwnRoomsPage>(
             AddressRequirement.None,
-            (_, frame) => new OwnRoomsRequest(Math.Max(0, frame.After)),
+            (_, frame) => new OwnRoomsRequest(Math.Max(0, frame.After)) { WithLast = frame.Fields.WithLast },
             WriteOwnRooms
         )
         {
@@ -224,6 +235,7 @@ internal static class CommandBindings
         {
             IsAttended = true,
             Title = frame.Fields.Title,
+            SharesHistory = frame.Fields.SharesHistory,
             Topic = frame.Fields.Topic,
             Type = frame.Fields.Type,
             Data = frame.Fields.Data,
@@ -235,6 +247,7 @@ internal static class CommandBindings
             Reply = frame.Fields.Reply,
             Answers = frame.Fields.Answers,
             Files = frame.Fields.Files,
+            Seen = frame.Fields.SeenSeq,
             Type = frame.Fields.Type,
             Data = frame.Fields.Data,
             IsStreamed = frame.Fields.IsStreamed,

@@ -32,7 +32,11 @@ internal static class ConferenceFrames
             if (participant.IsMuted)
                 json.WriteBoolean("muted", true);
             if (participant.HasHandUp)
+            {
                 json.WriteBoolean("hand", true);
+                json.WriteNumber("handSince", participant.HandSince);
+            }
+
             if (participant.IsOnStage)
                 json.WriteBoolean("stage", true);
             ConferenceJson.WriteMedia(json, participant.Sends);

@@ -29,7 +29,10 @@ internal sealed class FieldCheck
     /// </summary>
     private static readonly Dictionary<string, string[]> s_fields = new(StringComparer.Ordinal)
     {
-        ["create"] = ["title", "topic", "type", "data"],
+        ["create"] = ["title", "topic", "type", "data", "sharedHistory"],
+        ["deleteRoom"] = [],
+        ["receipts"] = [],
+        ["notify"] = ["level", "until"],
         ["join"] = ["newest", "ifMember"],
         ["leave"] = ["upTo"],
         ["say"] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
@@ -54,13 +57,13 @@ internal sealed class FieldCheck
         ["block"] = ["off"],
         ["members"] = ["behind", "limit", "invited"],
         ["attach"] = ["name", "bytes"],
-        ["rooms"] = ["after"],
+        ["rooms"] = ["after", "withLast"],
         ["users"] = ["users", "text", "limit"],
         ["status"] = ["show", "text", "keepShow"],
         ["schedule"] = s_plan,
         ["reschedule"] = ["starts"],
         ["guestLink"] = ["until"],
-        ["Listen"] = ["after", "cursor"],
+        ["Listen"] = ["after", "cursor", "withReceipts"],
     };
 
     private static readonly HashSet<string> s_knownFields = [.. s_fields.Values.SelectMany(fields => fields)];
@@ -163,6 +166,9 @@ internal sealed class FieldCheck
                     or "last"
                     or "onlyMessages"
                     or "ifMember"
+                    or "sharedHistory"
+                    or "withLast"
+                    or "withReceipts"
                     or "keepShow",
                 not JsonValueKind.True
             ) when IsSet(name) => $"{name} must be true or false.",
@@ -195,6 +201,7 @@ internal sealed class FieldCheck
         {
             ("history" or "Listen", _) when s_filters.Contains(name) =>
                 $"{name} would be ignored; only search takes it.",
+            ("deleteRoom", "seq") => "seq would be ignored, and the whole room deleted; use delete for a message.",
             ("pinMessage", "off") => "off would be ignored; use unpinMessage.",
 
             // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to

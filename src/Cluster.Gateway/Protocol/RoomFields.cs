@@ -130,6 +130,24 @@ internal sealed record RoomFields
     /// <summary>For <c>rooms</c>: the index of each fingerprint that the client has sent; null if absent.</summary>
     public IReadOnlyDictionary<ulong, int>? Known { get; init; }
 
+    /// <summary>For <c>create</c>: true if members may read the messages from before their join.</summary>
+    public bool SharesHistory { get; init; }
+
+    /// <summary>For <c>rooms</c>: true to add each room's last message.</summary>
+    public bool WithLast { get; init; }
+
+    /// <summary>For the hub's <c>Listen</c>: true to get receipts.</summary>
+    public bool WithReceipts { get; init; }
+
+    /// <summary>For <c>notify</c>: the name of the level; null if absent.</summary>
+    public string? Level { get; init; }
+
+    /// <summary>For <c>say</c> on a WebSocket: an idempotency key that outlasts the session; empty for none.</summary>
+    public string OutboxKey { get; init; } = "";
+
+    /// <inheritdoc cref="SayCommand.Seen" />
+    public long SeenSeq { get; init; }
+
     /// <summary>The list of valid actions, for the error message about an unknown one.</summary>
     public static string Acts => $"one of {s_actionNames}";
 
@@ -149,6 +167,15 @@ internal sealed record RoomFields
             Before = Number("before", 0, ref error),
             Piece = Number("piece", 0, ref error),
             KeepsShow = Flag("keepShow"),
+            SharesHistory = Flag("sharedHistory"),
+            WithLast = Flag("withLast"),
+            WithReceipts = Flag("withReceipts"),
+            Level =
+                root.TryGetProperty("level", out var level) && level.ValueKind != JsonValueKind.Null
+                    ? level.ToString()
+                    : null,
+            OutboxKey = Text("outboxKey", ref error),
+            SeenSeq = Number("seenSeq", 0, ref error),
             IsOff = Flag("off"),
             Invited = Flag("invited"),
             IsStreamed = Flag("streamed"),

@@ -132,6 +132,7 @@ internal static class RoomFrames
         }
         json.WriteNumber("head", room.Head);
         json.WriteNumber("at", room.At.ToUnixTimeMilliseconds());
+        InboxFrames.WriteEntry(json, room);
         json.WriteEndObject();
     }
 }

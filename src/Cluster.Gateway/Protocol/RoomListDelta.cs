@@ -61,6 +61,12 @@ internal static class RoomListDelta
                 + $"{room.Since}\n{room.Head}\n{room.Read}\n{room.Unread}\n{room.Mentions}\n"
                 + $"{room.At.ToUnixTimeMilliseconds()}"
         );
+        if (room.Notify != NotifyLevel.Default)
+            text += $"\n{EnumNames.Of(room.Notify)}";
+        if (room.MutedUntil is { } until)
+            text += FormattableString.Invariant($"\n{until.ToUnixTimeMilliseconds()}");
+        if (room.Last is { Event: SaidEvent last, Seq: var seq })
+            text += FormattableString.Invariant($"\n{seq}\n{last.Text}\n{last.Files.Count}");
         var hash = 0xcbf29ce484222325;
         foreach (var unit in Encoding.UTF8.GetBytes(text))
             hash = unchecked((hash ^ unit) * 0x100000001b3);

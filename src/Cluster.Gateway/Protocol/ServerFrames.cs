@@ -58,7 +58,8 @@ internal static class ServerFrames
         string user,
         int spreadMs,
         IEnumerable<ChatNode> hosts,
-        TimeSpan? expiresIn = null
+        TimeSpan? expiresIn = null,
+        bool takesOutboxKeys = false
     ) =>
         Write(json =>
         {
@@ -72,6 +73,8 @@ internal static class ServerFrames
             json.WriteNumber("spreadMs", spreadMs);
             WriteExpiry(json, expiresIn);
             WriteHosts(json, hosts);
+            if (takesOutboxKeys)
+                json.WriteBoolean("outboxKeys", true);
             json.WriteStartObject("limits");
             json.WriteNumber("textChars", ChatRoom.TextCharactersMax);
             json.WriteNumber("unanswered", GatewayLimits.PendingCommands);

@@ -249,6 +249,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public Rejection EndReasonFor(RoomEvent? last) =>
         last switch
         {
+            RoomDeletedEvent => new("RoomDeleted", "This room was deleted."),
             LeftEvent { IsReplaced: true } => Rejections.OtherDevice(room),
             ConferenceEvent.Did { Act: ConferenceAct.End } => Rejections.Of(RoomRefusal.Ended, room),
             ConferenceEvent.Did or ManagedEvent => Rejections.Of(RoomRefusal.Removed, room),
@@ -266,6 +267,9 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     {
         // Not every transport has a frame for typing notifications.
     }
+
+    /// <inheritdoc />
+    public abstract void OnReceipt(RoomReceipt receipt);
 
     /// <summary>Signals the reader that there may be something to read.</summary>
     protected abstract void Wake();

@@ -65,11 +65,20 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
 
     public override void Typing(string user)
     {
-        if (!session.Notifications.ShowsTypingIn(Key) || user == User)
-            return;
-        if (session.Subscriptions.FanoutIfMember(this) is not null)
+        if (ShowsActivityOf(user))
             _writer.Send(ServerFrames.Typing(Room, user));
     }
+
+    public override void OnReceipt(RoomReceipt receipt)
+    {
+        if (session.Notifications.WantsReceipts && ShowsActivityOf(receipt.User))
+            _writer.Send(InboxFrames.Receipt(receipt.User, receipt.Read, Room));
+    }
+
+    private bool ShowsActivityOf(string user) =>
+        session.Notifications.ShowsTypingIn(Key)
+        && user != User
+        && session.Subscriptions.FanoutIfMember(this) is not null;
 
     protected override void Wake() => _writer.MarkDirty(this);
 

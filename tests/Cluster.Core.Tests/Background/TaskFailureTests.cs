@@ -37,6 +37,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         ("keys-agent", "ac_entity_index"),
         ("effects", "ac_effect"),
         ("deleted-entities", "ac_entity_timer"),
+        ("deleted-rooms", "ac_room_start"),
         ("usage", "ac_usage"),
         ("task-report", "ac_task"),
         ("schedules", "ac_schedule"),

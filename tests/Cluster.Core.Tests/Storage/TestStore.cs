@@ -81,6 +81,8 @@ internal sealed class TestStore : IDisposable
                     .. new MentionTables(Address).Statements,
                     .. new UncountedTable(Address).Statements,
                     .. new StreamEnds(Address).Statements,
+                    .. RoomStarts.Statements(Address),
+                    .. NotifyChoices.Statements(Address),
                     .. DirectoryNames.Statements(Address),
                     .. RoomSchema.ForConversations(Address),
                     .. FileTables.Statements(Address),

@@ -45,6 +45,14 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public Bots Bots { get; } = new();
 
+    public Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) => throw new NotSupportedException();
+
+    public Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs) =>
+        throw new NotSupportedException();
+
     public Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names) => Task.FromResult(true);
 
     public bool IsStranded { get; set; }

@@ -138,13 +138,19 @@ internal sealed class ClientQueries(CommandSender sender)
     public async Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel) =>
         (await RoomsPageAsync([], 0, cancel).ConfigureAwait(false)).Rooms;
 
-    public async Task<OwnRoomsPage> RoomsPageAsync(IEnumerable<OwnRoom> known, long after, CancellationToken cancel)
+    public async Task<OwnRoomsPage> RoomsPageAsync(
+        IEnumerable<OwnRoom> known,
+        long after,
+        CancellationToken cancel,
+        bool withLast = false
+    )
     {
         ArgumentNullException.ThrowIfNull(known);
         var compared = known.Take(RoomListReply.KnownMax).ToList();
         var fields = new CommandFields
         {
             After = after > 0 ? after : null,
+            WithLast = withLast,
             Known = compared.Count > 0 ? compared.ConvertAll(RoomListReply.FingerprintOf) : null,
         };
         var reply = await sender

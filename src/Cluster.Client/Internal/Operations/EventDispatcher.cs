@@ -15,6 +15,7 @@ internal sealed class EventDispatcher(Func<string, ClientConference> getConferen
     public event Action<IReadOnlyList<string>>? ProfilesChanged;
     public event Action<MessageGrowth>? MessageGrew;
     public event Action<RoomTyping>? Typing;
+    public event Action<MemberReceipt>? ReceiptReceived;
     public event Action? RoomsChanged;
     public event Action<ReadPosition>? ReadElsewhere;
     public event Action<IReadOnlyList<PersonStatus>>? PeopleChanged;
@@ -46,6 +47,9 @@ internal sealed class EventDispatcher(Func<string, ClientConference> getConferen
                 break;
             case ClientEffect.ProfilesChanged(var users):
                 ProfilesChanged?.Invoke(users);
+                break;
+            case ClientEffect.Receipt(var receipt):
+                ReceiptReceived?.Invoke(receipt);
                 break;
             case ClientEffect.Typing(var typing):
                 Typing?.Invoke(typing);

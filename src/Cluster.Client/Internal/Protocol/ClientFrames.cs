@@ -94,6 +94,13 @@ internal static class ClientFrames
             WriteNumber(json, "since"u8, ToUnixMs(fields.Since));
             WriteNumber(json, "until"u8, ToUnixMs(fields.Until));
             WriteList(json, "known"u8, fields.Known);
+            WriteOptional(json, "level"u8, fields.Level);
+            WriteOptional(json, "outboxKey"u8, fields.OutboxKey);
+            WriteNumber(json, "seenSeq"u8, fields.SeenSeq);
+            if (fields.SharedHistory)
+                json.WriteBoolean("sharedHistory"u8, true);
+            if (fields.WithLast)
+                json.WriteBoolean("withLast"u8, true);
             if (fields.IfMember)
                 json.WriteBoolean("ifMember"u8, true);
             if (fields.OnlyMessages)
@@ -246,6 +253,9 @@ internal static class ClientFrames
             CommandKind.Info => "info"u8,
             CommandKind.Users => "users"u8,
             CommandKind.Renew => "renew"u8,
+            CommandKind.DeleteRoom => "deleteRoom"u8,
+            CommandKind.Receipts => "receipts"u8,
+            CommandKind.Notify => "notify"u8,
             CommandKind.Block => "block"u8,
             CommandKind.Blocked => "blocked"u8,
             CommandKind.Directory => "directory"u8,

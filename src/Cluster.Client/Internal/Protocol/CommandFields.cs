@@ -86,4 +86,14 @@ internal readonly record struct CommandFields
 
     /// <summary>The id of the <c>follow</c> command whose subscription is to end.</summary>
     public long? Stream { get; init; }
+
+    public bool SharedHistory { get; init; }
+
+    public bool WithLast { get; init; }
+
+    public string? Level { get; init; }
+
+    public string? OutboxKey { get; init; }
+
+    public long? SeenSeq { get; init; }
 }

@@ -63,6 +63,12 @@ internal static class FrameListReader
                     room = room with { Read = json.GetInt64() };
                 else if (json.TryMoveToValue("mentions"u8))
                     room = room with { Mentions = json.GetInt32() };
+                else if (json.TryMoveToValue("notify"u8))
+                    room = room with { Notify = StringPool.Get(ref json) };
+                else if (json.TryMoveToValue("mutedUntil"u8))
+                    room = room with { MutedUntil = RoomItemReader.FromUnixMs(json.GetInt64()) };
+                else if (json.TryMoveToValue("last"u8))
+                    room = room with { LastMessage = RoomItemReader.ReadItem(ref json) };
                 else if (json.TryMoveToValue("unread"u8))
                     room = room with { Unread = json.GetInt32() };
                 else if (json.TryMoveToValue("at"u8))
@@ -207,4 +213,13 @@ internal static class FrameListReader
         }
         return rooms;
     }
+
+    public static Dictionary<string, long> ReadReceipts(ref Utf8JsonReader json) =>
+        JsonElement
+            .ParseValue(ref json)
+            .EnumerateArray()
+            .ToDictionary(
+                receipt => receipt.GetProperty("user").ToString(),
+                receipt => receipt.GetProperty("read").GetInt64()
+            );
 }

@@ -189,5 +189,6 @@ internal static class RoomItemReader
         : json.ValueTextEquals("data"u8) ? RoomItemKind.Data
         : json.ValueTextEquals("blocked"u8) ? RoomItemKind.Blocked
         : json.ValueTextEquals("erased"u8) ? RoomItemKind.Erased
+        : json.ValueTextEquals("roomDeleted"u8) ? RoomItemKind.RoomDeleted
         : RoomItemKind.Unknown;
 }

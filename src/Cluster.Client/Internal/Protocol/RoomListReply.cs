@@ -24,7 +24,7 @@ internal sealed record RoomListReply(IReadOnlyList<OwnRoom> Changed, IReadOnlyLi
             entry.Mentions,
             entry.At?.ToUnixTimeMilliseconds() ?? 0,
         ];
-        string[] lines =
+        List<string> lines =
         [
             Encoding.UTF8.GetString(RoomAddress.GetFieldName(RoomAddress.KindOf(entry.Room))),
             RoomAddress.NameOf(entry.Room),
@@ -33,6 +33,12 @@ internal sealed record RoomListReply(IReadOnlyList<OwnRoom> Changed, IReadOnlyLi
             entry.Role,
             .. numbers.Select(number => number.ToString(CultureInfo.InvariantCulture)),
         ];
+        if (entry.Notify != "default")
+            lines.Add(entry.Notify);
+        if (entry.MutedUntil is { } until)
+            lines.Add(until.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture));
+        if (entry.LastMessage is { } last)
+            lines.Add(FormattableString.Invariant($"{last.Seq}\n{last.Text}\n{last.Files.Count}"));
         return Encoding
             .UTF8.GetBytes(string.Join('\n', lines))
             .Aggregate(0xcbf29ce484222325, (hash, unit) => unchecked((hash ^ unit) * 0x100000001b3))

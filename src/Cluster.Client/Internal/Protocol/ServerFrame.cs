@@ -28,6 +28,7 @@ internal sealed class ServerFrame
     private List<ListedRoom>? _listedRooms;
     private IReadOnlyList<string>? _blockedUsers;
     private string? _nextPageCursor;
+    private Dictionary<string, long>? _receipts;
     private bool _isPartial;
     private bool _isAdmin;
     private string _title = "";
@@ -104,6 +105,8 @@ internal sealed class ServerFrame
     public string Url { get; private set; } = "";
     public bool Resumed { get; private set; }
 
+    public bool TakesOutboxKeys { get; private set; }
+
     /// <summary>Whether a history page comes from the node's cache, because the database is unavailable.</summary>
     public bool Stale { get; private set; }
     public List<ClusterServer> Hosts { get; } = [];
@@ -133,6 +136,7 @@ internal sealed class ServerFrame
                 IsPartial = _isPartial,
             },
             CommandKind.Directory => new DirectoryPage(_listedRooms ?? [], _nextPageCursor),
+            CommandKind.Receipts => _receipts ?? [],
             CommandKind.Blocked => _blockedUsers ?? [],
             CommandKind.Members => _memberList ?? [],
             CommandKind.Attach or CommandKind.File => Url,
@@ -220,6 +224,8 @@ internal sealed class ServerFrame
         _listedRooms = null;
         _blockedUsers = null;
         _nextPageCursor = null;
+        _receipts = null;
+        TakesOutboxKeys = false;
         _isPartial = false;
         _isAdmin = false;
         Users = [];
@@ -318,6 +324,10 @@ internal sealed class ServerFrame
             _unknownUsers = RoomItemReader.ReadStrings(ref json);
         else if (json.TryMoveToValue("profiles"u8))
             _profiles = FrameListReader.ReadProfiles(ref json);
+        else if (json.TryMoveToValue("receipts"u8))
+            _receipts = FrameListReader.ReadReceipts(ref json);
+        else if (json.TryMoveToValue("outboxKeys"u8))
+            TakesOutboxKeys = json.GetBoolean();
         else if (json.TryMoveToValue("partial"u8))
             _isPartial = json.GetBoolean();
         else if (json.TryMoveToValue("admin"u8))

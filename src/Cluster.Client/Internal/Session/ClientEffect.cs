@@ -30,6 +30,9 @@ internal abstract record ClientEffect
     /// <summary>Raises <see cref="ClusterClient.Typing"/>.</summary>
     public sealed record Typing(RoomTyping Notification) : ClientEffect;
 
+    /// <summary>Another member has read further.</summary>
+    public sealed record Receipt(MemberReceipt Content) : ClientEffect;
+
     /// <summary>Raises <see cref="ClusterClient.MessageGrew"/>.</summary>
     public sealed record MessageGrew(MessageGrowth Growth) : ClientEffect;
 

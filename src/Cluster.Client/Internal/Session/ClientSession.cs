@@ -73,6 +73,11 @@ internal sealed class ClientSession
 
     public EntityStreams Entities { get; }
 
+    public bool IsReconnecting => Node.Length == 0 && _phase != Phase.Ended;
+
+    /// <summary>Whether all nodes knew the field <c>outboxKey</c> at the last welcome.</summary>
+    public bool TakesOutboxKeys { get; private set; }
+
     /// <summary>The id that the server assigned to this client. Empty before the first <c>welcome</c> frame.</summary>
     public string ClientId { get; private set; } = "";
 
@@ -279,6 +284,9 @@ internal sealed class ClientSession
             case "unfollowed":
                 Entities.OnEnded(_frame, effects);
                 break;
+            case "receipt":
+                effects.Add(new ClientEffect.Receipt(new(_frame.Room, _frame.User, _frame.ToReadPosition().Read)));
+                break;
             case "typing":
                 effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User)));
                 break;
@@ -324,6 +332,7 @@ internal sealed class ClientSession
         _welcomedAt = now;
         ClientId = _frame.Client;
         Node = _frame.Node;
+        TakesOutboxKeys = _frame.TakesOutboxKeys;
         _resumeToken = _frame.Token ?? _resumeToken;
         if (_frame.User.Length > 0)
             User = _frame.User;

@@ -19,6 +19,7 @@ internal enum CommandKind
     Do,
     SetData,
     Block,
+    DeleteRoom,
     Reschedule,
     Schedule,
 
@@ -45,6 +46,8 @@ internal enum CommandKind
     Blocked,
     GuestLink,
     Mentions,
+    Receipts,
+    Notify,
     EntityState,
 
     /// <summary>A command to an entity. It takes effect exactly once, but is not ordered.</summary>

@@ -10,8 +10,8 @@ namespace ActorCluster.Commands;
 /// creates its room. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The state may change between this check and the command. That is safe: a room never ceases to exist and a message
-/// keeps its author, so no later change adds an effect.
+/// The state may change between this check and the command. Only one such change adds an effect: a join that races
+/// with the deletion of a public room creates a new, empty one.
 /// </remarks>
 internal sealed class StateEffects(IChatHost host)
 {
@@ -31,11 +31,11 @@ internal sealed class StateEffects(IChatHost host)
             return request.Effects;
         return (command, RoomKey.KindOf(room)) switch
         {
-            // A room without events does not exist yet, so the join creates it.
+            // A join creates a room that does not exist.
             (JoinCommand, RoomKind.Public or RoomKind.Conference)
                 when caller.Guest is null
-                    && (await host.MembershipAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
-                command.Effects | RoomEffects.Create,
+                    && !(await host.MembershipAsync(room, caller.User).ConfigureAwait(false)).Exists => command.Effects
+                | RoomEffects.Create,
             (CreateCommand, RoomKind.Direct) => command.Effects | RoomEffects.Join,
             (SayCommand, RoomKind.Direct)
                 when !await ConversationExistsAsync(room, caller.User).ConfigureAwait(false) => command.Effects

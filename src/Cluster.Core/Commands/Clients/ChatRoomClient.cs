@@ -91,11 +91,59 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
         CancellationToken cancel = default
     ) => CommandAsync(room, new ReactCommand(ChatNames.ValidateUser(user), seq, emoji, isOff), cancel);
 
-    public async Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default)
+    public Task<RoomReply> CreateWithHistoryAsync(
+        string room,
+        string user,
+        string title = "",
+        string topic = "",
+        CancellationToken cancel = default
+    ) =>
+        CommandAsync(
+            room,
+            new CreateCommand(ChatNames.ValidateUser(user))
+            {
+                Title = title,
+                Topic = topic,
+                SharesHistory = true,
+            },
+            cancel
+        );
+
+    public Task<RoomReply> DeleteRoomAsync(
+        string room,
+        string user,
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    ) => CommandAsync(room, new DeleteRoomCommand(ChatNames.ValidateUser(user)) { IsAdmin = isAdmin }, cancel);
+
+    public Task<IReadOnlyList<OwnRoom>> InboxOfAsync(string user, CancellationToken cancel = default) =>
+        OwnRoomsAsync(user, new() { WithLast = true }, cancel);
+
+    public Task<IReadOnlyList<ReadReceipt>> ReceiptsAsync(string room, CancellationToken cancel = default) =>
+        Calls.SendAsync("", new ReceiptsRequest(Calls.KeyOf(room)), cancel);
+
+    public Task SetNotifyAsync(string room, string user, NotifyLevel level, CancellationToken cancel = default) =>
+        Calls.SendAsync(
+            ChatNames.ValidateUser(user),
+            new NotifyRequest(Calls.KeyOf(room), level, null),
+            cancel,
+            isQuery: false
+        );
+
+    public Task MuteAsync(string room, string user, DateTimeOffset? until, CancellationToken cancel = default) =>
+        Calls.SendAsync(
+            ChatNames.ValidateUser(user),
+            new NotifyRequest(Calls.KeyOf(room), null, until?.ToUnixTimeMilliseconds() ?? 0),
+            cancel,
+            isQuery: false
+        );
+
+    public Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default) =>
+        OwnRoomsAsync(user, new(), cancel);
+
+    private async Task<IReadOnlyList<OwnRoom>> OwnRoomsAsync(string user, OwnRoomsRequest request, CancellationToken cancel)
     {
-        var rooms = await Calls
-            .SendAsync(ChatNames.ValidateUser(user), new OwnRoomsRequest(), cancel)
-            .ConfigureAwait(false);
+        var rooms = await Calls.SendAsync(ChatNames.ValidateUser(user), request, cancel).ConfigureAwait(false);
         return [.. rooms.Rooms.Where(own => RoomKey.KindOf(own.Room) != RoomKind.Conference)];
     }
 

@@ -39,6 +39,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _store = new RoomStore(node, journal, Presence.NotifyRoomsChanged);
         _readPositions = new ReadMarkWriter(_store.WriteAsync, TimeProvider.System);
         _readPositions.Committed += Presence.AnnounceRead;
+        _readPositions.Committed += SendReceipts;
         Search = new MessageSearch(journal);
         Rooms = Entities.Regions.Add(
             ChatRoomRegion.Has,
@@ -85,6 +86,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public MessageSearch Search { get; }
 
     public Bots Bots => ActorSetup.Journal.Bots;
+
+    public InboxOptions Inbox { get; init; } = new();
 
     public IRoomStore Store => _store;
 
@@ -175,4 +178,12 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _calls.AskAsync<MembershipStatus>(
             new RoomQuery(room, _calls.NextNumber(), user, part is not null) { Part = part ?? default }
         );
+
+    private void SendReceipts(IReadOnlyList<ReadPositionUpdate> positions)
+    {
+        if (!Inbox.Receipts || MemberWithout(InboxOptions.Capability) is not null)
+            return;
+        foreach (var position in positions.Where(position => ChatRoomRegion.Has(position.Room)))
+            Tell(new RoomReceipt(position.Room, position.User, position.Seq));
+    }
 }

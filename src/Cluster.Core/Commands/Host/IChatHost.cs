@@ -1,3 +1,4 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
@@ -12,6 +13,8 @@ internal interface IChatHost : IRoomHost
     IMessageSearch Search { get; }
 
     Bots Bots { get; }
+
+    InboxOptions Inbox => new();
 
     /// <summary>
     /// Returns false if the rooms are overloaded. A client's request that would change state must then be rejected.

@@ -122,6 +122,15 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         ReadAsync(() => journal.Names.ReadAsync(users));
 
+    public Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries) =>
+        ReadAsync(() => journal.Inbox.WithLastMessagesAsync(entries));
+
+    public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) =>
+        ReadAsync(() => journal.Inbox.ReceiptsAsync(room));
+
+    public Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs) =>
+        WriteAsync(journal.Choices.Set(room, user, level, mutedUntilUnixMs));
+
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
     public async Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names) =>

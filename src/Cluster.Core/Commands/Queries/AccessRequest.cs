@@ -44,7 +44,7 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
         if (context.Caller.IsTrusted)
             return null;
         var membership = await context.Host.MembershipAsync(room, context.Caller.User).ConfigureAwait(false);
-        return context.Caller.IsAdmin && membership.Head > 0 ? null : Check(context.Caller, room, membership).Rejection;
+        return context.Caller.IsAdmin && membership.Exists ? null : Check(context.Caller, room, membership).Rejection;
     }
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
     public static Result<RoomAccess> Check(Caller caller, string room, MembershipStatus membership)
     {
         if (caller is { IsTrusted: true, ReadsAsUser: false })
-            return Result.Of(new RoomAccess(Since: 1, From: 1, membership.Head));
+            return Result.Of(new RoomAccess(Since: 1, From: membership.DeletedSeq + 1, membership.Head));
         var access = RoomAccess.Of(membership);
         return access.IsMember ? Result.Of(access) : Rejections.Of(RoomRefusal.NotInRoom, room);
     }

@@ -18,6 +18,9 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
     /// <summary>The key of the only room to return; null for all rooms.</summary>
     public string? Only { get; init; }
 
+    /// <summary>Whether entries have their last message, where the policy lets the caller read.</summary>
+    public bool WithLast { get; init; }
+
     public override async Task<Result<OwnRoomsPage>> HandleAsync(RequestContext context)
     {
         var store = context.Host.Store;
@@ -32,6 +35,17 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
         var listed = await context
             .AllowedRoomsAsync(RoomEffects.List, page.Select(room => room.Room))
             .ConfigureAwait(false);
-        return Result.Of(new OwnRoomsPage(page.FindAll(room => listed.Contains(room.Room)), next));
+        page.RemoveAll(room => !listed.Contains(room.Room));
+        if (!WithLast)
+            return Result.Of(new OwnRoomsPage(page, next));
+
+        var readable = await context.AllowedRoomsAsync(RoomEffects.Read, listed).ConfigureAwait(false);
+        if (
+            await store.WithLastMessagesAsync(page.FindAll(room => readable.Contains(room.Room))).ConfigureAwait(false)
+            is not { } found
+        )
+            return Rejections.DatabaseUnavailable();
+        var withLast = found.ToDictionary(room => room.Room);
+        return Result.Of(new OwnRoomsPage(page.ConvertAll(room => withLast.GetValueOrDefault(room.Room, room)), next));
     }
 }

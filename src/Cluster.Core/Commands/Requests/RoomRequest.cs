@@ -75,13 +75,18 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             && CheckClusterSupport(capability, context.Host) is { } unsupported
         )
             return unsupported;
+        if (Command is DeleteRoomCommand && !context.Caller.IsTrusted && !context.Host.Inbox.ClientsDeleteRooms)
+            return new Rejection(
+                nameof(RoomRefusal.NotAllowed),
+                "This server does not let clients delete rooms (Cluster:Inbox:ClientsDeleteRooms)."
+            );
         var length = Command is EditCommand edit ? edit.Text.Length : Command.TextLength;
         if (context.Caller.IsTrusted && length > CharactersSentMax)
             return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
 
         if (
             MayCreateDotSegment()
-            && (await context.Host.MembershipAsync(Room!, Command.User).ConfigureAwait(false)).Head == 0
+            && !(await context.Host.MembershipAsync(Room!, Command.User).ConfigureAwait(false)).Exists
         )
             return new Rejection(
                 "BadRoomName",

@@ -200,6 +200,7 @@ internal sealed class ConferenceWire : IRoomCodec
                     IsGuest = participant.IsGuest,
                     IsInvited = participant.IsInvited,
                     IsOnStage = participant.IsOnStage,
+                    HandSince = participant.HandSince,
                     Server = participant.Server is { } server ? ToWire(server) : null,
                 }
             );
@@ -246,6 +247,7 @@ internal sealed class ConferenceWire : IRoomCodec
             IsGuest = wire.IsGuest,
             IsInvited = wire.IsInvited,
             IsOnStage = wire.IsOnStage,
+            HandSince = wire.HandSince,
             Zone = wire.HasZone ? wire.Zone : null,
             Server = wire.Server is { } server ? From(server) : null,
         };

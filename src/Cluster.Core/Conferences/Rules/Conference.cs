@@ -406,7 +406,12 @@ internal sealed class Conference : IRoomRules
                 _participants.Set(target.WithStatus(ParticipantStatus.Removed, seq));
                 break;
             default:
-                _participants.Set(target.After(did, _plan));
+                _participants.Set(
+                    target.After(did, _plan) with
+                    {
+                        HandSince = did.Act == ConferenceAct.Hand ? seq : target.HandSince,
+                    }
+                );
                 break;
         }
     }

@@ -73,6 +73,9 @@ internal sealed record Participant(
     /// </summary>
     public bool ReadsAfterEnd { get; init; }
 
+    /// <summary>The event with which the user last raised their hand. It orders the queue of hands.</summary>
+    public long HandSince { get; init; }
+
     /// <summary>Whether a host has brought the user on a webinar's stage. It is reset when they leave.</summary>
     public bool IsOnStage { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using System.Text;
 
 namespace ActorCluster.Entities;
 
@@ -16,6 +17,10 @@ internal sealed class CommandIds
     /// <summary>Derives a command id from the first 16 bytes of an idempotency key.</summary>
     public static CommandId Of(ReadOnlySpan<byte> key) =>
         new(new ClientId(BinaryPrimitives.ReadUInt128BigEndian(key)), 1);
+
+    /// <summary>Derives a command id from a key that is unique only among those of one user.</summary>
+    public static CommandId Of(string user, string key) =>
+        Of(SHA256.HashData(Encoding.UTF8.GetBytes($"{user}\n{key}")));
 
     public CommandId Next() =>
         _idle.TryTake(out var last)

@@ -15,9 +15,8 @@ internal static class MissedMessages
 
     /// <summary>Returns whether an event is a chat message that is direct or may contain a mention.</summary>
     public static bool MayHaveRecipients(FeedEvent feedEvent) =>
-        feedEvent is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
-        && message is not { Stream: StreamState.Interrupted or StreamState.Stopped, Text: "" }
-        && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasAtSign(message.Text));
+        UnreadNotices.IsMessage(feedEvent)
+        && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasAtSign(feedEvent.Entry.Text));
 
     /// <summary>Returns the people that the message is meant for, and who are offline and have not read it.</summary>
     public static async Task<List<string>> FindRecipientsAsync(

@@ -19,8 +19,12 @@ public sealed class RoomWebhookOptions
     /// </summary>
     public string Secret { get; set; } = "";
 
-    /// <summary>The types of events to send, separated by commas. By default all but <c>message.missed</c>.</summary>
-    public string Events { get; set; } = string.Join(',', WebhookBody.Types.Except([WebhookBody.Missed]));
+    /// <summary>
+    /// The types of events to send, separated by commas. By default all but <c>message.missed</c>,
+    /// <c>message.unread</c> and <c>room.deleted</c>.
+    /// </summary>
+    public string Events { get; set; } =
+        string.Join(',', WebhookBody.Types.Except([WebhookBody.Missed, WebhookBody.Unread, WebhookBody.RoomDeleted]));
 
     /// <summary>How many requests for different rooms run at the same time, 1 to 256; 4 by default.</summary>
     public int Concurrency { get; set; } = 4;
@@ -32,7 +36,13 @@ public sealed class RoomWebhookOptions
 
     internal ImmutableArray<string> Secrets => CommaList.Split(Secret);
 
-    internal FeedOptions Feed => new() { Concurrency = Concurrency, Timeout = Timeout };
+    internal FeedOptions Feed =>
+        new()
+        {
+            Concurrency = Concurrency,
+            Timeout = Timeout,
+            WithRoomDeletions = true,
+        };
 
     /// <summary>
     /// Returns the errors in these settings. They quote neither the URL nor the secret, because both may be

@@ -14,6 +14,8 @@ namespace ActorCluster.Feed;
 internal static partial class WebhookBody
 {
     public const string Missed = "message.missed";
+    public const string Unread = "message.unread";
+    public const string RoomDeleted = "room.deleted";
 
     public static readonly ImmutableArray<string> Types =
     [
@@ -28,6 +30,8 @@ internal static partial class WebhookBody
         "room.created",
         "room.changed",
         "conference.changed",
+        Unread,
+        RoomDeleted,
     ];
 
     private static readonly JsonWriterOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -43,23 +47,37 @@ internal static partial class WebhookBody
             RoomEntryKind.Joined => "member.joined",
             RoomEntryKind.Left => "member.left",
             RoomEntryKind.Created => "room.created",
+            RoomEntryKind.RoomDeleted => RoomDeleted,
             _ => feedEvent.Conference is null ? "room.changed" : "conference.changed",
         };
 
     /// <param name="feedEvent">An event that the feed has read.</param>
     /// <param name="recipient">The user who missed the message, or null to report the event itself.</param>
-    public static string Build(FeedEvent feedEvent, string? recipient = null)
+    /// <param name="entry">For a notice: the room in the list of the recipient.</param>
+    public static string Build(FeedEvent feedEvent, string? recipient = null, OwnRoom? entry = null)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(buffer, s_json))
         {
             json.WriteStartObject();
-            json.WriteString("type", recipient is null ? TypeOf(feedEvent) : Missed);
+            json.WriteString(
+                "type",
+                recipient is null ? TypeOf(feedEvent)
+                    : entry is null ? Missed
+                    : Unread
+            );
             json.WriteString("timestamp", feedEvent.Entry.At.UtcDateTime);
             json.WriteStartObject("data");
             WriteData(json, feedEvent);
             if (recipient is not null)
                 json.WriteString("recipient", recipient);
+            if (entry is not null)
+            {
+                json.WriteString("title", entry.Title);
+                json.WriteNumber("unread", entry.Unread);
+                json.WriteNumber("mentions", entry.Mentions);
+            }
+
             json.WriteEndObject();
             json.WriteEndObject();
         }

@@ -248,6 +248,10 @@ internal abstract class RoomActor : EntityActor
         }
 
         var rows = _journal.Rows.StatementsFor(Key, stored, seq);
+        if (stored.Event is RoomDeletedEvent)
+            rows = [.. rows, .. _journal.Starts.WithTombstone(Key, seq, _memory.Save(NowUnixMs), NowUnixMs)];
+        if (stored.Event is CreatedEvent { SharesHistory: true })
+            rows = [.. rows, _journal.Starts.Share(Key, seq)];
         if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
             return stored with { ExtraStatements = [_journal.Files.Attach(Key, seq, files), .. rows] };
         return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;

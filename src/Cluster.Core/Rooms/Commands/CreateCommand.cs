@@ -24,18 +24,29 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     /// <inheritdoc cref="JoinCommand.Device" />
     public ulong Device { get; init; }
 
+    /// <inheritdoc cref="IRoomRules.SharesHistory" />
+    public bool SharesHistory { get; init; }
+
     public override uint ContentFingerprint => ComputeFingerprint("create");
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 
     public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
-    public override string? Capability => Type.Length + Data.Length > 0 ? CustomData.Capability : null;
+    public override string? Capability =>
+        SharesHistory ? InboxOptions.Capability
+        : Type.Length + Data.Length > 0 ? CustomData.Capability
+        : null;
 
     public override Rejection? Validate(RoomKind kind) =>
         Rejection.ValidateLine(Title, "title")
         ?? Rejection.ValidateLine(Topic, "topic")
         ?? CustomData.Validate(Type, Data)
+        ?? (
+            SharesHistory && kind != RoomKind.Private
+                ? Rejection.Invalid("room", "Only a private room can be created with shared history.")
+                : null
+        )
         ?? ValidateDataAllowed(kind);
 
     private Rejection? ValidateDataAllowed(RoomKind kind) =>
@@ -69,6 +80,9 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
     /// <inheritdoc cref="JoinedEvent.IsAdmin" />
     public bool IsAdmin { get; init; }
 
+    /// <inheritdoc cref="IRoomRules.SharesHistory" />
+    public bool SharesHistory { get; init; }
+
     public override string Kind => "created";
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
@@ -99,6 +113,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Type = create.Type,
                     Data = create.Data,
                     Device = create.Device,
+                    Off = create.SharesHistory,
                 },
             wire =>
                 new(wire.User)
@@ -109,6 +124,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Type = wire.Type,
                     Data = wire.Data,
                     Device = wire.Device,
+                    SharesHistory = wire.Off,
                 }
         );
         codecs.Event<CreatedEvent>(
@@ -124,6 +140,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Data = created.Data,
                     Device = created.Device,
                     Admin = created.IsAdmin,
+                    SharesHistory = created.SharesHistory,
                 },
             wire =>
                 new(wire.User)
@@ -136,6 +153,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Data = wire.Data,
                     Device = wire.Device,
                     IsAdmin = wire.Admin,
+                    SharesHistory = wire.SharesHistory,
                 }
         );
     }

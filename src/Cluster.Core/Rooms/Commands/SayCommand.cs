@@ -34,6 +34,9 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <inheritdoc cref="EntityCall.Claim" />
     public EffectClaim? Claim { get; init; }
 
+    /// <summary>An event of the room for which the text was written; 0 for any room of this name.</summary>
+    public long Seen { get; init; }
+
     public bool IsSystem => User.Length == 0;
 
     /// <summary>It omits <see cref="Answers"/>, so that a retry through a node of 0.3.0 is recognized.</summary>
@@ -183,6 +186,7 @@ internal sealed class SayCodec : IRoomCodec
                 {
                     Text = say.Text,
                     TargetSeq = say.Reply,
+                    Version = say.Seen,
                     Answers = say.Answers,
                     Files = { say.Files },
                     Type = say.Type,
@@ -196,6 +200,7 @@ internal sealed class SayCodec : IRoomCodec
                     Reply = wire.TargetSeq,
                     Answers = wire.Answers,
                     IsStreamed = wire.Stream != 0,
+                    Seen = wire.Version,
                     Claim = JsonWire.From(wire.Claim),
                     Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
                     Type = wire.Type,

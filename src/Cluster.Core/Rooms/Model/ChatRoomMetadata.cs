@@ -41,4 +41,10 @@ internal sealed record ChatRoomMetadata(
 
     /// <summary>The messages that are still being streamed, each with its author.</summary>
     public IReadOnlyList<(long Seq, string User)> OpenMessages { get; init; } = [];
+
+    /// <inheritdoc cref="IRoomRules.DeletedSeq" />
+    public long DeletedSeq { get; init; }
+
+    /// <inheritdoc cref="IRoomRules.SharesHistory" />
+    public bool SharesHistory { get; init; }
 }

@@ -16,6 +16,12 @@ internal interface IRoomRules
     /// <summary>Returns the sequence number of the first event that a member may read.</summary>
     long ReadsFrom(string user) => 1;
 
+    /// <summary>The event that deleted the last room of this name, its <i>tombstone</i>; 0 for none.</summary>
+    long DeletedSeq => 0;
+
+    /// <summary>Whether the members of a private room may read what precedes their join.</summary>
+    bool SharesHistory => false;
+
     /// <summary>Whether the room is closed to messages.</summary>
     bool IsClosed => false;
 

@@ -31,6 +31,11 @@ internal sealed record MembershipStatus(long JoinedSeq, long Head, int Members, 
     /// <summary>Whether the room is closed to messages.</summary>
     public bool IsClosed { get; init; }
 
+    /// <inheritdoc cref="IRoomRules.DeletedSeq" />
+    public long DeletedSeq { get; init; }
+
+    public bool Exists => Head > DeletedSeq;
+
     public StreamBounds Bounds => new(ReadsFrom, Head, HeadAt);
 
     /// <summary>The size of a room's state is not known here, so a reply with a state takes a whole frame.</summary>

@@ -24,7 +24,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     public static RoomAccess Of(string room, RoomReply joined) =>
         new(
             joined.Since,
-            Math.Max(FirstOf(RoomKey.KindOf(room), joined.Since), joined.ReadsFrom),
+            joined.ReadsFrom > 0 ? joined.ReadsFrom : FirstOf(RoomKey.KindOf(room), joined.Since),
             Math.Max(joined.Head, joined.Since)
         );
 
@@ -41,6 +41,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
         {
             var kind when RoomTraits.Of(kind).HasAttendance => default,
             RoomKind.Direct => new(own.Since, own.Since, own.Head),
+            _ when own.ReadsFrom > 0 => new(own.Since, own.ReadsFrom, own.Head),
             var kind => new(own.Since, FirstOf(kind, own.Since), own.Head),
         };
 
@@ -56,7 +57,7 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
         if (status.JoinedSeq > 0 && status.JoinedSeq < leftAt)
             return Of(status);
         var anyoneMayJoin = RoomKey.KindOf(room) == RoomKind.Public && !status.IsClosed;
-        return anyoneMayJoin ? new RoomAccess(Since: leftAt - 1, From: 1, Head: leftAt) : default;
+        return anyoneMayJoin ? new RoomAccess(Since: leftAt - 1, From: status.DeletedSeq + 1, Head: leftAt) : default;
     }
 
     /// <summary>Returns the first event that a member of a chat room may read.</summary>

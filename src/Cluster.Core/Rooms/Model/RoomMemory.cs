@@ -35,7 +35,7 @@ internal readonly record struct RoomTurn(
 internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 {
     private readonly IRoomRules _room = rules;
-    private readonly CommandWindow _window = new();
+    private CommandWindow _window = new();
     private EventlessReplies? _eventless;
     private long _messageCount;
     private long _headAt;
@@ -53,10 +53,15 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public RoomTurn Handle(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var turn = Decide(command, id, after, nowUnixMs);
-        if (command is not JoinCommand || turn.Reply is not { Refusal: RoomRefusal.None } joined)
+        if (command is not (JoinCommand or CreateCommand) || turn.Reply is not { Refusal: RoomRefusal.None } joined)
             return turn;
         var firstReadable = _room.ReadsFrom(command.User);
-        return firstReadable > 1 ? turn with { Reply = joined with { ReadsFrom = firstReadable } } : turn;
+        return firstReadable > 1 || _room.SharesHistory
+            ? turn with
+            {
+                Reply = joined with { ReadsFrom = firstReadable },
+            }
+            : turn;
     }
 
     public bool IsEarly(CommandId id, long after) => _window.IsEarly(id, after);
@@ -212,6 +217,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         {
             ReadsFrom = _room.ReadsFrom(user),
             IsClosed = _room.IsClosed,
+            DeletedSeq = _room.DeletedSeq,
             ReadsAfterEnd = _room.ReadsAfterEnd(user),
             HeadAt = _headAt,
         };
@@ -268,6 +274,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             _messageCount++;
         else if (roomEvent is ChangedEvent { RemovesText: true } changed)
             _window.ForgetFingerprint(changed.MessageSeq);
+        else if (roomEvent is RoomDeletedEvent)
+            _window = new();
         if (id != default)
             _window.RecordExecuted(id, seq, Members, atUnixMs, fingerprint);
         return changes;

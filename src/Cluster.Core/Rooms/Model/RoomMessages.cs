@@ -31,3 +31,6 @@ internal sealed record RoomQuery(string Key, long Number, string User, bool With
 
 /// <summary>The signal that a member is typing.</summary>
 internal sealed record RoomTyping(string Key, string User) : IEntitySignal;
+
+/// <summary>The signal that a member has read up to an event.</summary>
+internal sealed record RoomReceipt(string Key, string User, long Read) : IEntitySignal;

@@ -20,6 +20,7 @@ internal static class LinkWire
         WireType.Of<RoomQuery, Wire.RoomQuery>("room.question.v1", Wire.RoomQuery.Parser, ToWire, From),
         WireType.Of<EntitySubscribe, Wire.EntitySubscribe>("room.listen.v1", Wire.EntitySubscribe.Parser, ToWire, From),
         WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
+        WireType.Of<RoomReceipt, Wire.RoomReceipt>("room.receipt.v1", Wire.RoomReceipt.Parser, ToWire, From),
         WireType.Of<DraftChanged, Wire.RoomDraft>("room.draft.v1", Wire.RoomDraft.Parser, ToWire, From),
         WireType.Of<DraftWanted, Wire.RoomDraft>(
             "room.draft-wanted.v1",
@@ -70,6 +71,7 @@ internal static class LinkWire
                     EntitySubscribe subscribe => new() { Subscribe = ToWire(subscribe) },
                     EntitySubscribed subscribed => new() { Subscribed = ToWire(subscribed) },
                     RoomTyping typing => new() { Typing = ToWire(typing) },
+                    RoomReceipt receipt => new() { Receipt = ToWire(receipt) },
                     DraftChanged draft => new() { Draft = ToWire(draft) },
                     LocateEntity locate => new() { Locate = locate.Key },
                     _ => new() { SubscriptionEnded = ((SubscriptionEnded)item).Key },
@@ -111,6 +113,7 @@ internal static class LinkWire
             { Subscribe: { } subscribe } => From(subscribe),
             { Subscribed: { } subscribed } => From(subscribed),
             { Typing: { } typing } => From(typing),
+            { Receipt: { } receipt } => From(receipt),
             { Draft: { } draft } => From(draft),
             { HasSubscriptionEnded: true } => new SubscriptionEnded(item.SubscriptionEnded),
             { HasLocate: true } => new LocateEntity(item.Locate),
@@ -168,6 +171,16 @@ internal static class LinkWire
     private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
 
     private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
+
+    private static Wire.RoomReceipt ToWire(RoomReceipt receipt) =>
+        new()
+        {
+            Room = receipt.Key,
+            User = receipt.User,
+            Read = receipt.Read,
+        };
+
+    private static RoomReceipt From(Wire.RoomReceipt wire) => new(wire.Room, wire.User, wire.Read);
 
     private static Wire.RoomDraft ToWire(DraftChanged draft) =>
         new()
@@ -271,6 +284,7 @@ internal static class LinkWire
             Members = status.Members,
             ReadsFrom = status.ReadsFrom == 1 ? 0 : status.ReadsFrom,
             Closed = status.IsClosed,
+            DeletedSeq = status.DeletedSeq,
             HeadAt = status.HeadAt,
             ReadsAfterEnd = status.ReadsAfterEnd,
         };
@@ -322,6 +336,7 @@ internal static class LinkWire
         {
             ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,
             IsClosed = wire.Closed,
+            DeletedSeq = wire.DeletedSeq,
             HeadAt = wire.HeadAt,
             ReadsAfterEnd = wire.ReadsAfterEnd,
         };

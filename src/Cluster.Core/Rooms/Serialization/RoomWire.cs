@@ -125,6 +125,8 @@ internal static class RoomWire
                 InvitedBy = { metadata.InvitedBy },
                 FormerGuests = { metadata.FormerGuests },
                 LastOwner = metadata.LastOwner,
+                DeletedSeq = metadata.DeletedSeq,
+                SharesHistory = metadata.SharesHistory,
                 Blockers = { metadata.Blockers },
             };
             foreach (var (user, first) in metadata.FirstReadable)
@@ -163,6 +165,8 @@ internal static class RoomWire
             InvitedBy = [.. wire.InvitedBy],
             FormerGuests = [.. wire.FormerGuests],
             LastOwner = wire.LastOwner,
+            DeletedSeq = wire.DeletedSeq,
+            SharesHistory = wire.SharesHistory,
             Blockers = [.. wire.Blockers],
             FirstReadable = [.. wire.FirstReadable.Select(first => (first.Key, first.Value))],
             OpenMessages = [.. wire.OpenMessages.Select(open => (open.Key, open.Value))],

@@ -93,4 +93,13 @@ internal interface IRoomStore
 
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);
+
+    /// <summary>See <see cref="InboxQueries.WithLastMessagesAsync"/>.</summary>
+    Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries);
+
+    /// <summary>See <see cref="InboxQueries.ReceiptsAsync"/>.</summary>
+    Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room);
+
+    /// <summary>See <see cref="NotifyChoices.Set"/>.</summary>
+    Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs);
 }

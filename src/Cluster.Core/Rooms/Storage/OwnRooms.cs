@@ -56,9 +56,11 @@ internal sealed class OwnRooms
                 h.ordering, {uncounted.Progress.Position}, {mentions.Progress.Position},
                 CASE WHEN {HasUnread} THEN {uncounted.BlocksOfMember} END,
                 CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END,
-                CASE WHEN {HasUnread} THEN {new StreamEnds(store).HalfReadOfMember} END
+                CASE WHEN {HasUnread} THEN {new StreamEnds(store).HalfReadOfMember} END,
+                {RoomStarts.ReadsFromOfMember(store)}, coalesce(c.level, 0), coalesce(c.muted_until, 0)
             FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
+            {NotifyChoices.OfMember(store)}
             {store.Sql.LeftJoinFirst(journal, "h", "persistence_id = m.room", "sequence_number DESC")}
             {store.Sql.LeftJoinFirst(journal, "r", $"{HasUnread} AND {IsKeptFromRead}", "sequence_number")}
             LEFT JOIN {journal} a ON a.persistence_id = m.room AND a.sequence_number = CASE
@@ -73,7 +75,10 @@ internal sealed class OwnRooms
                 AND NOT ({store.Sql.Among("m.room", "without")})
             ORDER BY m.since > 0 DESC, coalesce(a.created, h.created) DESC, m.room LIMIT {RoomsMax + 1} OFFSET @skip
             """;
-        _joinedSql = $"SELECT room, since FROM {members} WHERE user_name = @user AND since > 0 LIMIT {SearchedMax}";
+        _joinedSql = $"""
+            SELECT room, since, {RoomStarts.ReadsFromOfMember(store)} FROM {members} m
+            WHERE user_name = @user AND since > 0 LIMIT {SearchedMax}
+            """;
         _membersSql = $"""
             SELECT user_name, since, role FROM {members}
             WHERE room = @room AND (since = 0) = @invited AND user_name > @after
@@ -134,11 +139,16 @@ internal sealed class OwnRooms
     {
         var rows = await _reader
             .ReadAsync(new StoreStatement(_joinedSql, ("user", user)), row =>
-                (Id: row.GetString(0), Since: row.GetInt64(1))
+                (Id: row.GetString(0), Since: row.GetInt64(1), From: row.GetInt64(2))
             )
             .ConfigureAwait(false);
         return rows.Select(row =>
-                (row.Id, Access: RoomAccess.Of(new OwnRoom(RoomJournal.RoomOf(row.Id), row.Since, RoomRole.Member)))
+                (
+                    row.Id,
+                    Access: RoomAccess.Of(
+                        new OwnRoom(RoomJournal.RoomOf(row.Id), row.Since, RoomRole.Member) { ReadsFrom = row.From }
+                    )
+                )
             )
             .Where(room => room.Access.IsMember)
             .ToDictionary(room => room.Id, room => room.Access.From);
@@ -174,6 +184,9 @@ internal sealed class OwnRooms
             Title = row.GetValue(4) as string ?? "",
             Type = row.GetValue(5) as string ?? "",
             Head = head,
+            ReadsFrom = row.GetInt64(18),
+            Notify = (NotifyLevel)row.GetInt32(19),
+            MutedUntil = row.GetInt64(20) is > 0 and var until ? DateTimeOffset.FromUnixTimeMilliseconds(until) : null,
             At = active is null ? default : DateTimeOffset.FromUnixTimeMilliseconds(active.AtUnixMs),
         };
         if (

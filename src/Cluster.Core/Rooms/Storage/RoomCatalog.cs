@@ -46,20 +46,21 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 
     private async Task<List<RoomInfo>> ListAsync(string last, int limit, string[] prefixes)
     {
-        var rooms = new List<string>();
+        var rooms = new List<RoomInfo>();
         for (var step = limit; rooms.Count < limit; step = Math.Max(step, Math.Min(4 * step, StepMax)))
         {
             var ids = await IdsAsync(last, step).ConfigureAwait(false);
-            rooms.AddRange(
-                ids.Where(id =>
-                    prefixes.Any(prefix => HasPrefix(id, prefix)) && !HasPrefix(id, RoomJournal.ProbePrefix)
-                )
+            var ofRooms = ids.Where(id =>
+                prefixes.Any(prefix => HasPrefix(id, prefix)) && !HasPrefix(id, RoomJournal.ProbePrefix)
             );
+            // A deleted room has an id, but no description.
+            foreach (var some in ofRooms.Chunk(limit).TakeWhile(_ => rooms.Count < limit))
+                rooms.AddRange(await DescribeAsync([.. some]).ConfigureAwait(false));
             if (ids.Count < step)
                 break;
             last = ids[^1];
         }
-        return await DescribeAsync([.. rooms.Take(limit)]).ConfigureAwait(false);
+        return [.. rooms.Take(limit)];
     }
 
     /// <summary>
@@ -89,10 +90,12 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
             $"""
             SELECT r.id, coalesce(t.title, ''), coalesce(t.topic, ''), coalesce(d.type, ''), coalesce(d.data, ''),
                 (SELECT count(*) FROM {store.Table(RoomSchema.Members)} WHERE room = r.id AND since > 0),
-                (SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = r.id)
+                (SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = r.id
+                    AND sequence_number > coalesce(s.deleted_seq, 0))
             FROM {store.Sql.Rows("ids", "id")} r
             LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = r.id
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = r.id
+            LEFT JOIN {store.Table(RoomStarts.Name)} s ON s.room = r.id
             ORDER BY r.id
             """,
             ("ids", store.Sql.List(ids))

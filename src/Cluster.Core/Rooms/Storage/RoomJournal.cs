@@ -46,6 +46,9 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Unread = new UnreadCounts(store, Reader, Backlog, Mentions);
         Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
+        Starts = new RoomStarts(store);
+        Choices = new NotifyChoices(store, Reader);
+        Inbox = new InboxQueries(store, OldestTicks);
         StreamEnds = new StreamEnds(store);
         DirectoryNames = new DirectoryNames(store, Reader);
         var table = store.Table(JournalSchema.Journal);
@@ -105,6 +108,12 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public StreamEnds StreamEnds { get; }
 
     public DirectoryNames DirectoryNames { get; }
+
+    public RoomStarts Starts { get; }
+
+    public NotifyChoices Choices { get; }
+
+    public InboxQueries Inbox { get; }
 
     public Bots Bots { get; } = new();
 

@@ -37,6 +37,9 @@ internal static class RoomSchema
     /// </summary>
     public const string Hidden = "ac_hidden";
 
+    /// <summary>Where streamed messages began and ended.</summary>
+    public const string StreamEnds = "ac_stream_end";
+
     /// <summary>The second migration: custom data, display names and feed cursors.</summary>
     public static IReadOnlyList<string> ForApplications(StoreAddress store) =>
         [

@@ -33,7 +33,8 @@ internal sealed class StoredMemberships
         _sql = $"""
             SELECT k.slot, m.since, h.sequence_number, h.message,
                 CASE WHEN k.number1 < h.sequence_number THEN (
-                    SELECT message FROM {journal} WHERE persistence_id = k.id AND sequence_number = k.number1) END
+                    SELECT message FROM {journal} WHERE persistence_id = k.id AND sequence_number = k.number1) END,
+                {RoomStarts.ReadsFromOfMember(store)}
             FROM {store.Sql.KeyRows} k
             {store.Sql.LookUp(store.Table(RoomSchema.Members), "m", "m.user_name = @user AND m.room = k.id")}
             {store.Sql.LeftJoinFirst(journal, "h", "persistence_id = k.id", "sequence_number DESC")}
@@ -55,7 +56,7 @@ internal sealed class StoredMemberships
     private static StoredMembership? MembershipOf((string Room, long After) cursor, DbDataReader row)
     {
         var room = cursor.Room;
-        var access = RoomAccess.Of(new OwnRoom(room, row.GetInt64(1), RoomRole.Member));
+        var access = RoomAccess.Of(new OwnRoom(room, row.GetInt64(1), RoomRole.Member) { ReadsFrom = row.GetInt64(5) });
         // A later membership of a conversation follows an erasure. Only the room knows exactly where reading begins.
         if (!access.IsMember || row.IsDBNull(2) || (RoomKey.KindOf(room) == RoomKind.Direct && access.Since > 1))
             return null;

@@ -60,6 +60,8 @@ internal sealed class FanoutDrafts
     /// <summary>Removes a draft if the event ends its message.</summary>
     public void RemoveIfEnded(RoomItem item)
     {
+        if (item.Event is RoomDeletedEvent)
+            BeginAfter(item.Seq);
         if (item.Event is not ChangedEvent { EndsStream: true } end)
             return;
         _all = _all.Remove(end.MessageSeq);

@@ -32,4 +32,10 @@ internal interface IRoomSubscriber : IFanoutSubscriber
     {
         // In-process readers do not need this.
     }
+
+    /// <summary>Called when a member has read further. It must not block.</summary>
+    void OnReceipt(RoomReceipt receipt)
+    {
+        // In-process readers query the receipts.
+    }
 }

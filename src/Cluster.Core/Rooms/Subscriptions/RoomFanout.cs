@@ -94,10 +94,12 @@ internal sealed class RoomFanout(string key, RoomFanouts fanouts, RoomWindow win
     {
         if (signal is DraftChanged change)
             ApplyDraftChange(change);
-        if (signal is not RoomTyping typing)
-            return;
-        foreach (var subscriber in RoomSubscribers)
-            subscriber.Typing(typing.User);
+        else if (signal is RoomTyping typing)
+            foreach (var subscriber in RoomSubscribers)
+                subscriber.Typing(typing.User);
+        else if (signal is RoomReceipt receipt)
+            foreach (var subscriber in RoomSubscribers)
+                subscriber.OnReceipt(receipt);
     }
 
     protected override void OnItemsReceived(IReadOnlyList<EntityItem> items)

@@ -9,7 +9,7 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal sealed class StreamEnds(StoreAddress store)
 {
-    private readonly string _table = store.Table("ac_stream_end");
+    private readonly string _table = store.Table(RoomSchema.StreamEnds);
 
     public IReadOnlyList<string> Statements =>
         [

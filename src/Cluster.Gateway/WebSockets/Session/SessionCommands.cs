@@ -140,14 +140,11 @@ internal sealed class SessionCommands(GatewaySession session)
     /// <summary>Handles a join that only subscribes. Like a rejected command, it never reaches the room.</summary>
     private async Task SubscribeAsync(ClientFrame.Command command, string key)
     {
-        NoteRejected(command.Id, command.Prev);
         var change = new MembershipChange(session, command, key, isLeave: false);
         byte[] replyFrame;
         try
         {
-            // An unanswered earlier command may change the membership.
-            if (PrevOf(command) > 0)
-                throw new CallFailedException(CallFailure.OutOfOrder, "An earlier command has no reply yet.");
+            TakeOutOfOrder(command);
             replyFrame = await change.SubscribeAsync().ConfigureAwait(false);
         }
         catch (Exception cause)
@@ -157,6 +154,25 @@ internal sealed class SessionCommands(GatewaySession session)
 
         Interlocked.Decrement(ref _pendingCount);
         change.Complete(replyFrame);
+    }
+
+    /// <summary>The key alone identifies the message, because another page may have uploaded its files again.</summary>
+    private RoomRequest WithOutboxKey(RoomRequest request, ClientFrame.Command command)
+    {
+        TakeOutOfOrder(command);
+        return request with
+        {
+            Command = request.Command with { FingerprintAsSent = 1 },
+            Id = CommandIds.Of(session.User, $"outbox\n{command.Fields.OutboxKey}"),
+        };
+    }
+
+    /// <summary>Admits a command whose number the room does not see, and which it therefore cannot order.</summary>
+    private void TakeOutOfOrder(ClientFrame.Command command)
+    {
+        NoteRejected(command.Id, command.Prev);
+        if (PrevOf(command) > 0)
+            throw new CallFailedException(CallFailure.OutOfOrder, "An earlier command has no reply yet.");
     }
 
     private async Task ExecuteRoomCommandAsync(ClientFrame.Command command, string key, RoomCommand roomCommand)
@@ -184,6 +200,8 @@ internal sealed class SessionCommands(GatewaySession session)
                 // to the socket.
                 ContinuesInline = roomCommand is SayCommand && session.Gateway.Dispatcher.Filters is null,
             };
+            if (command is { Name: "say", Fields.OutboxKey: not "" })
+                request = WithOutboxKey(request, command);
             var rejection = await Targets.CheckAsync(key, command.Fields).ConfigureAwait(false);
             if (rejection is null)
                 (reply, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);

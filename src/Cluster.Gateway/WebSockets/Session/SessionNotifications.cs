@@ -38,6 +38,9 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
             session.Writer.Send(ServerFrames.Profiles(changed));
     }
 
+    /// <summary>Whether the client has queried receipts. It then gets them wherever it gets typing.</summary>
+    public bool WantsReceipts { get; set; }
+
     public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
 
     /// <summary>

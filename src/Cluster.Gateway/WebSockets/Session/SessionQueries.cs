@@ -55,6 +55,8 @@ internal static class SessionQueries
     {
         if (request is ReadUpToRequest read)
             request = read with { Origin = session };
+        if (request is ReceiptsRequest)
+            session.Notifications.WantsReceipts = true;
         if (request is StatusRequest status)
             request = status with { Id = new(session.SignIn.Client, command.Id) };
         if (request is UsersRequest usersRequest && usersRequest.Validate(session.Caller) is null)

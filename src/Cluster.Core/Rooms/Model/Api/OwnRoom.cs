@@ -1,3 +1,5 @@
+using ActorCluster.Rooms;
+
 namespace ActorCluster.ChatRooms;
 
 /// <summary>An entry in a user's list of rooms.</summary>
@@ -28,4 +30,21 @@ public sealed record OwnRoom(string Room, long Since, RoomRole Role)
 
     /// <summary>The time of the last activity in the room.</summary>
     public DateTimeOffset At { get; init; }
+
+    /// <summary>Of which messages the user wants to be notified.</summary>
+    public NotifyLevel Notify { get; init; }
+
+    /// <summary>The user is notified of no message from before this time, which may have passed; null for none.</summary>
+    public DateTimeOffset? MutedUntil { get; init; }
+
+    /// <summary>
+    /// The newest message that the user may read, without its data and reactions, and with its text cut to 200
+    /// characters. It may be a deleted one. It is null if there is none, and unless the list is from <c>InboxOfAsync</c>.
+    /// </summary>
+    public RoomEntry? LastMessage => Last is null ? null : RoomEntry.From(Last);
+
+    internal RoomItem? Last { get; init; }
+
+    /// <summary>The first event that members may read; 0 if the kind of room decides.</summary>
+    internal long ReadsFrom { get; init; }
 }

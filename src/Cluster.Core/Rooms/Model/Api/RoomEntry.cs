@@ -45,6 +45,9 @@ public enum RoomEntryKind
 
     /// <summary>The user was erased, and their id has lost the rights that it still had in the room.</summary>
     Erased,
+
+    /// <summary>The user deleted the room. Later entries belong to another room of the same name.</summary>
+    RoomDeleted,
 }
 
 /// <summary>An event in a room.</summary>

@@ -1,0 +1,24 @@
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Returns how far a room's members have read; nothing if it is too large for receipts.</summary>
+internal sealed record ReceiptsRequest(string Room) : Request<IReadOnlyList<ReadReceipt>>(Room)
+{
+    public override async Task<Result<IReadOnlyList<ReadReceipt>>> HandleAsync(RequestContext context)
+    {
+        if (!context.Host.Inbox.Receipts)
+            return new Rooms.Rejection(
+                nameof(RoomRefusal.NotAllowed),
+                "This server has no read receipts (Cluster:Inbox:Receipts)."
+            );
+        var membership = await context.Host.MembershipAsync(Room!, context.Caller.User).ConfigureAwait(false);
+        if (AccessRequest.Check(context.Caller, Room!, membership).Rejection is { } denied)
+            return denied;
+        var receipts =
+            membership.Members > ReadReceipt.MembersMax
+                ? []
+                : await context.Host.Store.ReceiptsAsync(Room!).ConfigureAwait(false);
+        return receipts is null ? Rejections.DatabaseUnavailable() : Result.Of(receipts);
+    }
+}

@@ -1,0 +1,79 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The table of the <see cref="NotifyLevel"/> that users have chosen for rooms, and of their mutes.</summary>
+internal sealed class NotifyChoices(StoreAddress store, StoreReader reader)
+{
+    public const string Name = "ac_notify";
+
+    public static IReadOnlyList<string> Statements(StoreAddress store) =>
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+                    room TEXT NOT NULL, user_name TEXT NOT NULL, level INTEGER NOT NULL, muted_until BIGINT NOT NULL,
+                    PRIMARY KEY(room, user_name)) {store.Sql.StoredInKey}
+                """,
+        ];
+
+    /// <summary>Returns the SQL that joins the choice <c>c</c> of the member <c>m</c>.</summary>
+    public static string OfMember(StoreAddress store) =>
+        $"LEFT JOIN {store.Table(Name)} c ON c.room = m.room AND c.user_name = m.user_name";
+
+    /// <summary>Returns the statement that changes a member's choice. A null value stays as it is.</summary>
+    public StoreStatement Set(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs) =>
+        new(
+            $"""
+            INSERT INTO {store.Table(Name)} AS c
+            SELECT room, user_name, @level, @until FROM {store.Table(RoomSchema.Members)}
+            WHERE room = @room AND user_name = @user
+            ON CONFLICT (room, user_name) DO UPDATE
+            SET level = {(level is null ? "c.level" : "@level")},
+                muted_until = {(mutedUntilUnixMs is null ? "c.muted_until" : "@until")}
+            """,
+            ("room", RoomJournal.IdOf(room)),
+            ("user", user),
+            ("level", (int)(level ?? NotifyLevel.Default)),
+            ("until", mutedUntilUnixMs ?? 0)
+        );
+
+    /// <summary>Returns the members who have not read a message and want to be notified of it.</summary>
+    /// <param name="room">The room's key.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="mentioned">The users whom it mentions.</param>
+    /// <param name="only">The only member to consider; null for all.</param>
+    public Task<List<ReadReceipt>> WantingAsync(
+        string room,
+        RoomEntry message,
+        IEnumerable<string> mentioned,
+        string? only
+    )
+    {
+        var byDefault = RoomKey.KindOf(room) == RoomKind.Public ? NotifyLevel.Mentions : NotifyLevel.All;
+        var select = $"""
+            SELECT m.user_name, m.read_to FROM {store.Table(RoomSchema.Members)} m {OfMember(store)}
+            WHERE m.room = @room {(only is null ? "" : "AND m.user_name = @only")} AND m.user_name <> @author
+                AND m.since > 0 AND m.since < @seq AND m.read_to < @end AND coalesce(c.muted_until, 0) <= @at
+                AND CASE coalesce(nullif(c.level, 0), {(int)byDefault})
+                    WHEN {(int)NotifyLevel.All} THEN TRUE
+                    WHEN {(int)NotifyLevel.Mentions} THEN {store.Sql.Among("m.user_name", "mentioned")} END
+                AND NOT EXISTS (
+                    SELECT 1 FROM {store.Table(RoomSchema.Blocks)} b
+                    WHERE b.user_name = m.user_name AND b.blocked = @author)
+            """;
+        return reader.ReadAsync(
+            new(
+                select,
+                ("room", RoomJournal.IdOf(room)),
+                ("only", only ?? ""),
+                ("author", message.User),
+                ("seq", message.Seq),
+                ("end", Math.Max(message.Seq, message.EndSeq)),
+                ("at", message.At.ToUnixTimeMilliseconds()),
+                ("mentioned", store.Sql.List(mentioned))
+            ),
+            row => new ReadReceipt(row.GetString(0), row.GetInt64(1))
+        );
+    }
+}
