@@ -20,10 +20,10 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     /// <summary>The time of the last item that was yielded, in milliseconds since 1970; 0 if unknown.</summary>
     private long _lastItemAt = start.At;
 
-    /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     /// <summary>The unsent receipt of each member; null if the client wants none.</summary>
     private ConcurrentDictionary<string, long>? Receipts { get; init; }
 
+    /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
     /// <summary>

@@ -141,7 +141,11 @@ internal sealed class ChatRoomClient(IChatHost host, IRoomFiles? files = null, M
     public Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default) =>
         OwnRoomsAsync(user, new(), cancel);
 
-    private async Task<IReadOnlyList<OwnRoom>> OwnRoomsAsync(string user, OwnRoomsRequest request, CancellationToken cancel)
+    private async Task<IReadOnlyList<OwnRoom>> OwnRoomsAsync(
+        string user,
+        OwnRoomsRequest request,
+        CancellationToken cancel
+    )
     {
         var rooms = await Calls.SendAsync(ChatNames.ValidateUser(user), request, cancel).ConfigureAwait(false);
         return [.. rooms.Rooms.Where(own => RoomKey.KindOf(own.Room) != RoomKind.Conference)];

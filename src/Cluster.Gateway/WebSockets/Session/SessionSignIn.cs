@@ -59,7 +59,8 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             session.User,
             _failover.SpreadMs,
             _failover.Hosts,
-            expiresIn, takesOutboxKeys: Gateway.Host.MemberWithout(ChatRooms.InboxOptions.Capability) is null
+            expiresIn,
+            takesOutboxKeys: Gateway.Host.MemberWithout(ChatRooms.InboxOptions.Capability) is null
         );
         lock (session.Lock)
         {

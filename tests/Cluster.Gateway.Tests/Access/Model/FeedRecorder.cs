@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
@@ -6,7 +7,7 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 /// <summary>
 /// The application's handler of the feed and of missed messages, which keeps what it gets by room. Thread-safe.
 /// </summary>
-internal sealed class FeedRecorder : IFeedHandler, IMissedMessageHandler
+internal sealed class FeedRecorder : IFeedHandler, IMissedMessageHandler, INoticeHandler
 {
     private readonly ConcurrentDictionary<string, Inbox> _rooms = [];
 
@@ -18,11 +19,17 @@ internal sealed class FeedRecorder : IFeedHandler, IMissedMessageHandler
         return Task.CompletedTask;
     }
 
-    public Task HandleAsync(MissedMessage missed, CancellationToken cancel)
+    public Task HandleAsync(MissedMessage missed, CancellationToken cancel) =>
+        Add(missed.Room, missed.Message, "recipient", missed.User);
+
+    public Task HandleAsync(UnreadNotice notice, CancellationToken cancel) =>
+        Add(notice.Room.Room, notice.Message, "notified", notice.User);
+
+    private Task Add(string room, RoomEntry message, string field, string user)
     {
-        var item = ApplicationTransport.ItemOf(missed.Message);
-        item["recipient"] = missed.User;
-        Of(Addresses.LabelOf(missed.Room)).Add("missed", item);
+        var item = ApplicationTransport.ItemOf(message);
+        item[field] = user;
+        Of(Addresses.LabelOf(room)).Add(field, item);
         return Task.CompletedTask;
     }
 }

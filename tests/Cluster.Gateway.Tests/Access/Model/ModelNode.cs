@@ -128,6 +128,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
                     options.Node.Name = "node1";
                     options.Node.Clients = clients;
                     options.Node.Clock = Clock;
+                    options.Inbox.Receipts = options.Inbox.ClientsDeleteRooms = true;
+                    options.Inbox.NoticeDelay = TimeSpan.FromSeconds(5);
                     options.Retention.JournalAge = Retention;
                     options.Limits.AskTimeout = ModelRun.Patience;
                 })
@@ -135,7 +137,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
                 .WithChatRooms()
                 .WithConferences()
                 .WithEntities("note", new Notes())
-                .WithFeedHandler<FeedRecorder>("events")
+                .WithFeedHandler<FeedRecorder>("events", feed => feed.WithRoomDeletions = true)
+                .WithNoticeHandler<FeedRecorder>("notices", feed => feed.Concurrency = 256)
                 .WithMissedMessageHandler<FeedRecorder>("missed", feed => feed.Concurrency = 256)
         );
         return builder;

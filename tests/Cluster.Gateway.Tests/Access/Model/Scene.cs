@@ -131,7 +131,7 @@ internal sealed class Scene : IAsyncDisposable
                 )
             )
             {
-                if (inbox.Take() is { Name: "item" or "typing" } stray)
+                if (inbox.Take() is { Name: "item" or "typing" or "receipt" } stray)
                     Findings.Diverge(
                         Violation.Forbidden,
                         "WebSocket without a stream",

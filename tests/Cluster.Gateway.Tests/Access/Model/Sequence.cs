@@ -33,6 +33,7 @@ internal sealed class Sequence
             .. _streams.All,
             .. queries.All,
             .. userData.All,
+            .. new InboxSteps(Scene, _rooms).All,
         ];
         all = all.Concat(new DraftSteps(Scene).All).Concat(new EntitySteps(Scene).All);
         if (HasPolicy)

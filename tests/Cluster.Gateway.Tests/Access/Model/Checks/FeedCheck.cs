@@ -11,6 +11,7 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 /// <param name="offline">A user who never opens a connection.</param>
 internal sealed class FeedCheck(World world, FeedRecorder feed, Findings findings, string offline)
 {
+    private readonly NoticeCheck _notices = new(world);
     private readonly Dictionary<RoomModel, long> _delivered = [];
     private readonly Dictionary<(Entry Message, string User), bool> _isAlwaysDue = [];
     private readonly HashSet<(Entry Message, string User)> _everDue = [];
@@ -22,6 +23,7 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         {
             foreach (var message in room.Log.Where(entry => entry.Kind == "message"))
             {
+                _notices.AfterStep(room, message);
                 var missers = room.Stays.Keys.Where(user => Misses(room, message, user)).ToList();
                 _everDue.UnionWith(missers.Select(user => (message, user)));
                 var key = (message, offline);
@@ -74,6 +76,7 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         && room.Log.Find(entry => _isAlwaysDue.GetValueOrDefault((entry, offline)) && !_told.Contains((entry, offline)))
             is { } missed
             ? $"{offline} has missed {room.Label} #{missed.Seq}"
+        : withMissed ? _notices.Awaited(room)
         : null;
 
     private void Check(RoomModel room, Signal signal, string? erased = null)
@@ -107,6 +110,13 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
             shown.Add(room.Identity(new Entry(seq, kind, entry.User) { Answers = entry.Answers })),
             Observed.Item(room.Label, signal.Data)
         );
+        if ((string?)signal.Data["notified"] is { } notified)
+        {
+            if (!_notices.Take(room, entry, notified))
+                findings.Add(Violation.Forbidden, "notices", $"{notified} is told of {subject}");
+            return;
+        }
+
         if ((string?)signal.Data["recipient"] is { } user)
         {
             _told.Add((entry, user));

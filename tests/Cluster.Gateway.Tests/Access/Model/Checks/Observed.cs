@@ -24,6 +24,7 @@ internal static class Observed
             "allRooms" => Each(body, "rooms", room => Info(labelOf(room), room)),
             "rooms" => Each(body, "rooms", room => Own(labelOf(room), room)),
             "members" => Each(body, "members", member => [$"{member["user"]} is {member["role"]}"]),
+            "receipts" => Each(body, "receipts", receipt => [$"{receipt["user"]} has read {receipt["read"]}"]),
             "blocked" => Each(body, "blocked", user => [$"blocked {user}"]),
             "users" => Each(body, "profiles", profile => Shows($"{profile["user"]}", profile)),
             "presence" => Each(body, "online", user => [$"{user} is online"]).Concat(Each(body, "people", Presence)),
@@ -64,6 +65,10 @@ internal static class Observed
     private static IEnumerable<string> Own(string label, JsonNode room)
     {
         yield return $"{label} as {room["role"] ?? "invited"}";
+        if (new Choice((string?)room["notify"], room["mutedUntil"] is not null) is var choice && choice != default)
+            yield return $"{label} has {choice}";
+        if (room["last"] is { } last)
+            yield return $"{label} has last {last["seq"]}";
         if ((long?)room["unread"] > 0)
             yield return $"{label} has unread {room["unread"]}";
         if ((long?)room["mentions"] > 0)

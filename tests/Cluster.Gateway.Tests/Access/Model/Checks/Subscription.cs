@@ -102,6 +102,11 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
                 if (_typings[typist] > typing.Allowed(Room, typist, User))
                     findings.Add(Violation.Forbidden, Where, $"{User} sees {typist} typing");
                 break;
+            case "receipt":
+                var (reader, read) = ((string)signal.Data["user"]!, (long)signal.Data["read"]!);
+                if (Stay is null || !Room.Receipts.Any(given => given.User == reader && given.Read >= read))
+                    findings.Add(Violation.Forbidden, Where, $"{User} got {signal}");
+                break;
             case "grow":
                 CheckGrowth(signal, findings);
                 break;

@@ -20,6 +20,9 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
 
     public List<Upload> Unsent { get; } = [];
 
+    /// <summary>The unsent files of deleted rooms, which last until the purge.</summary>
+    public List<Upload> Abandoned { get; } = [];
+
     public bool IsClosed { get; protected set; }
 
     public override bool IsOpen => Exists && !IsClosed;
@@ -42,7 +45,7 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     protected abstract bool Moderates(string user);
 
     /// <summary>The first message that the user may change. An admin need not be a member.</summary>
-    protected virtual long FirstChangeable(string user) => ReadsFrom(user) ?? 1;
+    protected virtual long FirstChangeable(string user) => ReadsFrom(user) ?? DeletedSeq + 1;
 
     protected bool HasFiles(Call say) => FilesOf(say).Count == say.List("files").Count;
 
@@ -57,6 +60,24 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         created.Text = call.Text("topic");
         created.Data = Data;
         return created;
+    }
+
+    protected Entry AddTombstone(string user)
+    {
+        var tombstone = Add("roomDeleted", user);
+        foreach (var member in Stays.Keys.ToList())
+            EndStay(member, "RoomDeleted");
+        foreach (var entry in Log)
+            entry.Draft = null;
+        Abandoned.AddRange(Unsent);
+        Uploads.RemoveAll(Unsent.Remove);
+        Invited.Clear();
+        Pinned.Clear();
+        Choices.Clear();
+        Exists = IsClosed = false;
+        Title = Data = "";
+        DeletedSeq = tombstone.Seq;
+        return tombstone;
     }
 
     protected Entry Describe(Call call)
@@ -77,9 +98,11 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         var needsNoMembership =
             overrules
             || call.User.Length == 0
-            || (isAdmin && call.Name is "pinMessage" or "unpinMessage" or "stopMessage");
+            || (isAdmin && call.Name is "pinMessage" or "unpinMessage" or "stopMessage" or "deleteRoom");
         if (!Exists || !(needsNoMembership || Stays.ContainsKey(call.User)))
             return "NotInRoom";
+        if (call.Name == "deleteRoom")
+            return "NotAllowed";
         if (IsClosed && call.Name != "delete" && !overrules)
             return "Closed";
         if (call.Name == "say")

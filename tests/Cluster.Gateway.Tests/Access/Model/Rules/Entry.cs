@@ -109,3 +109,6 @@ internal sealed class Stay(long since, long from)
     /// <summary>The event that ended it, and the code that a WebSocket is told.</summary>
     public (long Seq, string Code)? End { get; set; }
 }
+
+/// <summary>Of what a user wants to be notified. A null level is the default.</summary>
+internal readonly record struct Choice(string? Level, bool IsMuted);

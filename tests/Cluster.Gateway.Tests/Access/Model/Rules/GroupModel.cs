@@ -14,6 +14,7 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
     private readonly HashSet<string> _banned = [];
     private readonly HashSet<string> _formerGuests = [];
     private string? _returnsAsOwner;
+    private bool _sharesHistory;
 
     public override IEnumerable<(string User, string Role)> Roles =>
         _ranks.Select(member => (member.Key, s_roles[member.Value]));
@@ -23,7 +24,8 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
         {
             "join" when !Exists && Kind == "private" => "NotInvited",
             "join" when !Exists && World.IsBot(call.User) => Admit(Create(call)),
-            "create" or "join" when !Exists => Enter(Create(call), Owner),
+            "create" or "join" when !Exists => Found(call),
+            "deleteRoom" when Exists && (call.IsAdmin || _ranks.GetValueOrDefault(call.User) == Owner) => Destroy(call),
             "create" => "RoomExists",
             "join" => Join(call),
             "leave" => Leave(call.User),
@@ -45,10 +47,25 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
 
     protected override bool Moderates(string user) => _ranks.GetValueOrDefault(user) >= Moderator;
 
+    private Entry Found(Call call)
+    {
+        _sharesHistory = call.Flag("sharedHistory");
+        return Enter(Create(call), Owner);
+    }
+
+    private Entry Destroy(Call call)
+    {
+        _ranks.Clear();
+        _banned.Clear();
+        _formerGuests.Clear();
+        _returnsAsOwner = null;
+        return AddTombstone(call.User);
+    }
+
     private Entry Enter(Entry joined, int rank)
     {
         Invited.Remove(joined.User);
-        Stays[joined.User] = new Stay(joined.Seq, Kind == "private" ? joined.Seq : 1);
+        Stays[joined.User] = new Stay(joined.Seq, Kind == "private" && !_sharesHistory ? joined.Seq : DeletedSeq + 1);
         _ranks[joined.User] = rank;
         return joined;
     }

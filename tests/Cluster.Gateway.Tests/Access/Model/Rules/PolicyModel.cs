@@ -82,8 +82,8 @@ internal sealed class PolicyModel
                     .Any(entry =>
                         entry.Seq == call.Number("seq") && entry.Kind == "message" && entry.User == call.User
                     ) => [],
-            "delete" => ["Moderate"],
-            "leave" or "block" => [],
+            "delete" or "deleteRoom" => ["Moderate"],
+            "leave" or "block" or "notify" => [],
             "search" => ["Read", "Search"],
             _ => ["Read"],
         };

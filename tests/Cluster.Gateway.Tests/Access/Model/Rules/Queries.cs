@@ -12,7 +12,7 @@ internal sealed class Queries(World world, Call call)
 
     private bool MayDescribe => call.IsTrusted || Room.Stays.ContainsKey(User) || (call.IsAdmin && Room.Exists);
 
-    private long? FirstReadable => call.IsTrusted ? 1 : Room.ReadsFrom(User);
+    private long? FirstReadable => call.IsTrusted ? Room.DeletedSeq + 1 : Room.ReadsFrom(User);
 
     /// <summary>Null if the call is no such query.</summary>
     public Outcome? Answer() =>
@@ -33,6 +33,7 @@ internal sealed class Queries(World world, Call call)
                 .Require($"{Room.Label} is administered"),
             "info" => MayDescribe ? Info((ChatModel)Room, withData: true) : "NotInRoom",
             "members" => MayDescribe ? Members() : "NotInRoom",
+            "receipts" => FirstReadable is null ? "NotInRoom" : Receipts(),
             "state" => State((ConferenceModel)Room),
             "rooms" => All(world.ListOf(User).Where(IsListed).Select(Own)),
             "directory" => All(
@@ -61,14 +62,17 @@ internal sealed class Queries(World world, Call call)
         foreach (var room in world.Rooms)
         {
             var own = room.Log.FindAll(entry => entry.User == User && !entry.IsErased);
-            var kept = own.Where(entry => entry.IsMessage && entry.Seq > room.ExpiredUpTo);
+            var kept = own.Where(entry => entry.IsMessage && entry.Seq > Math.Max(room.ExpiredUpTo, room.DeletedSeq));
             facts.Require(Facts.Shows("export", kept.SelectMany(entry => entry.Content)));
             facts.Allow(Facts.Shows("export", own.SelectMany(entry => entry.Content.Append(entry.Title))));
             if (room is ConversationModel conversation)
                 facts.Require(Facts.Shows("export", conversation.OfBotFor(User).SelectMany(entry => entry.Content)));
             if (room is not ChatModel chat)
                 continue;
-            var files = chat.Log.SelectMany(entry => entry.Files).Concat(chat.Unsent).Where(file => file.User == User);
+            var files = chat
+                .Log.SelectMany(entry => entry.Files)
+                .Concat([.. chat.Unsent, .. chat.Abandoned])
+                .Where(file => file.User == User);
             facts.Allow(Facts.Shows("export", files.Select(file => file.Name)));
             if (chat.Stays.ContainsKey(User) || chat.Invited.ContainsKey(User))
                 facts.Allow(Facts.Shows("export", chat.Title));
@@ -99,7 +103,7 @@ internal sealed class Queries(World world, Call call)
         All(
             world
                 .Rooms.OfType<ChatModel>()
-                .Where(room => room.Head > 0 && IsListed(room) && world.Policy.IsAdmin(User, room.Label))
+                .Where(room => room.Head > room.DeletedSeq && IsListed(room) && world.Policy.IsAdmin(User, room.Label))
                 .Select(room => Info(room, withData: true))
         );
 
@@ -141,6 +145,13 @@ internal sealed class Queries(World world, Call call)
     private Facts Mentions(ChatModel room) =>
         Items(room, room.Stays[User].From, message => world.Mentions(message, User));
 
+    private Facts Receipts() =>
+        new Facts().Require(
+            from member in Room.Stays
+            where member.Value.ReadTo > member.Value.Since && Room is not ConversationModel { Blockers.Count: > 0 }
+            select $"{member.Key} has read {member.Value.ReadTo}"
+        );
+
     private Facts Members() =>
         new Facts().Require(
             call.Flag("invited")
@@ -172,8 +183,16 @@ internal sealed class Queries(World world, Call call)
             .Require(Facts.Shows(room.Label, (room as ChatModel)?.Title));
         if (room is ConferenceModel)
             return facts.AllowAny($"{room.Label} has unread");
+        if (room.Choices.GetValueOrDefault(User) is var choice && choice != default)
+            facts.Require($"{room.Label} has {choice}");
         if (!room.Stays.TryGetValue(User, out var stay))
             return facts;
+        var last = room.From(stay.From).LastOrDefault(entry => entry.Kind == "message");
+        if (last is not null && call.Flag("withLast") && world.Policy.Allows(call, room, "Read"))
+            facts
+                .Require($"{room.Label} has last {last.Seq}")
+                .Require(Facts.Shows(room.Label, last.Text))
+                .Allow(Facts.Shows(room.Label, last.Files.Select(file => file.Name)));
         var unread = room.From(1)
             .Where(entry => stay.HasNotRead(entry) && entry.IsMessage && entry.User != User)
             .ToList();

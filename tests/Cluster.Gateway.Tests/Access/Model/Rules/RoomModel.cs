@@ -17,6 +17,14 @@ internal abstract class RoomModel(string kind, string name)
 
     public long ExpiredUpTo { get; set; }
 
+    /// <summary>The tombstone of the last room of this name.</summary>
+    public long DeletedSeq { get; protected set; }
+
+    public Dictionary<string, Choice> Choices { get; } = [];
+
+    /// <summary>Every read position that a member has had. Receipts run behind the steps.</summary>
+    public HashSet<(string User, long Read)> Receipts { get; } = [];
+
     public bool Exists { get; protected set; }
 
     /// <summary>Whether the application can post a system message.</summary>
@@ -57,6 +65,7 @@ internal abstract class RoomModel(string kind, string name)
         foreach (var entry in Log)
             entry.Erase(user);
         Invited.Remove(user);
+        Choices.Remove(user);
     }
 
     /// <summary>What never changes of an event.</summary>

@@ -54,6 +54,9 @@ internal sealed class World
             { Name: "join", Device: not 0, Room: ConferenceModel room } => room.Stays.ContainsKey(call.User)
                 && room.Of(call.User).Device == Call.UnsureDevice,
 
+            // Whether it is the user's own message is known only until the purge.
+            { Name: "delete", Room: { } room } when call.Number("seq") < room.DeletedSeq => Policy.FailsFor == call.User
+                || !Policy.Allows(call, room, "Moderate"),
             // Both users were erased, so the message may count as the beginning.
             { Name: "say", Room: ConversationModel { Exists: true, Stays.Count: 0 } room } => !Policy.Allows(
                 call,
@@ -90,6 +93,21 @@ internal sealed class World
                 return Outcome.Done;
             case "read":
                 stay?.ReadTo = Math.Max(stay.ReadTo, Math.Min(call.Number("seq")!.Value, call.Room!.Head));
+                call.Room!.Receipts.Add((call.User, stay?.ReadTo ?? 0));
+                return Outcome.Done;
+            case "notify" when stay is null:
+                return "NotInRoom";
+            case "notify":
+                var choice = call.Room!.Choices.GetValueOrDefault(call.User);
+                call.Room.Choices[call.User] = call.Number("until") is { } until
+                    ? choice with
+                    {
+                        IsMuted = until > 0,
+                    }
+                    : choice with
+                    {
+                        Level = call.Text("level") is not "default" and var level ? level : null,
+                    };
                 return Outcome.Done;
             case "listen":
                 return stay is null ? "NotInRoom" : Outcome.Done;

@@ -52,7 +52,14 @@ internal sealed class RoomSteps(Scene scene) : Steps(scene)
             Dice.Of(UsersOf(room)),
             "create",
             room,
-            room is GroupModel ? new() { ["title"] = Dice.Marker(), ["topic"] = Dice.Marker() } : []
+            room is GroupModel
+                ? new()
+                {
+                    ["title"] = Dice.Marker(),
+                    ["topic"] = Dice.Marker(),
+                    ["sharedHistory"] = room.Kind == "private" && Dice.Chance(30),
+                }
+                : []
         );
 
     public Task<Answer?> JoinAsync(RoomModel room, string user) =>

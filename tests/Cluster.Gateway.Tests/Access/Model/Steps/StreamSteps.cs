@@ -58,7 +58,7 @@ internal sealed class StreamSteps(Scene scene) : Steps(scene)
             // too.
             var mayCatchUp =
                 room.Kind == "room" && room.Head > head && World.Policy.Allows(hello, room, "Read", "Join");
-            var shown = before ?? (mayCatchUp ? new Stay(room.Head, from: 1) : null);
+            var shown = before ?? (mayCatchUp ? new Stay(room.Head, from: room.DeletedSeq + 1) : null);
             Scene.Subscriptions.Add(
                 new Subscription(hello, socket, inbox, room.Head) { Stay = shown, MayBeginAfter = 0 }
             );

@@ -33,7 +33,9 @@ internal sealed class UserDataSteps(
     /// <summary>Only for a user of whom something is known.</summary>
     private Task WithAuthorAsync(Func<string, Task> step) =>
         Accounts.FindAll(user =>
-            World.Rooms.Exists(room => room.From(1).Any(entry => entry.IsMessage && entry.User == user))
+            World.Rooms.Exists(room =>
+                room.From(room.DeletedSeq + 1).Any(entry => entry.IsMessage && entry.User == user)
+            )
         )
             is [_, ..] authors
             ? step(Dice.Of(authors))

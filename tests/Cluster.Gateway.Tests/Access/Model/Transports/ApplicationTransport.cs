@@ -21,6 +21,7 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             {
                 RoomEntryKind.Said => "message",
                 RoomEntryKind.DataSet => "data",
+                RoomEntryKind.RoomDeleted => "roomDeleted",
                 var kind => $"{kind}".ToLowerInvariant(),
             },
             ["user"] = entry.User,
@@ -65,6 +66,9 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
                         or "pinnedMessages"
                         or "members"
                         or "stopMessage"
+                        or "deleteRoom"
+                        or "receipts"
+                    || (call.Name == "notify" && call.Room!.Stays.ContainsKey(call.User))
                     || call is { Name: "info", Room.Exists: true }
         );
 
@@ -158,6 +162,9 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             {
                 ["role"] = own.Since > 0 ? $"{own.Role}".ToLowerInvariant() : null,
                 ["title"] = own.Title,
+                ["notify"] = own.Notify == default ? null : $"{own.Notify}".ToLowerInvariant(),
+                ["mutedUntil"] = own.MutedUntil?.ToUnixTimeMilliseconds(),
+                ["last"] = own.LastMessage is { } last ? ItemOf(last) : null,
                 ["unread"] = own.Unread,
                 ["mentions"] = (long)own.Mentions,
             }
@@ -173,6 +180,20 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             case "read":
                 await Rooms.ReadUpToAsync(room, user, call.Number("seq")!.Value);
                 return [];
+            case "notify" when call.Number("until") is { } until:
+                await Rooms.MuteAsync(room, user, until > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(until) : null);
+                return [];
+            case "notify":
+                await Rooms.SetNotifyAsync(room, user, Enum.Parse<NotifyLevel>(call.Text("level"), ignoreCase: true));
+                return [];
+            case "receipts":
+                return ListOf("receipts", await Rooms.ReceiptsAsync(room), receipt => new JsonObject
+                {
+                    ["user"] = receipt.User,
+                    ["read"] = receipt.Read,
+                });
+            case "rooms" when call.Flag("withLast"):
+                return ListOf("rooms", await Rooms.InboxOfAsync(user), own => OwnOf(own, user));
             case "rooms":
                 return ListOf("rooms", await Rooms.RoomsOfAsync(user), own => OwnOf(own, user));
             case "history" when call.Number("after") is { } after:
@@ -222,6 +243,13 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
         var seq = call.Number("seq") ?? 0;
         return call.Name switch
         {
+            "create" when call.Flag("sharedHistory") => Rooms.CreateWithHistoryAsync(
+                room,
+                user,
+                call.Text("title"),
+                call.Text("topic")
+            ),
+            "deleteRoom" => Rooms.DeleteRoomAsync(room, user),
             "create" => Rooms.CreateAsync(room, user, call.Text("title"), call.Text("topic")),
             "join" => Rooms.JoinAsync(room, user),
             "leave" => Rooms.LeaveAsync(room, user),
