@@ -32,7 +32,10 @@ internal sealed partial class Addressees(RoomJournal journal)
                 continue;
             if (said.User != message.User)
             {
-                if (await AuthorOfAsync(room, said.Target).ConfigureAwait(false) == message.User)
+                if (
+                    await AuthorOfAsync(room, said.Target).ConfigureAwait(false) == message.User
+                    || (await MentionedAsync(room, earlier).ConfigureAwait(false)).Contains(message.User)
+                )
                     return [said.User];
                 break;
             }

@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using Microsoft.Extensions.AI;
+using static ActorCluster.AI.PromptText;
 using ModelMessage = Microsoft.Extensions.AI.ChatMessage;
 
 namespace ActorCluster.AI;
@@ -7,17 +8,15 @@ namespace ActorCluster.AI;
 /// <summary>Builds the model's prompt from a room's messages.</summary>
 internal static class Prompt
 {
-    private const string Omission = "\n[…]\n";
     private const string Elsewhere = "[This is handled in a separate answer.]";
     private const string Failed =
         "[This answer broke off. Its actions may have run, and are repeated only on request.]";
     private const string Narrowed = "[Some earlier messages are not available.]";
-    private const int QuotedMax = 200;
 
     /// <summary>
     /// Returns the prompt, and then shorter ones: without the questions whose answers failed, with the newest quarter
-    /// of the rest, and with the question alone. Otherwise one message that the provider rejects would spoil all
-    /// answers for as long as it is in their context.
+    /// of the rest, and with the question alone; the last two first with the messages that it refers to. Otherwise one
+    /// message that the provider rejects would spoil all answers for as long as it is in their context.
     /// </summary>
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>
@@ -34,10 +33,20 @@ internal static class Prompt
     {
         var all = Fit(messages, assistant);
         var sound = all.FindAll(message => message.Seq == all[^1].Seq || NoteFor(message) != Failed);
-        List<RoomEntry>[] choices = [all, sound, [.. sound.TakeLast((sound.Count + 3) / 4)], [all[^1]]];
+        var newest = sound[^((sound.Count + 3) / 4)..];
+        var referred = sound.FindAll(message => RefersTo(all[^1], message));
+        List<RoomEntry>[] choices =
+        [
+            all,
+            sound,
+            [.. referred.Except(newest), .. newest],
+            [.. referred, all[^1]],
+            newest,
+            [all[^1]],
+        ];
         return new(
             choices
-                .DistinctBy(kept => kept.Count)
+                .DistinctBy(kept => string.Join(' ', kept.Select(message => message.Seq)))
                 .Select(kept => Build(assistant, kept, NoteFor, prefixesAuthors, isNarrowed: kept.Count < all.Count))
         );
 
@@ -65,13 +74,12 @@ internal static class Prompt
     )
     {
         List<ModelMessage> prompt = isNarrowed ? [new(ChatRole.User, Narrowed)] : [];
-        foreach (var message in messages.Select((_, index) => WithQuotation(messages, index)))
+        foreach (var (index, message) in messages.Index())
         {
             var role = message.User == assistant.User ? ChatRole.Assistant : ChatRole.User;
-            var text =
-                prefixesAuthors && role == ChatRole.User && !message.IsSystem
-                    ? $"{message.User}: {message.Text}"
-                    : message.Text;
+            var text = role == ChatRole.User ? WithQuotation(messages, index) : message.Text;
+            if (prefixesAuthors && role == ChatRole.User)
+                text = $"{(message.IsSystem ? "[System message]" : message.User)}: {text}";
             if (role == ChatRole.Assistant && message.Stream is StreamState.Interrupted or StreamState.Stopped)
                 text += $"\n\n{Failed}";
             if (prompt.Count == 0 && role == ChatRole.Assistant)
@@ -96,12 +104,13 @@ internal static class Prompt
     private static List<RoomEntry> Fit(IReadOnlyList<RoomEntry> messages, Assistant assistant)
     {
         var options = assistant.Options;
-        var question = WithFileNames(messages[^1]);
+        var question = WithNotes(messages[^1], assistant.User);
         var candidates = messages
             .SkipLast(1)
-            .Select(WithFileNames)
-            .Where(message => !string.IsNullOrWhiteSpace(message.Text) && message.Stream != StreamState.Open)
-            .OrderByDescending(message => message.Seq == question.Answers || message.Seq == question.Of)
+            .Select(message => WithNotes(message, assistant.User))
+            .Where(message => !string.IsNullOrWhiteSpace(message.Text))
+            .Where(message => message.Stream != StreamState.Open || message.User != assistant.User)
+            .OrderByDescending(message => RefersTo(question, message))
             .ThenByDescending(message => (IsInThreadOf(question, message), message.Seq));
         List<RoomEntry> kept = [question];
         var space = options.ContextCharacters - question.Text.Length;
@@ -121,40 +130,6 @@ internal static class Prompt
             ).Seq;
     }
 
-    /// <summary>
-    /// Lets a reply quote the message that it answers, or else the first and last of its thread, unless it follows them
-    /// directly. Streamed messages quote nothing, or the model would imitate that.
-    /// </summary>
-    private static RoomEntry WithQuotation(List<RoomEntry> messages, int index)
-    {
-        var reply = messages[index];
-        var related = messages[..index]
-            .FindAll(message => reply.Answers > 0 ? message.Seq == reply.Answers : IsInThreadOf(reply, message));
-        if (reply.Stream != StreamState.None || related.Count == 0 || related[^1].Seq == messages[index - 1].Seq)
-            return reply;
-        var lines = related
-            .Where((_, at) => at == 0 || at == related.Count - 1)
-            .Select(quoted => $"> {Shorten(quoted.Text, QuotedMax).ReplaceLineEndings(" ")}\n");
-        return reply with { Text = $"{string.Concat(lines)}\n{reply.Text}" };
-    }
-
-    private static bool IsInThreadOf(RoomEntry reply, RoomEntry message) =>
-        reply.Of > 0 && (message.Seq == reply.Of || message.Of == reply.Of);
-
-    private static RoomEntry WithFileNames(RoomEntry message)
-    {
-        var lines = message.Files.Select(file => $"[Attached file, content not included: {file.Name}]");
-        return message with { Text = string.Join('\n', message.Text.Length > 0 ? lines.Prepend(message.Text) : lines) };
-    }
-
-    /// <summary>Drops the middle, so that the model can continue an answer that was cut short.</summary>
-    private static string Shorten(string text, int length)
-    {
-        if (text.Length <= length)
-            return text;
-        var half = (length - Omission.Length) / 2;
-        var head = char.IsLowSurrogate(text[half]) ? half - 1 : half;
-        var tail = char.IsLowSurrogate(text[^half]) ? half - 1 : half;
-        return text[..head] + Omission + text[^tail..];
-    }
+    private static bool RefersTo(RoomEntry reply, RoomEntry message) =>
+        message.Seq == reply.Answers || message.Seq == reply.Of;
 }

@@ -17,6 +17,7 @@ internal sealed class QuestionContext(
 )
 {
     private const int PageMax = 100;
+    private const int DeletedMax = 500;
     private const int PagesMax = 100;
     private const int AttemptsMax = 40;
 
@@ -108,14 +109,31 @@ internal sealed class QuestionContext(
         if (
             messages is [.., var root]
             && (
-                messages.Exists(message => assistant.Answers(root, message))
-                || await HasJobAsync(root).ConfigureAwait(false)
+                messages.Exists(message =>
+                    assistant.Answers(root, message)
+                    || (message.Stream != StreamState.None && message.Answers == root.Seq)
+                ) || await HasJobAsync(root).ConfigureAwait(false)
             )
         )
-            messages.AddRange(await rooms.MessagesAsync(room, root.Seq, Count, reader, stop).ConfigureAwait(false));
+            messages.AddRange(await NewestBeforeAsync(root.Seq, reader).ConfigureAwait(false));
         if (question.Of == 0 || RoomName.KindOf(room) == RoomKind.Direct)
-            messages.AddRange(await rooms.MessagesAsync(room, question.Seq, Count, reader, stop).ConfigureAwait(false));
+            messages.AddRange(await NewestBeforeAsync(question.Seq, reader).ConfigureAwait(false));
         return messages;
+    }
+
+    /// <summary>Deleted messages do not count against the limit.</summary>
+    private async Task<List<RoomEntry>> NewestBeforeAsync(long before, string reader)
+    {
+        List<RoomEntry> found = [];
+        while (found.Count(message => !message.IsOff) < Count && found.Count < Count + DeletedMax)
+        {
+            var page = await rooms.MessagesAsync(room, before, Count, reader, stop).ConfigureAwait(false);
+            found.AddRange(page);
+            if (page.Count < Count)
+                break;
+            before = page[0].Seq;
+        }
+        return found;
     }
 
     private async Task<List<RoomEntry>> RepliesBeforeAsync(RoomEntry reply, string reader)

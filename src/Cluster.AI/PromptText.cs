@@ -1,0 +1,65 @@
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.AI;
+
+/// <summary>Words one message for the model. Whatever users see and the model does not get is named in a note.</summary>
+internal static class PromptText
+{
+    public const string Omission = "\n[…]\n";
+    public const int QuotedMax = 200;
+
+    private const string Missing = "[The message that this refers to is not available.]";
+
+    /// <summary>Adds notes on files and data, and on another author's unfinished text.</summary>
+    public static RoomEntry WithNotes(RoomEntry message, string assistant)
+    {
+        string[] lines =
+        [
+            message.Text,
+            .. message.Files.Select(file => $"[Attached file, content not included: {file.Name}]"),
+            message switch
+            {
+                { IsOff: true } => "",
+                { Stream: not StreamState.None } when message.User == assistant => "",
+                { Stream: StreamState.Open } => "[This message is still being written, so its text is missing.]",
+                { Stream: StreamState.Interrupted or StreamState.Stopped } => "[This message broke off.]",
+                { Data: not null } or { Type.Length: > 0 } => "[Attached data, not included]",
+                _ => "",
+            },
+        ];
+        return message with { Text = string.Join('\n', lines.Where(line => line.Length > 0)) };
+    }
+
+    /// <summary>
+    /// Lets a reply quote the message that it answers, or else the first and last of its thread, unless it follows them
+    /// directly.
+    /// </summary>
+    public static string WithQuotation(List<RoomEntry> messages, int index)
+    {
+        var reply = messages[index];
+        var target = reply.Answers > 0 ? reply.Answers : reply.Of;
+        var related = messages[..index]
+            .FindAll(message => reply.Answers > 0 ? message.Seq == target : IsInThreadOf(reply, message));
+        List<string> quoted = target == 0 || related.Exists(message => message.Seq == target) ? [] : [Missing];
+        if (related.Count > 0 && related[^1].Seq != messages[index - 1].Seq)
+            quoted.AddRange(
+                related.Where((_, at) => at == 0 || at == related.Count - 1).Select(message => message.Text)
+            );
+        var lines = quoted.Select(text => $"> {Shorten(text, QuotedMax).ReplaceLineEndings(" ")}\n");
+        return quoted.Count == 0 ? reply.Text : $"{string.Concat(lines)}\n{reply.Text}";
+    }
+
+    public static bool IsInThreadOf(RoomEntry reply, RoomEntry message) =>
+        reply.Of > 0 && (message.Seq == reply.Of || message.Of == reply.Of);
+
+    /// <summary>Drops the middle, so that the model can continue an answer that was cut short.</summary>
+    public static string Shorten(string text, int length)
+    {
+        if (text.Length <= length)
+            return text;
+        var half = (length - Omission.Length) / 2;
+        var head = char.IsLowSurrogate(text[half]) ? half - 1 : half;
+        var tail = char.IsLowSurrogate(text[^half]) ? half - 1 : half;
+        return text[..head] + Omission + text[^tail..];
+    }
+}

@@ -1,0 +1,110 @@
+using System.Text.Json;
+using System.Threading.Channels;
+using ActorCluster.AI;
+using ActorCluster.ChatRooms;
+using ActorCluster.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+using static ActorCluster.Tests.Assistants.Questions;
+
+namespace ActorCluster.Tests.Assistants;
+
+/// <summary>The model gets what a question refers to, or is told that it is missing.</summary>
+public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
+{
+    private ScriptedModel _model = null!;
+    private TestNet _net = null!;
+    private IChatRooms _rooms = null!;
+
+    private string Prompt => string.Join('\n', _model.Prompts.Last());
+
+    public async Task InitializeAsync()
+    {
+        _model = new(reply =>
+            Prompt.Contains("poison", StringComparison.Ordinal)
+                ? Task.FromResult(reply.Response.StatusCode = 400)
+                : reply.SendAsync("so", "stop")
+        );
+        _net = new(output)
+        {
+            Services = (_, services) => services.AddSingleton(_model.NewClient()),
+            With = akka => akka.WithAssistant("helper").WithAssistant("sage"),
+        };
+        _rooms = (await _net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["ann", "bob", "helper", "sage"])
+            await _rooms.JoinAsync("shop", user);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _net.DisposeAsync();
+        _model.Dispose();
+    }
+
+    [Fact]
+    public async Task An_open_stopped_deleted_or_textless_message_is_named_as_such()
+    {
+        var pieces = Channel.CreateUnbounded<string>();
+        var opened = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var writing = _rooms.StreamAsync(
+            "shop",
+            "bob",
+            pieces.Reader.ReadAllAsync(),
+            new() { Opened = opened.SetResult }
+        );
+        var log = await opened.Task.WaitAsync(TestCluster.DefaultTimeout);
+
+        await ExpectAsync("still being written", log);
+        await _rooms.StopMessageAsync("shop", "bob", log);
+        pieces.Writer.Complete();
+        await writing;
+        await ExpectAsync("broke off", log);
+        await _rooms.DeleteAsync("shop", "bob", log);
+        await ExpectAsync("refers to is not available", log);
+        var card = await _rooms.SendAsync("shop", "bob", new("") { Type = "order", Data = JsonElement.Parse("42") });
+        await ExpectAsync("data, not included", card.Seq);
+    }
+
+    [Fact]
+    public async Task A_shorter_prompt_keeps_the_message_that_is_answered_unless_that_is_rejected()
+    {
+        var root = await SayAsync("orders");
+        var first = await SayAsync("order 1", root);
+        var poison = await SayAsync("poison", root);
+        for (var order = 2; order < 8; order++)
+            await SayAsync($"order {order}", root);
+
+        await ExpectAsync("> order 1", root, first);
+        await ExpectAsync("refers to is not available", root, poison);
+    }
+
+    [Fact]
+    public async Task A_second_assistant_gets_the_context_of_the_first_question_beyond_deleted_messages()
+    {
+        await SayAsync("42 broke");
+        for (var i = 0; i < 30; i++)
+            await _rooms.DeleteAsync("shop", "bob", await SayAsync("spam"));
+
+        await ExpectAsync("42 broke", (await AskAsync(_rooms, "shop", "ann", "@sage why?")).Of);
+    }
+
+    [Fact]
+    public async Task A_person_who_is_asked_in_the_thread_of_an_assistant_answers_the_asker()
+    {
+        var root = (await _rooms.SayAsync("shop", "helper", "Today's report")).Seq;
+        await _rooms.SendAsync("shop", "ann", new("@bob can you?") { ReplyTo = root });
+        await SayAsync("yes", root);
+
+        await ExpectAsync("bob: yes\n\nann: @helper", root);
+        Assert.Single(_model.Prompts);
+    }
+
+    private async Task<long> SayAsync(string text, long thread = 0) =>
+        (await _rooms.SendAsync("shop", "bob", new(text) { ReplyTo = thread })).Seq;
+
+    private async Task ExpectAsync(string part, long thread, long answers = 0)
+    {
+        await AskAsync(_rooms, "shop", "ann", new ChatMessage("@helper this?") { ReplyTo = thread, Answers = answers });
+        Assert.Contains(part, Prompt, StringComparison.Ordinal);
+    }
+}
