@@ -7,14 +7,14 @@ internal sealed record ReceiptsRequest(string Room) : Request<IReadOnlyList<Read
 {
     public override async Task<Result<IReadOnlyList<ReadReceipt>>> HandleAsync(RequestContext context)
     {
+        var membership = await context.Host.MembershipAsync(Room!, context.Caller.User).ConfigureAwait(false);
+        if (AccessRequest.Check(context.Caller, Room!, membership).Rejection is { } denied)
+            return denied;
         if (!context.Host.Inbox.Receipts)
             return new Rooms.Rejection(
                 nameof(RoomRefusal.NotAllowed),
                 "This server has no read receipts (Cluster:Inbox:Receipts)."
             );
-        var membership = await context.Host.MembershipAsync(Room!, context.Caller.User).ConfigureAwait(false);
-        if (AccessRequest.Check(context.Caller, Room!, membership).Rejection is { } denied)
-            return denied;
         var receipts =
             membership.Members > ReadReceipt.MembersMax
                 ? []

@@ -92,6 +92,7 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
         {
             Title = Title,
             Text = Topic.Length > 0 ? Topic : null,
+            OwnFields = SharesHistory ? json => json.WriteBoolean("sharedHistory", true) : null,
             Type = Type,
             Data = Data,
         };
