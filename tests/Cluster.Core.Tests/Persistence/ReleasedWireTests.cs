@@ -8,7 +8,7 @@ public sealed class ReleasedWireTests
     private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38"];
 
     /// <summary>The manifests that the next release must record.</summary>
-    private static readonly string[] s_unreleased = ["presence.batch.v1"];
+    private static readonly string[] s_unreleased = ["presence.batch.v1", "room.receipt.v1", "room.tombstone.v1"];
 
     public static TheoryData<string> Releases => [.. s_releases];
 

@@ -110,6 +110,11 @@ public class RoomWireTests
             new DraftChanged("r", 2, 3, new Piece(4, Piece.KeepAll, "hi"))
         ),
         ["room.draft-wanted.v1"] = ("0A01721002", new DraftWanted("r", 2)),
+        ["room.receipt.v1"] = ("0A0472616B751203616E6E1807", new RoomReceipt("raku", "ann", 7)),
+        ["room.tombstone.v1"] = (
+            "0A03626F6218FBE4CA91AF333800",
+            new StoredEvent(new RoomDeletedEvent("bob"), At, default, 0)
+        ),
         ["room.typing.v1"] = ("0A0472616B751203616E6E", new RoomTyping("raku", "ann")),
         ["room.snapshot.v1"] = (
             "0A070A03616E6E10010A070A03626F6210021203616E6E1A27090807060504030201111817161514131211180420FBE4CA91AF332A020506320201023A020102",
