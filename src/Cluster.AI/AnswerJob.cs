@@ -30,7 +30,29 @@ internal sealed partial class AnswerJob(
     public static string FormatInput(string assistant, string room, long seq) =>
         FormattableString.Invariant($"{seq}\n{assistant}\n{room}");
 
+    /// <summary>
+    /// Until the answer is open, a failed job would show nothing in the room. So it waits through an outage, within the
+    /// job's timeout, and spends no attempt on it.
+    /// </summary>
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)
+    {
+        for (var isFirst = true; ; isFirst = false)
+        {
+            try
+            {
+                return await AnswerAsync(run, stop).ConfigureAwait(false);
+            }
+            catch (Exception cause)
+                when (_answerSeq == 0 && cause is ChatRoomException { IsTransient: true } or JobException)
+            {
+                if (isFirst)
+                    Waiting(log, cause, run.Id);
+                await Task.Delay(TimeSpan.FromSeconds(1), stop).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private async Task<string> AnswerAsync(JobRun run, CancellationToken stop)
     {
         if (
             run.Input.Split('\n', 3) is not [var seqText, var user, var room]
@@ -59,10 +81,16 @@ internal sealed partial class AnswerJob(
             await context.AnsweredElsewhereAsync(messages).ConfigureAwait(false),
             prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct
         );
+
+        // An earlier attempt may have run tools for another text.
+        var mayHaveChanged = run.Attempt > 1 && message.IsEdited;
         var model = new ModelAnswer(
             assistant.Options,
             services,
-            (forTool, cancel) => context.IsWantedAsync(message, _answerSeq, forTool, cancel),
+            (forTool, cancel) =>
+                forTool && mayHaveChanged
+                    ? Task.FromResult(false)
+                    : context.IsWantedAsync(message, _answerSeq, forTool, cancel),
             rejection => Narrowed(log, rejection, user, run.Id)
         );
         var end = (State: StreamState.Open, Cause: "The attempt was cancelled or has failed.");
@@ -91,6 +119,9 @@ internal sealed partial class AnswerJob(
         "The provider rejected the prompt of assistant {User} in job {Job}. It is sent with fewer earlier messages."
     )]
     private static partial void Narrowed(ILogger log, Exception cause, string user, Guid job);
+
+    [LoggerMessage(2606, LogLevel.Warning, "The answer in job {Job} waits until its room is available.")]
+    private static partial void Waiting(ILogger log, Exception cause, Guid job);
 
     [LoggerMessage(2601, LogLevel.Warning, "The answer of assistant {User} in job {Job} is interrupted. {Reason}")]
     private static partial void Interrupted(ILogger log, Exception? cause, string user, Guid job, string reason);

@@ -64,6 +64,28 @@ public sealed class ToolTests(ITestOutputHelper output)
         );
     }
 
+    [Fact]
+    public async Task No_tool_starts_for_an_edited_question_after_a_restart()
+    {
+        ScriptedModel model = null!;
+        using var owned = model = new ScriptedModel(reply =>
+            model.Prompts.Count == 1 ? new TaskCompletionSource().Task
+            : _scopes.IsEmpty ? reply.CallToolAsync()
+            : reply.SendAsync("Done", "stop")
+        );
+        await using var net = NetOf(model);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var room = RoomName.Direct("ann", "helper");
+        var asked = (await node.Rooms.SayAsync(room, "ann", "refund 41")).Seq;
+        await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
+        await node.Rooms.EditAsync(room, "ann", asked, "refund 42");
+
+        await node.StopAsync();
+        var answer = await AnswerToAsync((await net.StartInOrderAsync("one"))[0].Rooms, room, asked);
+
+        Assert.Equal((StreamState.Interrupted, 2, 0), (answer.Stream, model.Prompts.Count, _scopes.Count));
+    }
+
     private TestNet NetOf(ScriptedModel model)
     {
         var tool = AIFunctionFactory.Create(
