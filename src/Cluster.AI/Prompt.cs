@@ -99,7 +99,8 @@ internal static class Prompt
 
     /// <summary>
     /// Keeps what the limits allow: first the messages that the question refers to, then its thread, and then the
-    /// newest. A message that does not fit gets half of the remaining space. Each answer follows its question.
+    /// newest. A message that does not fit gets half of the remaining space. The order stays that of the room,
+    /// because a "yes" refers to what its author saw last.
     /// </summary>
     private static List<RoomEntry> Fit(IReadOnlyList<RoomEntry> messages, Assistant assistant)
     {
@@ -121,13 +122,7 @@ internal static class Prompt
             kept.Add(message.Text.Length > space ? message with { Text = Shorten(message.Text, space / 2) } : message);
             space -= kept[^1].Text.Length;
         }
-        return [.. kept.OrderBy(message => (PlaceOf(message), message.Seq))];
-
-        long PlaceOf(RoomEntry message) =>
-            (
-                kept.Find(asked => asked.Seq < message.Seq && assistant.Answers(asked, message) && message.Answers > 0)
-                ?? message
-            ).Seq;
+        return [.. kept.OrderBy(message => message.Seq)];
     }
 
     private static bool RefersTo(RoomEntry reply, RoomEntry message) =>

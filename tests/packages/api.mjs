@@ -145,4 +145,16 @@ await ok(ann.POST('/{kind}/{name}/messages/{seq}/stop', { params: open, body: {}
 const { items: streamed } = await ok(ann.GET('/{kind}/{name}/messages', { params: { ...notes, query: { onlyMessages: true } } }));
 assert.deepEqual(streamed.map(item => [item.text, item.stream]), [['So far', 'stopped']]);
 
+const ticket = { path: /** @type {const} */ ({ kind: 'private', name: 'ticket' }) };
+await ok(ann.POST('/{kind}/{name}', { params: ticket, body: { sharedHistory: true } }));
+await ok(ann.POST('/{kind}/{name}/messages', { params: ticket, body: { text: 'Help' } }));
+await ok(ann.GET('/{kind}/{name}/messages', { params: ticket }));
+await ok(ann.PUT('/{kind}/{name}/read', { params: ticket, body: { seq: 2 } }));
+assert.deepEqual(await ok(ann.GET('/{kind}/{name}/receipts', { params: ticket })), { receipts: [{ user: 'ann', read: 2 }] });
+await ok(ann.PATCH('/{kind}/{name}/notify', { params: ticket, body: { level: 'none' } }));
+const entry = (await ok(ann.GET('/rooms', { params: { query: { withLast: true } } }))).rooms.find(room => room.private === 'ticket');
+assert.deepEqual([entry?.notify, entry?.last?.text], ['none', 'Help']);
+await ok(ann.POST('/{kind}/{name}/deletion', { params: ticket, body: {} }));
+assert.equal((await ann.GET('/{kind}/{name}', { params: ticket })).error?.code, 'NotInRoom');
+
 assert.deepEqual([...unused], []);

@@ -112,6 +112,7 @@ stop() { kill "$1" && wait "$1"; }
 in_browser() { [ -z "$browser" ] || timeout 120 node "$here/pages.mjs" "$@"; }
 
 from_packages() {
+  export Cluster__Inbox__Receipts=true Cluster__Inbox__ClientsDeleteRooms=true
   reserve_ports && readme_node FromPackages one "$one" && first=$! && answers '"ready"' "$one/health/ready" || return
   readme_node FromPackages two "$two" && second=$! || return
   mkdir api && ln -s "$root/node_modules" api && cp "$here/api.mjs" api || return

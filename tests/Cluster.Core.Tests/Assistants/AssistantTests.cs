@@ -259,23 +259,20 @@ public sealed class AssistantTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task The_prompt_keeps_answers_with_their_questions_and_replies_with_their_thread()
+    public async Task The_prompt_keeps_the_order_of_the_room_and_replies_with_their_thread()
     {
         using var model = new ScriptedModel(reply => reply.SendAsync($"{reply.Question[^1]} is sent", "stop"));
         await using var net = NetOf(model, options => options.ContextMessages = 5);
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
         var room = RoomName.Direct("ann", "helper");
         var first = await AskAsync(rooms, room, "ann", "order A");
-        var asked = (await Task.WhenAll("BC".Select(order => rooms.SayAsync(room, "ann", $"order {order}")))).Select(
-            said => said.Seq
-        );
-        await Task.WhenAll(asked.Select(seq => AnswerToAsync(rooms, room, seq)));
+        var second = await AskAsync(rooms, room, "ann", "order B");
+        await AskAsync(rooms, room, "ann", "order C");
+        await rooms.SendAsync(room, "helper", new("A receipt?") { ReplyTo = second.Of, Answers = second.Of });
+        await rooms.DeleteAsync(room, "helper", second.Seq);
 
         await AskAsync(rooms, room, "ann", "order D");
-        Assert.Matches(
-            @"^(user: order (.) assistant: \2 is sent ){2}user: order D$",
-            string.Join(' ', model.Prompts.Last())
-        );
+        Assert.EndsWith("A receipt?", model.Prompts.Last()[^2], StringComparison.Ordinal);
 
         await AskAsync(rooms, room, "ann", new ChatMessage("refund it") { ReplyTo = first.Of });
         Assert.Equal(
