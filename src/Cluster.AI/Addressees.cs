@@ -64,7 +64,7 @@ internal sealed partial class Addressees(RoomJournal journal)
         var message = (SaidEvent)item.Event;
         if (!MentionParser.HasAtSign(message.Text))
             return [];
-        var unquoted = item with { Event = message with { Text = Quotation().Replace(message.Text, "") } };
+        var unquoted = item with { Event = message with { Text = Quotation().Replace(message.Text, "${code}") } };
         var found = await journal
             .Mentions.Resolver.ResolveAsync([new(0, RoomJournal.IdOf(room), unquoted)])
             .ConfigureAwait(false);
@@ -72,7 +72,10 @@ internal sealed partial class Addressees(RoomJournal journal)
     }
 
     /// <summary>As in the browser SDK's room/markdown.js, "> 5" is a comparison.</summary>
-    [GeneratedRegex(@"^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N}).*(?:\n>(?:[ \r].*|$))*", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N}).*(?:\n>(?:[ \r].*|$))*" + $"|(?<code>{MentionParser.FencedCode})",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Quotation();
 
     private async Task<string?> AuthorOfAsync(string room, long seq) =>

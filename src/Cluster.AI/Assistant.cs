@@ -44,5 +44,7 @@ internal sealed class Assistant(string user, AssistantOptions options)
 
     /// <summary>Returns whether a message is this assistant's answer to a question.</summary>
     public bool Answers(RoomEntry question, RoomEntry message) =>
-        message.User == User && Math.Max(message.Of, message.Answers) == question.Seq;
+        message.User == User
+        && (message.Stream != StreamState.None || message.IsOff)
+        && Math.Max(message.Of, message.Answers) == question.Seq;
 }

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Jobs;
 using Microsoft.Extensions.AI;
 using static ActorCluster.AI.PromptText;
 using ModelMessage = Microsoft.Extensions.AI.ChatMessage;
@@ -11,6 +12,8 @@ internal static class Prompt
     private const string Elsewhere = "[This is handled in a separate answer.]";
     private const string Failed =
         "[This answer broke off. Its actions may have run, and are repeated only on request.]";
+    private const string Gone =
+        "[The answer is not available. Its actions may have run, and are repeated only on request.]";
     private const string Narrowed = "[Some earlier messages are not available.]";
 
     /// <summary>
@@ -20,14 +23,14 @@ internal static class Prompt
     /// </summary>
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>
-    /// <param name="answeredElsewhere">The earlier questions whose answers are not among the messages.</param>
+    /// <param name="answeredElsewhere">The jobs of the questions whose answers are not among the messages.</param>
     /// <param name="prefixesAuthors">
     /// Whether each text is prefixed with its author's id, because several users take part.
     /// </param>
     public static Queue<List<ModelMessage>> BuildWithFallbacks(
         Assistant assistant,
         IReadOnlyList<RoomEntry> messages,
-        IReadOnlySet<long> answeredElsewhere,
+        IReadOnlyDictionary<long, JobState> answeredElsewhere,
         bool prefixesAuthors
     )
     {
@@ -52,9 +55,15 @@ internal static class Prompt
 
         // A question whose answer the model does not see needs a note, or the model would repeat its tools.
         string? NoteFor(RoomEntry question) =>
-            messages.LastOrDefault(message => assistant.Answers(question, message)) switch
+            messages.Where(message => assistant.Answers(question, message)).MinBy(message => message.IsOff) switch
             {
-                null => answeredElsewhere.Contains(question.Seq) ? Elsewhere : null,
+                null when answeredElsewhere.TryGetValue(question.Seq, out var job) => job
+                    is JobState.Queued
+                        or JobState.Running
+                    ? Elsewhere
+                    : Gone,
+                null => null,
+                { IsOff: true } => Gone,
                 var answer when all.Exists(kept => kept.Seq == answer.Seq) => null,
                 { Stream: StreamState.Interrupted or StreamState.Stopped } => Failed,
                 _ => Elsewhere,

@@ -62,25 +62,24 @@ internal sealed class QuestionContext(
     }
 
     /// <summary>
-    /// Returns the earlier questions among some messages whose answers are not among them. The model
+    /// Returns the jobs of the earlier questions among some messages whose answers are not among them. The model
     /// must not take these up again, or it would repeat their tools.
     /// </summary>
-    public async Task<HashSet<long>> AnsweredElsewhereAsync(List<RoomEntry> messages)
+    public async Task<Dictionary<long, JobState>> AnsweredElsewhereAsync(List<RoomEntry> messages)
     {
-        HashSet<long> found = [];
+        Dictionary<long, JobState> found = [];
         foreach (var earlier in messages.SkipLast(1).Where(MayBeQuestion))
         {
             if (messages.Exists(message => assistant.Answers(earlier, message)))
                 continue;
-            if (await HasJobAsync(earlier).ConfigureAwait(false))
-                found.Add(earlier.Seq);
+            if (await JobOfAsync(earlier).ConfigureAwait(false) is { } job)
+                found[earlier.Seq] = job.State;
         }
         return found;
     }
 
-    private async Task<bool> HasJobAsync(RoomEntry message) =>
-        await jobs.FindAsync(new FeedEvent(room, message).IdFor(assistant.User), stop).ConfigureAwait(false)
-            is not null;
+    private Task<Job?> JobOfAsync(RoomEntry message) =>
+        jobs.FindAsync(new FeedEvent(room, message).IdFor(assistant.User), stop);
 
     private bool MayBeQuestion(RoomEntry message) =>
         message.User != assistant.User
@@ -112,7 +111,7 @@ internal sealed class QuestionContext(
                 messages.Exists(message =>
                     assistant.Answers(root, message)
                     || (message.Stream != StreamState.None && message.Answers == root.Seq)
-                ) || await HasJobAsync(root).ConfigureAwait(false)
+                ) || await JobOfAsync(root).ConfigureAwait(false) is not null
             )
         )
             messages.AddRange(await NewestBeforeAsync(root.Seq, reader).ConfigureAwait(false));

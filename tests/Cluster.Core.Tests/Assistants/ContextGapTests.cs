@@ -99,6 +99,24 @@ public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Single(_model.Prompts);
     }
 
+    [Fact]
+    public async Task A_prompt_sign_in_code_is_no_quotation()
+    {
+        var answer = await AskAsync(_rooms, "shop", "ann", "```\n> npm run build```\n@helper why?");
+
+        Assert.Equal(StreamState.Complete, answer.Stream);
+    }
+
+    [Fact]
+    public async Task A_deleted_answer_is_named_as_such_and_a_progress_message_is_no_answer()
+    {
+        var answer = await AskAsync(_rooms, "shop", "ann", "@helper refund");
+        await _rooms.SendAsync("shop", "helper", new("Working") { ReplyTo = answer.Of, Answers = answer.Of });
+        await _rooms.DeleteAsync("shop", "helper", answer.Seq);
+
+        await ExpectAsync("answer is not available", thread: 0);
+    }
+
     private async Task<long> SayAsync(string text, long thread = 0) =>
         (await _rooms.SendAsync("shop", "bob", new(text) { ReplyTo = thread })).Seq;
 

@@ -11,6 +11,9 @@ internal static partial class MentionParser
     /// <summary>The maximum number of <c>@</c> signs that are examined in one message.</summary>
     public const int SignsMax = 100;
 
+    /// <summary>The pattern of a fenced block of code, which may lack its end.</summary>
+    public const string FencedCode = @"(?sm:^(?>[ >]*)(?<fence>(?>`{3,}|~{3,})).*?(?:(?>\k<fence>[`~]*)|\z))";
+
     public static bool HasAtSign(string text) => text.AsSpan().ContainsAny('@', '＠');
 
     /// <summary>
@@ -69,9 +72,8 @@ internal static partial class MentionParser
     /// treats the same parts as code.
     /// </summary>
     [GeneratedRegex(
-        """
-            # A fenced block of code, which may lack its end
-            ^(?>[ >]*)(?<fence>(?>`{3,}|~{3,})).*?(?:(?>\k<fence>[`~]*)|\z)
+        $$"""
+            {{FencedCode}}
             # A span of code, within one paragraph
             | (?<![`\\])(?<ticks>(?>`+))(?:(?!\n[ \r]*\n).)*?(?<!`)\k<ticks>(?!`)
             # A URL with a scheme, or a host name with a path
