@@ -45,7 +45,7 @@ internal sealed class ModelAnswer(
             // An erasure finds an answer only once it is open. So the first call needs this check too.
             if (!await isWanted(false, stop).ConfigureAwait(false))
                 throw new ModelException(Unwanted);
-            var rounds = new ModelRounds();
+            var rounds = new ModelRounds(options.Chat?.Tools);
             var call = new Call(options, rounds, cancel => Start(rounds, cancel), answerTimeout.Token);
             await using (call.ConfigureAwait(false))
             {

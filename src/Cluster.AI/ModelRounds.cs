@@ -7,7 +7,7 @@ namespace ActorCluster.AI;
 /// Interprets the updates of one call to a chat client. A client that invokes tools asks the model again after their
 /// results, so a call has one or more <i>rounds</i>. Only the last round decides whether the answer is complete.
 /// </summary>
-internal sealed class ModelRounds
+internal sealed class ModelRounds(IList<AITool>? tools)
 {
     private const string RefusalCode = "Refusal";
     private const int IndentationMax = 80;
@@ -116,10 +116,23 @@ internal sealed class ModelRounds
             ? [new ErrorContent(refusal) { ErrorCode = RefusalCode }]
             : update.Contents;
 
-    /// <summary>Some servers send no arguments as an empty text, which fails to parse too.</summary>
-    private static bool IsMalformed(FunctionCallContent call) =>
+    /// <summary>
+    /// Some servers send no arguments as an empty text, which fails to parse too. For a tool with parameters, that
+    /// cannot be told from a call that was cut off.
+    /// </summary>
+    private bool IsMalformed(FunctionCallContent call) =>
         call.Exception?.GetBaseException() is { } cause
-        && !(cause is JsonException && cause.Message.Contains("any JSON tokens", StringComparison.Ordinal));
+        && (
+            cause is not JsonException
+            || !cause.Message.Contains("any JSON tokens", StringComparison.Ordinal)
+            || HasParameters(call.Name)
+        );
+
+    private bool HasParameters(string name) =>
+        tools?.FirstOrDefault(tool => tool.Name == name)
+            is AIFunction { JsonSchema: { ValueKind: JsonValueKind.Object } schema }
+        && schema.TryGetProperty("properties", out var parameters)
+        && parameters.GetPropertyCount() > 0;
 
     /// <summary>
     /// A tool that the provider runs divides one response into several messages. Another id alone does not show that,

@@ -86,10 +86,30 @@ public sealed class ToolTests(ITestOutputHelper output)
         Assert.Equal((StreamState.Interrupted, 2, 0), (answer.Stream, model.Prompts.Count, _scopes.Count));
     }
 
-    private TestNet NetOf(ScriptedModel model)
+    [Theory]
+    [InlineData(false, StreamState.Complete, 1)]
+    [InlineData(true, StreamState.Interrupted, 0)]
+    public async Task A_call_without_arguments_runs_only_a_tool_without_parameters(
+        bool hasParameter,
+        StreamState end,
+        int runs
+    )
+    {
+        using var model = new ScriptedModel(reply =>
+            _scopes.IsEmpty ? reply.CallToolAsync("") : reply.SendAsync("Done", "stop")
+        );
+        await using var net = NetOf(model, hasParameter ? (string order = "all") => _scopes.Enqueue(order) : null);
+        var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
+
+        var answer = await AskAsync(rooms, RoomName.Direct("ann", "helper"), "ann", "cancel 42");
+
+        Assert.Equal((end, runs), (answer.Stream, _scopes.Count));
+    }
+
+    private TestNet NetOf(ScriptedModel model, Delegate? method = null)
     {
         var tool = AIFunctionFactory.Create(
-            (IServiceProvider services) => _scopes.Enqueue(services.GetRequiredService<object>()),
+            method ?? ((IServiceProvider services) => _scopes.Enqueue(services.GetRequiredService<object>())),
             "look"
         );
         return new(output)
