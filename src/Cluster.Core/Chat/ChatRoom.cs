@@ -74,6 +74,14 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
 
     private Succession Succession => _succession ??= new(_members, IsBot);
 
+    private Moderation Moderation =>
+        new(_members, _invited, _banned, Succession, IsBot)
+        {
+            Kind = _kind,
+            IsOwned = _isOwned,
+            IsClosed = _isClosed,
+        };
+
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
     public long ReadsFrom(string user) =>
@@ -289,7 +297,7 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
         switch (command)
         {
             case ManageCommand { IsAdmin: true } manage when exists:
-                return Manage(manage, RoomRole.Owner);
+                return Moderation.Decide(manage, RoomRole.Owner);
             case DeleteCommand { IsAdmin: true } delete when exists:
                 return Change(delete, AsOwner(delete.User));
             case ReactCommand { IsAdmin: true, IsOff: true } react when exists:
@@ -321,7 +329,7 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
             return RoomRefusal.Closed;
         return command switch
         {
-            ManageCommand manage => Manage(manage, member.Role),
+            ManageCommand manage => Moderation.Decide(manage, member.Role),
             SetDataCommand => RoomRefusal.NotAllowed, // Step 5 has accepted it for those who may.
             SayCommand say => Say(say),
             AppendCommand append => OpenMessages.CheckAppend(append.User, append.MessageSeq),
@@ -482,119 +490,10 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
         yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessageSeq) ? erase.UpTo : 0);
     }
 
-    private RoomDecision Manage(ManageCommand manage, RoomRole role)
-    {
-        var requiredRole = manage.Act switch
-        {
-            RoomAct.Invite => RoomRole.Member,
-            RoomAct.Remove or RoomAct.Ban or RoomAct.Forgive or RoomAct.Title or RoomAct.Topic => RoomRole.Moderator,
-            _ => RoomRole.Owner,
-        };
-        var target = _members.GetValueOrDefault(manage.Whom);
-        if (_kind == RoomKind.Direct || role < requiredRole || target?.Role > role)
-            return RoomRefusal.NotAllowed;
-        var rejection = CheckManage(manage, target);
-        if (rejection != RoomRefusal.None || !ChangesState(manage, target))
-            return rejection;
-        return manage.Act switch
-        {
-            RoomAct.Title or RoomAct.Topic => new ManagedEvent(manage.User, manage.Act, "", manage.Text),
-            RoomAct.Close or RoomAct.Open => new ManagedEvent(manage.User, manage.Act, "", ""),
-            RoomAct.Invite when IsBot(manage.Whom) => RoomDecision.Of([
-                new ManagedEvent(manage.User, manage.Act, manage.Whom, ""),
-                new JoinedEvent(manage.Whom),
-                .. Succession.AfterJoinOf(manage.Whom, _isOwned),
-            ]),
-            RoomAct.Remove or RoomAct.Ban => new RoomDecision(
-                new ManagedEvent(manage.User, manage.Act, manage.Whom, "")
-            )
-            {
-                Then =
-                [
-                    .. Succession.AfterLeaveOf(manage.Whom),
-                    .. manage.Act == RoomAct.Ban ? WithdrawInvitationsBy(manage.Whom) : [],
-                ],
-            },
-            _ => new ManagedEvent(manage.User, manage.Act, manage.Whom, ""),
-        };
-    }
-
-    /// <summary>
-    /// Returns why the room's state or limits forbid an action that the user is authorized for.
-    /// <paramref name="target"/> is null if the action's target is not a member.
-    /// </summary>
-    private RoomRefusal CheckManage(ManageCommand manage, RoomMember? target) =>
-        manage.Act switch
-        {
-            RoomAct.Invite when _banned.Contains(manage.Whom) => RoomRefusal.Removed,
-            RoomAct.Invite when _invited.Count >= ListedMax => RoomRefusal.RoomFull,
-            RoomAct.Invite when IsBot(manage.Whom) && _members.Count >= MembersMax => RoomRefusal.RoomFull,
-            RoomAct.Ban when _banned.Count >= ListedMax => RoomRefusal.RoomFull,
-            RoomAct.Forgive when !_banned.Contains(manage.Whom) => RoomRefusal.NobodyThere,
-            RoomAct.Remove when target is null && !_invited.ContainsKey(manage.Whom) => RoomRefusal.NobodyThere,
-            RoomAct.Title when manage.Text.Length > TitleCharactersMax => RoomRefusal.TextTooLong,
-            RoomAct.Topic when manage.Text.Length > TopicCharactersMax => RoomRefusal.TextTooLong,
-            RoomAct.Invite or RoomAct.Ban or RoomAct.Forgive or RoomAct.Remove => RoomRefusal.None,
-            RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open => RoomRefusal.None,
-            // The remaining actions assign a role.
-            _ when target is null => RoomRefusal.NobodyThere,
-            _ when manage.Act != RoomAct.Owner && IsOnlyOwner(target) => RoomRefusal.LastOwner,
-            _ => RoomRefusal.None,
-        };
-
-    /// <summary>Returns whether an action that <see cref="CheckManage"/> allows needs an event.</summary>
-    private bool ChangesState(ManageCommand manage, RoomMember? target) =>
-        manage.Act switch
-        {
-            RoomAct.Invite when IsBot(manage.Whom) => target is null,
-            RoomAct.Invite => target is null && (manage.ReplacesInvitation || !_invited.ContainsKey(manage.Whom)),
-            RoomAct.Ban => !_banned.Contains(manage.Whom),
-            RoomAct.Forgive or RoomAct.Remove or RoomAct.Title or RoomAct.Topic => true,
-            RoomAct.Close => !_isClosed,
-            RoomAct.Open => _isClosed,
-            _ => target!.Role != RoleOf(manage.Act),
-        };
-
-    private bool IsOnlyOwner(RoomMember member) =>
-        member.Role == RoomRole.Owner && _members.Values.Count(other => other.Role == RoomRole.Owner) == 1;
-
-    private IEnumerable<RoomEvent> WithdrawInvitationsBy(string user) =>
-        _invited
-            .Where(invited => invited.Value == user && invited.Key != user)
-            .Select(invited => invited.Key)
-            .Order(StringComparer.Ordinal)
-            .Select(invited => new ManagedEvent("", RoomAct.Remove, invited, ""));
-
-    private RoomDecision Change(ChangeCommand change, RoomMember member)
-    {
-        if (change.Original is not { IsDeleted: false } message || change.MessageSeq < ReadsFrom(member.User))
-            return RoomRefusal.NoSuchMessage;
-        var isOwn = message.User == member.User;
-        ChangedEvent changed;
-        switch (change)
-        {
-            case EditCommand when isOwn && message.Stream == StreamState.Open:
-                return RoomRefusal.StillOpen;
-            case EditCommand edit when isOwn:
-                var data = edit.Data.Length > 0 ? edit.Data : message.Data;
-                changed = new EditedEvent(member.User, edit.MessageSeq, edit.Text) { Data = data };
-                return edit.Text == message.Text && data == message.Data ? default : changed;
-            case DeleteCommand when isOwn || member.Role >= RoomRole.Moderator:
-            case DeleteCommand when _kind == RoomKind.Direct && IsBot(message.User):
-                return new DeletedEvent(member.User, change.MessageSeq);
-            case ReactCommand react:
-                changed = new ReactedEvent(member.User, react.MessageSeq, react.Emoji, react.IsOff);
-                if (changed.Apply(message, 0) == message)
-                    return default;
-                var same = message.Reactions.FirstOrDefault(r => r.Emoji == react.Emoji);
-                var isFull = same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax;
-                return !react.IsOff && isFull ? RoomRefusal.TooManyReactions : changed;
-            case PinCommand pin:
-                return pin.Decide(_kind, member.Role, _pinned);
-            default:
-                return RoomRefusal.NotAllowed;
-        }
-    }
+    private RoomDecision Change(ChangeCommand change, RoomMember member) =>
+        change.MessageSeq < ReadsFrom(member.User)
+            ? RoomRefusal.NoSuchMessage
+            : MessageChanges.Decide(change, member, _kind, _pinned, bots);
 
     private IReadOnlyList<MemberChange> Apply(ManagedEvent managed)
     {
@@ -622,18 +521,9 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
                 return [];
             default:
                 _isOwned |= managed.Act == RoomAct.Owner;
-                return [SetMember(managed.Whom, _members[managed.Whom].Since, RoleOf(managed.Act))];
+                return [SetMember(managed.Whom, _members[managed.Whom].Since, Moderation.RoleOf(managed.Act))];
         }
     }
-
-    private static RoomRole RoleOf(RoomAct act) =>
-        act switch
-        {
-            RoomAct.Owner => RoomRole.Owner,
-            RoomAct.Moderator => RoomRole.Moderator,
-            RoomAct.Guest => RoomRole.Guest,
-            _ => RoomRole.Member,
-        };
 
     private MemberChange SetMember(string user, long since, RoomRole role)
     {
