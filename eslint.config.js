@@ -12,7 +12,7 @@ export default [
       'src/Cluster.Gateway/Admin/centre{,-actions,-table}.js',
       'src/Cluster.Gateway/wwwroot/actor-cluster-{client,commands,conference,files,media,rooms,session}.js',
       'src/Cluster.Sample/wwwroot/{chat,page,sign-in}.js',
-      'src/Cluster.Sample/wwwroot/chat-{about,keys,list,notify,people,room,rooms,search,self}.js',
+      'src/Cluster.Sample/wwwroot/chat-{about,people,room,rooms,search,self}.js',
       'tests/Cluster.Client.Tests/{browser,conference,page,vectors}.mjs',
       'tests/Cluster.Media.Tests/looks.js',
     ],

@@ -32,7 +32,7 @@ internal sealed record BenchOptions(
     public const string Usage =
         "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] "
         + "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] "
-        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] "
+        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] [--inbox] "
         + "[--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
@@ -60,6 +60,9 @@ internal sealed record BenchOptions(
 
     /// <summary>Their clients act as the chat page of 0.2.1.</summary>
     public bool Released { get; init; }
+
+    /// <summary>Last messages, receipts and notices are on.</summary>
+    public bool Inbox { get; init; }
 
     /// <summary>The <c>Cluster.Sample.dll</c> of another build, which they run in place of this one.</summary>
     public string? Server { get; init; }
@@ -96,6 +99,7 @@ internal sealed record BenchOptions(
                 "--megabytes" => options with { Megabytes = Number(argument, Value(), 1, 65_536) },
                 "--users" => options with { Users = Number(argument, Value(), 20, 100_000) },
                 "--unread" => options with { Unread = Number(argument, Value(), 0, 10_000) },
+                "--inbox" => options with { Inbox = true },
                 "--released" => options with { Released = true },
                 "--server" => options with { Server = Existing(Value()) },
                 "--no-index" => options with { Settings = ["--Cluster:Search:Index=false"] },

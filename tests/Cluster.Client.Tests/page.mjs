@@ -16,6 +16,9 @@ let stored = messages('kept', 'lost', 'lost');
 const sentReads = [];
 const client = {
   user: 'ann',
+  node: 'one',
+  connect: async () => {},
+  receipts: async () => ({ receipts: [] }),
   rooms: async () => ({ rooms: [{ room: 'yard', head: stored.length, read: 0, unread: stored.length }] }),
   join: async () => ({ members: 2, head: stored.length }),
   history: async (_, after) => ({ items: stored.filter(item => item.seq > after), begins: 0 }),
@@ -115,11 +118,11 @@ assert.deepEqual([conversation.newAfter, conversation.pager.target], [280, { kin
 console.log('ok after a gap, the room opens where the user has stopped reading on another device');
 
 const drafts = new Drafts();
-const unsent = ['first', 'second', 'third'].map(text => ({ text, reply: 0, files: [] }));
+const unsent = ['first', 'second', 'third'].map(text => ({ text, key: text, reply: 0, files: [] }));
 client.say = () => Promise.reject({ code: 'NotInRoom' });
 await Promise.allSettled(unsent.map(draft => conversation.send(draft)));
-drafts.set('yard', { ...NOTHING, text: 'first', rejected: unsent[0] });
-drafts.keepRejected(conversation);
+drafts.set('yard', { ...NOTHING, text: 'first', rejected: 'first' });
+drafts.keepRejected(conversation.outbox.all, 'yard');
 assert.equal(drafts.get('yard').text, 'first\nsecond\nthird');
 console.log('ok the draft keeps each rejected message of a room that has ended');
 
@@ -188,7 +191,7 @@ const spelled = new Rooms(speller());
 for (const key of [...spellings.keys(), ...listed]) assert.equal((await spelled.open(key)).key, spellings.get(key) ?? key);
 assert.deepEqual(new Set(spelled.all.keys()), new Set(listed));
 const partners = [];
-const [sales] = [...spellings.keys()].map(key => new Connection(speller(), key, undefined, { resolved: room => partners.push(room) }));
+const [sales] = [...spellings.keys()].map(key => new Connection({ client: speller(), outbox: conversation.outbox.all }, key, undefined, { resolved: room => partners.push(room) }));
 await new Promise(setImmediate);
 assert.deepEqual([sales.conversation.position.seq, sales.conversation.role, partners], [2, 'owner', [directRoom('bob')]]);
 console.log('ok only the server decides how a room is spelled');

@@ -166,6 +166,11 @@ internal static class CallPages
         await Expect(guest.Locator("#messages li, .top nav")).ToHaveCountAsync(0);
         await ann.Locator("#roster li", new() { HasText = "Kim" }).GetByText("Mute").ClickAsync();
         await Expect(guest.Locator("#mute")).ToHaveAccessibleNameAsync("Turn the microphone on");
+        await guest.ReadsAsync("#notice", "A host has muted you");
+        await guest.EvaluateAsync(
+            "connections.flatMap(c => c.getSenders()).findLast(s => s.track?.kind === 'audio').track.dispatchEvent(new Event('ended'))"
+        );
+        await guest.ReadsAsync("#notice", "The microphone was disconnected. Now using");
         await ChangeMicrophoneAsync(guest, isOn: false);
         await guest.ClickAsync("#mute");
         await ChangeMicrophoneAsync(guest, isOn: true);

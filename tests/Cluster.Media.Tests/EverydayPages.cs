@@ -146,6 +146,7 @@ internal static class EverydayPages
         await ann.FillAsync("#text", "Yes, approved");
         var tab = await ann.Context.NewPageAsync();
         await tab.GotoAsync(ann.Url);
+        await Expect(tab.Locator("#text")).ToHaveValueAsync("Yes, approved");
         await tab.PressAsync("#text", "Enter");
         await Expect(ann.Line("Yes, approved").Locator(".quote")).ToContainTextAsync("Something else");
         await Expect(ann.Locator("#text")).ToHaveValueAsync("");
@@ -206,7 +207,7 @@ internal static class EverydayPages
         await tab.ReadsAsync("#preview-title", "ann, bob");
         await Expect(ann.Locator("[part=call-link]")).ToHaveAttributeAsync("href", tab.Url);
         await tab.JoinCallAsync();
-        await tab.ReadsAsync("#notice", "has a media server");
+        await tab.ReadsAsync("#notice", "No media server is available");
         await tab.GotoAsync($"{SampleNodes.UrlOf(0)}/conference.html?user=ann");
         await tab.FillAsync("#name", "planning");
         await tab.FillAsync("#starts", "2099-03-04T10:00");

@@ -19,6 +19,10 @@ public sealed class PagesTests(ITestOutputHelper log)
         PassesAsync("everyday", "Japanese");
 
     [Fact]
+    public Task Nobody_loses_or_misses_a_message_a_call_or_a_raised_hand() =>
+        PassesAsync("inbox", "hands keep their order");
+
+    [Fact]
     public Task A_user_with_1000_rooms_and_20_connections_does_not_hold_up_the_others() =>
         PassesAsync("heavy", "in a loop");
 

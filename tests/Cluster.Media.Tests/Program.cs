@@ -17,6 +17,7 @@ return args switch
         or "chat"
         or "bench"
         or "everyday"
+        or "inbox"
         or "heavy"
         or "sign-in"
         or "centre"
@@ -33,6 +34,7 @@ return args switch
     ["chat", .. var folder] => await ChatPages.RunAsync(folder.FirstOrDefault()),
     ["bench"] => await BenchPages.RunAloneAsync(),
     ["everyday"] => await EverydayPages.RunAsync(),
+    ["inbox"] => await InboxPages.RunAsync(),
     ["heavy"] => await HeavyUserPages.RunAsync(),
     ["centre", .. var folder] => await CentrePages.RunAsync(folder.FirstOrDefault()),
     ["sign-in"] => await SignInPages.RunAsync(),

@@ -28,7 +28,9 @@ internal static class WebinarPages
         await host.CheckAsync("#webinar");
         await host.PressAsync("#name", "Enter");
         await host.JoinCallAsync();
-        await viewer.GotoAsync(AddressOf(0, "bob", Name));
+        await viewer.GotoAsync($"{await host.InputValueAsync("#link")}&user=bob");
+        await Expect(viewer.Locator("#watches")).ToBeVisibleAsync();
+        await Expect(viewer.Locator("#no-picture")).ToBeVisibleAsync();
         await viewer.ClickAsync("#join");
         await viewer.ReadsAsync("#waits", $"The conference starts on Mar 17, {DateTime.UtcNow.Year + 2}, 9:30");
         Console.WriteLine("a user who waits for the start reads its time");
@@ -66,6 +68,7 @@ internal static class WebinarPages
         await viewer.EvaluateAsync(IgnoreTheServer);
         await host.ClickAsync("#show-people");
         await host.GetByRole(AriaRole.Button, new() { Name = "Move to the audience" }).ClickAsync();
+        await viewer.ReadsAsync("#notice", "no longer on stage");
         await Expect(host.Locator("#roster li")).ToHaveCountAsync(1);
         await UntilAsync(
             "the server ends the connection",

@@ -108,24 +108,25 @@ export const embeddingCases = {
     await page.getByRole('alert').getByText('only one of the attributes').waitFor();
   },
 
-  async 'messages on their way outlast a change of room, and rejected ones return to their draft'({ gateway, open, part, room, say }) {
+  async 'messages on their way outlast a change of room, and rejected ones stay on the screen'({ gateway, open, part, room, say }) {
     gateway.store({ text: 'in the yard' }, 'yard');
     gateway.handlers.say = () => null;
     await open();
     await gateway.frame({ cmd: 'rooms' });
     await room.evaluate("codes = []; addEventListener('actor-cluster-error', event => codes.push(event.detail.code))");
     for (const text of ['one', 'two', 'three']) await say(text);
-    await gateway.frame({ text: 'three' });
+    await gateway.frame({ text: 'one' });
     await room.evaluate(element => element.setAttribute('room', 'yard'));
     await part('message', 'in the yard').waitFor();
 
-    const [one, ...others] = gateway.commands('say');
-    gateway.sockets[0].send(JSON.stringify({ op: 'ok', id: one.id, seq: 1 }));
-    for (const { id } of others) gateway.sockets[0].send(JSON.stringify({ op: 'err', id, code: 'Closed', message: 'The room is closed.' }));
+    gateway.handlers.say = () => ({ code: 'Closed', message: 'The room is closed.' });
+    gateway.sockets[0].send(JSON.stringify({ op: 'ok', id: gateway.commands('say')[0].id, seq: 1 }));
+    await part('unsent', /two.*three/).waitFor();
     await gateway.frame({ op: 'closed' });
     await room.evaluate(element => element.setAttribute('room', 'lobby'));
 
-    assert.equal(await part('input').inputValue(), 'two\nthree');
+    assert.equal(await part('input').inputValue(), 'two');
+    assert.deepEqual(await part('rejected').locator('.text').allTextContents(), ['two', 'three']);
     assert.deepEqual(await room.evaluate('codes'), ['Closed', 'Closed']);
   },
 

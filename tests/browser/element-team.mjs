@@ -93,7 +93,8 @@ export const teamCases = {
     await open();
     const line = part('message', 'Buy now').first();
     await act(line, 'More');
-    assert.deepEqual((await part('actions').getByRole('button').allTextContents()).slice(4), ['Reply', '⋯', 'Open the thread']);
+    assert.deepEqual((await part('actions').getByRole('button').allTextContents()).slice(4),
+      ['Reply', '⋯', 'Choose an emoji', 'Open the thread']);
     gateway.isAdmin = true;
     await page.reload();
     await act(line, 'Delete', 'More', 'Pin');

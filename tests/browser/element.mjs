@@ -9,16 +9,18 @@ import { runCases } from './cases.mjs';
 import { chatCases } from './element-chat.mjs';
 import { embeddingCases } from './element-embedding.mjs';
 import { historyCases } from './element-history.mjs';
+import { inboxCases } from './element-inbox.mjs';
+import { outboxCases } from './element-outbox.mjs';
 import { teamCases } from './element-team.mjs';
 import { Gateway, ORIGIN } from './gateway.mjs';
 
 const executablePath = process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync);
 assert.ok(executablePath, 'chromium is not on the PATH; run tests/install.sh media, or pass --without-browser.');
 const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] });
-const context = await browser.newContext({ viewport: { width: 600, height: 600 } });
-context.setDefaultTimeout(10000);
 
 async function inFreshPage(play) {
+  const context = await browser.newContext({ viewport: { width: 600, height: 600 } });
+  context.setDefaultTimeout(10000);
   const page = await context.newPage();
   const gateway = new Gateway();
   const errors = [];
@@ -37,12 +39,12 @@ async function inFreshPage(play) {
     await play({ page, gateway, errors, part, open, say, room: page.locator('actor-cluster-room') });
     assert.deepEqual(errors, []);
   } finally {
-    await page.close();
+    await context.close();
   }
 }
 
 try {
-  const cases = Object.entries({ ...chatCases, ...teamCases, ...historyCases, ...embeddingCases });
+  const cases = Object.entries({ ...chatCases, ...teamCases, ...historyCases, ...embeddingCases, ...outboxCases, ...inboxCases });
   await runCases(Object.fromEntries(cases.filter(([name]) => name.includes(process.argv[2] ?? ''))), inFreshPage);
 } finally {
   await browser.close();

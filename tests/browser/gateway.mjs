@@ -15,6 +15,7 @@ export class Gateway {
   user = 'ann';
   role = 'member';
   read = 0;
+  outboxKeys = true;
   isAdmin = false;
   pinned = [];
   /** By command name. A handler returns the reply's fields (with `code` for an error), or null for no reply. */
@@ -86,7 +87,8 @@ export class Gateway {
     if (frame.op === 'hello' && this.bye) {
       send({ op: 'bye', code: this.bye, message: 'Rejected.' });
     } else if (frame.op === 'hello') {
-      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user: this.user, hosts: [] });
+      const { user, outboxKeys } = this;
+      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user, hosts: [], outboxKeys });
     } else {
       const reply = this.handlers[frame.cmd] ? this.handlers[frame.cmd](frame) : this.#reply(frame);
       if (reply) send({ op: reply.code ? 'err' : 'ok', id: frame.id, ...reply });

@@ -45,7 +45,9 @@ const noise = () => some(30, () => pick(PIECES));
 /** The server's pattern for what has no mentions, with its atomic groups as look-aheads. */
 function serversPattern() {
   const source = readFileSync(new URL('../../src/Cluster.Core/Rooms/Mentions/MentionParser.cs', import.meta.url), 'utf8');
-  const pattern = source.split('"""')[1].replace(/^ *#.*$/gm, '').replace(/(\[(?:\\.|[^\]])*\])|\s+/g, '$1');
+  const [, fencedCode] = /FencedCode = @"\(\?sm:(.*)\)"/.exec(source);
+  const pattern = source.split('"""')[1].replace('{{FencedCode}}', fencedCode)
+    .replace(/^ *#.*$/gm, '').replace(/(\[(?:\\.|[^\]])*\])|\s+/g, '$1');
   let groups = 0;
   return new RegExp(pattern
     .replace(/\(\?>((?:\\.|\[(?:\\.|[^\]])*\]|\((?:[^()]|\([^()]*\))*\)|[^()])*?)\)/g,

@@ -22,6 +22,8 @@ npm('install', '--offline', '--no-audit', `./${filename}`);
 writeFileSync(join(project, 'imports.js'), `
   export * as client from 'actorcluster-client';
   export * as conference from 'actorcluster-client/conference';
+  export * as outbox from 'actorcluster-client/outbox';
+  export * as 'room-list' from 'actorcluster-client/room-list';
   export * as room from 'actorcluster-client/room';`);
 const modules = await import(pathToFileURL(join(project, 'imports.js')).href);
 
@@ -78,6 +80,7 @@ await runCases({
       ['client', 'ClientSession', new ClientSession({ hosts: ['http://chat.test'] })],
       ['client', 'ClusterClientError', new ClusterClientError('Code', 'Message')],
       ['conference', 'ConferenceMedia', conference.streams],
+      ['room-list', 'ActorClusterRoomList', modules['room-list'].ActorClusterRoomList.prototype],
       ['room', 'ActorClusterRoom', modules.room.ActorClusterRoom.prototype],
     ]) {
       assert.deepEqual(declaredMembers(module, name).filter(member => !(member in instance)), [], name);

@@ -41,6 +41,15 @@ internal sealed class Floor
     /// <summary>All users are in the same 20 rooms.</summary>
     public static Floor Shared(int users) => new(users, [.. Enumerable.Repeat(users, 20)]);
 
+    /// <summary>Rooms that are given by their keys and sizes. All begin with the same users.</summary>
+    public static Floor Of(params (string Key, int Size)[] rooms)
+    {
+        var floor = new Floor(0, []);
+        foreach (var (key, size) in rooms)
+            floor.Members[key] = [.. Enumerable.Range(0, size)];
+        return floor;
+    }
+
     public static string NameOf(int user) => $"user{user}";
 
     public string RoomOf(int user, int slot) => _roomsOfUsers[user][slot % Sizes.Count];

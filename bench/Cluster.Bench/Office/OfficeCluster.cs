@@ -12,22 +12,31 @@ internal sealed class OfficeCluster : IAsyncDisposable
     private const int RestSecondsMax = 300;
 
     private readonly PostgresServer? _postgres;
+    private readonly NoticeReceiver? _notices;
 
     public OfficeCluster(BenchOptions options, TempFolder folder, int nodes)
     {
         _postgres = options.Postgres ? PostgresServer.Durable() : null;
+        _notices = options.Inbox ? new() : null;
         Nodes = new NodeSet(
             nodes,
             options.Server ?? Servers.Sample,
             folder.Path,
             _postgres?.ConnectionString,
-            options.Settings
+            _notices is null
+                ? options.Settings
+                : [.. options.Settings, .. _notices.Settings, "--Cluster:Inbox:Receipts=true"]
         );
     }
 
     public NodeSet Nodes { get; }
 
     public IReadOnlyList<Uri> Addresses => [.. Enumerable.Range(0, Nodes.Count).Select(node => Nodes[node].Clients)];
+
+    public long Notices => _notices?.Count ?? 0;
+
+    /// <summary>Runs a query for one number on PostgreSQL.</summary>
+    public long Count(string sql) => (long)_postgres!.Execute($"SELECT ({sql})::bigint")!;
 
     public async Task StartAsync(Floor floor, int unread)
     {
@@ -59,6 +68,8 @@ internal sealed class OfficeCluster : IAsyncDisposable
     {
         await Nodes.DisposeAsync().ConfigureAwait(false);
         _postgres?.Dispose();
+        if (_notices is not null)
+            await _notices.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <summary>Waits until the nodes have indexed the history, which shows in their CPU time.</summary>

@@ -9,6 +9,9 @@ internal enum PageKind
 
     /// <summary>That of 0.2.1.</summary>
     Released,
+
+    /// <summary>The present one, with last messages in its list.</summary>
+    Inbox,
 }
 
 /// <summary>A command and the frame that rejected it. <c>MessageTo</c> is the room of a <c>say</c>.</summary>
@@ -47,6 +50,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private long _namedSinceMs;
     private bool _isNaming;
     private bool _isUp;
+    private bool _hasReceipts;
     private bool _isListOutdated;
 
     /// <summary>It has its list, and the server has answered all commands.</summary>
@@ -76,7 +80,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
                 $$"""{"room":"{{room.Name}}","after":{{room.Head}},{{(room.At > 0 ? $"\"at\":{room.At}," : "")}}"newest":100}"""
             );
         var token = _token is null ? "" : $"\"token\":\"{_token}\",";
-        var reads = kind == PageKind.Present ? "\"reads\":true," : "";
+        var reads = kind != PageKind.Released ? "\"reads\":true," : "";
         send($$"""{"op":"hello","v":1,{{token}}{{reads}}"rooms":[{{string.Join(',', cursors)}}]}""");
     }
 
@@ -95,10 +99,11 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         Read();
         var room = _open = _rooms[name];
         Focus();
+        AskReceipts();
         if (!_kept.Remove(room))
             Load(room);
         _kept.Add(room);
-        if (kind == PageKind.Present && _kept.Count > RoomsKept)
+        if (kind != PageKind.Released && _kept.Count > RoomsKept)
             _kept.RemoveAt(0);
         Draw();
     }
@@ -109,7 +114,12 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Ask("typing", _rooms[room]);
     }
 
-    public void Say(string room, string text) => Ask("say", _rooms[room], $",\"text\":\"{text}\"");
+    public void Say(string room, string text)
+    {
+        var key =
+            kind == PageKind.Released ? "" : $",\"outboxKey\":\"{Guid.NewGuid():N}\",\"seenSeq\":{_rooms[room].Head}";
+        Ask("say", _rooms[room], $",\"text\":\"{text}\"{key}");
+    }
 
     /// <summary>
     /// No command of the real page: a hello is not answered room by room, but this join is, once the room is streamed.
@@ -136,10 +146,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         _isListOutdated = false;
         var known =
-            kind == PageKind.Present && _rooms.Count > 0
+            kind != PageKind.Released && _rooms.Count > 0
                 ? $",\"known\":[{string.Join(',', _rooms.Values.Select(room => $"\"{room.Fingerprint:x}\""))}]"
                 : "";
-        Ask("rooms", null, known, list =>
+        Ask("rooms", null, kind == PageKind.Inbox ? $"{known},\"withLast\":true" : known, list =>
         {
             TakeList(list);
             listed?.Invoke();
@@ -206,11 +216,12 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         _token = welcome.GetProperty("token").GetString();
         SpreadMs = welcome.GetProperty("spreadMs").GetInt32();
         _isUp = true;
+        _hasReceipts = kind != PageKind.Released;
         foreach (var command in _unanswered.Values)
             Send(command);
         List(listed);
         Focus();
-        if (isReturn && kind == PageKind.Present)
+        if (isReturn && kind != PageKind.Released)
             _refreshAtMs =
                 _nowMs + (long)(Math.Min(DeferMaxMs, DeferSpreads * SpreadMs) * (1 + Random.Shared.NextDouble()) / 2);
         else
@@ -221,9 +232,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     {
         _refreshAtMs = long.MaxValue;
         Watch();
-        if (kind == PageKind.Present)
+        if (kind != PageKind.Released)
         {
             Ask("blocked", null);
+            AskReceipts();
             _named.Clear();
         }
 
@@ -241,7 +253,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Entries++;
             if (!isNew)
                 continue;
-            var ifMember = kind == PageKind.Present ? ",\"ifMember\":true" : "";
+            var ifMember = kind != PageKind.Released ? ",\"ifMember\":true" : "";
             Ask("join", room, $",\"newest\":0{ifMember}", joined =>
             {
                 room.Head = Math.Max(room.Head, joined.GetProperty("head").GetInt64());
@@ -265,7 +277,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             if (item.GetProperty("kind").ValueEquals("message"))
             {
                 Delivered++;
-                if (room.Count(item, _user) && kind == PageKind.Present && !OnlyListens)
+                if (kind == PageKind.Inbox)
+                    room.TakeLast(item);
+                if (room.Count(item, _user) && kind != PageKind.Released && !OnlyListens)
                     _recountAtMs = Math.Min(_recountAtMs, _nowMs + RecountAfterMs);
             }
             if (room != _open)
@@ -287,7 +301,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         }
 
         _unanswered.Remove(id);
-        if (command.Name != "focus") // A released server does not know it.
+        if (command.Name == "receipts" && kind != PageKind.Inbox)
+            _hasReceipts = false;
+        else if (command.Name != "focus") // A released server does not know it.
             Rejections.Add(new(command.Frame, error.GetRawText(), command.Name == "say" ? command.Room!.Name : null));
     }
 
@@ -334,7 +350,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         Look();
         if (OnlyListens || _isNaming || _open is not { Loading: 0 } room)
             return;
-        if (kind == PageKind.Present && _nowMs - _namedSinceMs > NamesFreshMs)
+        if (kind != PageKind.Released && _nowMs - _namedSinceMs > NamesFreshMs)
         {
             _named.Clear();
             _namedSinceMs = _nowMs;
@@ -367,15 +383,21 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         room.ReadAll();
         room.ReadAtMs = _nowMs;
         var asOf =
-            kind == PageKind.Present && room.At > 0 ? $$""","asOf":{"seq":{{room.Head}},"at":{{room.At}}}""" : "";
+            kind != PageKind.Released && room.At > 0 ? $$""","asOf":{"seq":{{room.Head}},"at":{{room.At}}}""" : "";
         Ask("read", room, $",\"seq\":{room.Head}{asOf}");
+    }
+
+    private void AskReceipts()
+    {
+        if (_hasReceipts && _open is not null && !OnlyListens)
+            Ask("receipts", _open);
     }
 
     private void Watch() => Ask("watch", null, UsersField(OnlyListens ? [] : watched));
 
     private void Focus()
     {
-        if (kind == PageKind.Present)
+        if (kind != PageKind.Released)
             Ask("focus", _open);
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Gateway;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Bench.Office;
 
@@ -48,7 +49,19 @@ internal sealed class PageRoom(string name)
             Role = Enum.Parse<RoomRole>(entry.GetProperty("role").GetString()!, ignoreCase: true),
         };
         TakeCounts(entry);
+        if (entry.TryGetProperty("last", out var last))
+            TakeLast(last);
     }
+
+    public void TakeLast(JsonElement message) =>
+        Entry = Entry with
+        {
+            Last = new(
+                message.GetProperty("seq").GetInt64(),
+                new SaidEvent("", message.GetProperty("text").GetString()!),
+                0
+            ),
+        };
 
     public void TakeCounts(JsonElement counts)
     {

@@ -46,7 +46,10 @@ internal static class Offices
             options,
             $"{plan.Floor.Members.Count} rooms are ready after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
         );
-        var kind = options.Released ? PageKind.Released : PageKind.Present;
+        var kind =
+            options.Released ? PageKind.Released
+            : options.Inbox ? PageKind.Inbox
+            : PageKind.Present;
         using var day = new Workday(plan.Floor, kind, cluster.Addresses, plan.Rate, plan.MovesAround);
         await day.ArriveAsync().ConfigureAwait(false);
         Tell(options, $"{day.Devices.Count} pages are open after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
@@ -65,6 +68,7 @@ internal static class Offices
             more["return_median_ms"] = Window.Median(waits);
         }
 
+        more["notices"] = cluster.Notices;
         more["missing"] = day.Missing;
         var rejections = day.Rejections;
         more["failed"] = rejections.Count;
@@ -83,7 +87,10 @@ internal static class Offices
                 ["rooms"] = plan.Floor.Members.Count,
                 ["unread"] = plan.Unread,
                 ["messages_per_s"] = plan.Rate,
-                ["page"] = options.Released ? "released" : "present",
+                ["page"] =
+                    options.Released ? "released"
+                    : options.Inbox ? "inbox"
+                    : "present",
                 ["store"] = options.Postgres ? "postgres" : "sqlite",
                 ["runs"] = options.Runs,
             },

@@ -162,11 +162,16 @@ public static class ClusterEndpoints
     {
         var origin = context.Request.Headers.Origin.ToString();
         if (!context.WebSockets.IsWebSocketRequest)
+        {
+            if (context.Request.Headers.SecWebSocketKey.Count > 0)
+                gateway.WarnOfDroppedUpgrade();
             return RejectAsync(
                 context,
                 StatusCodes.Status400BadRequest,
                 "This is a WebSocket endpoint; see docs/client-protocol.md."
             );
+        }
+
         if (!gateway.MayConnectFrom(origin, context.Request.Host.Value ?? ""))
         {
             var foreign =

@@ -35,6 +35,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private volatile bool _isStopped;
     private int _connections;
     private int _hasWarnedOfNoFailover;
+    private int _hasWarnedOfDroppedUpgrade;
 
     public ClusterGateway(
         IChatHost host,
@@ -351,6 +352,12 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         )
             _log.NoFailOver();
         return false;
+    }
+
+    public void WarnOfDroppedUpgrade()
+    {
+        if (Interlocked.Exchange(ref _hasWarnedOfDroppedUpgrade, 1) == 0)
+            _log.UpgradeDropped();
     }
 
     private Task RedirectAsync(GatewaySession session, string reason) =>

@@ -27,4 +27,12 @@ internal static partial class GatewayLog
 
     [LoggerMessage(3006, LogLevel.Warning, "Authentication failed with {Failure} when {User} renewed an access token")]
     public static partial void RenewalFailed(this ILogger log, string user, string failure);
+
+    [LoggerMessage(
+        3007,
+        LogLevel.Warning,
+        "A WebSocket handshake arrived without its upgrade. Let your proxy use HTTP/1.1, and pass on the headers "
+            + "Upgrade and Connection. This is logged once."
+    )]
+    public static partial void UpgradeDropped(this ILogger log);
 }

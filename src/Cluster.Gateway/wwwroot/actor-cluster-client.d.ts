@@ -8,6 +8,7 @@ export type RoomKind = 'room' | 'private' | 'direct' | 'conference';
 export type Role = 'owner' | 'moderator' | 'member' | 'guest';
 export type RoomAction = Role | 'invite' | 'remove' | 'ban' | 'forgive' | 'title' | 'topic' | 'close' | 'open';
 export type Availability = 'available' | 'away' | 'busy' | 'doNotDisturb' | 'invisible';
+export type NotifyLevel = 'all' | 'mentions' | 'none';
 export type MediaKind = 'audio' | 'camera' | 'screen';
 
 /** Any text is allowed where newer servers may add values. */
@@ -15,11 +16,11 @@ type Open<Known extends string> = Known | (string & {});
 
 export type ItemKind = Open<
   | 'message' | 'edited' | 'deleted' | 'reacted' | 'pinned' | 'created' | 'joined' | 'left' | 'digest' | 'did' | 'data' | 'blocked'
-  | 'erased' | 'scheduled' | 'waits' | 'placed' | 'assigned'>;
+  | 'erased' | 'scheduled' | 'waits' | 'placed' | 'assigned' | 'roomDeleted'>;
 
 export type ErrorCode = Open<
   | 'NoUser' | 'OtherUser' | 'Expired' | 'ForeignOrigin' | 'Unreachable' | 'Disposed' | 'ClientReset' | 'HandlerFailed' | 'TooManyWaiting'
-  | 'Blocked' | 'OtherDevice' | 'LinkRevoked'
+  | 'Blocked' | 'OtherDevice' | 'LinkRevoked' | 'RoomDeleted' | 'FileUnreadable' | 'FilesLost' | 'Outdated' | 'Discarded'
   | 'BadCommand' | 'BadRoomName' | 'FrameTooLong' | 'NotSupported' | 'NotInRoom' | 'NotInvited' | 'NotAllowed' | 'Removed' | 'Closed'
   | 'RoomExists' | 'RoomFull' | 'NoSuchMessage' | 'NoSuchFile' | 'FileTooLarge' | 'TextTooLong' | 'UnknownUser' | 'DataTooLarge'
   | 'DataTooDeep' | 'Filtered' | 'FilterFailed' | 'Rejected' | 'UnknownCommand' | 'BadData' | 'TooManyEntities' | 'Faulted'>;
@@ -97,6 +98,8 @@ export interface Item {
   /** It comes from another client: check its shape before you use it. */
   data?: Json;
   system?: true;
+  /** On `created`: members may read what precedes their join. */
+  sharedHistory?: true;
   reply?: number;
   /** The message that this one answers, within the thread that begins with `reply`. */
   answers?: number;
@@ -163,6 +166,12 @@ export interface OwnRoom {
   unread: number;
   /** How many of the unread messages mention the user; absent for none. */
   mentions?: number;
+  /** Absent for the default: `mentions` in a public room, and `all` elsewhere. */
+  notify?: NotifyLevel;
+  /** Unix time in milliseconds. */
+  mutedUntil?: number;
+  /** With `withLast`: the newest message, shortened. */
+  last?: Message;
   at: number;
 }
 
@@ -233,6 +242,8 @@ export class ClusterClient {
   onRead: (position: { room: Room; head: number; read: number; unread: number; mentions: number }) => void;
   /** These profiles have changed since `users()` returned them. Call `users()` again, and also after a reconnect. */
   onProfiles: (users: string[]) => void;
+  /** Called only after `receipts()` on the same connection. Keep the highest `read` of each user. */
+  onReceipt: (receipt: { room: Room; user: string; read: number }) => void;
   onPeople: (people: PersonStatus[]) => void;
   onRoomEnded: (room: Room, code: ErrorCode, message: string) => void;
   onConnection: (change: ConnectionChange) => void;
@@ -243,13 +254,23 @@ export class ClusterClient {
   readonly servers: Server[];
   readonly clientId: string;
   readonly failOvers: number;
+  /** Whether the client was closed or has given up. */
+  readonly hasEnded: boolean;
+  /** Whether the server recognizes a repeated `say` by its `outboxKey`. */
+  readonly takesOutboxKeys: boolean;
 
   /** Resolves at the first welcome. The client then stays connected until `close()`. */
   connect(): Promise<void>;
   close(): void;
   ping(): Promise<Sequenced>;
 
-  create(room: Room, options?: MessageContent & { title?: string; topic?: string }): Promise<Joined>;
+  create(room: Room, options?: MessageContent & { title?: string; topic?: string; sharedHistory?: boolean }): Promise<Joined>;
+  /** For owners, if the server allows it. */
+  deleteRoom(room: Room): Promise<Sequenced>;
+  /** The members' read positions. Fails with `NotAllowed` unless the server has turned receipts on. */
+  receipts(room: Room): Promise<{ receipts: { user: string; read: number }[] }>;
+  /** Chooses the user's notices, mutes the room until a time, or both. An `until` of 0 ends a mute. */
+  notify(room: Room, choice: { level?: NotifyLevel | 'default'; until?: Date | number }): Promise<Sequenced>;
   /** `newest`: how many earlier items the stream starts with, 0 to 500. Without it, it starts at the user's first join. */
   join(room: Room, options?: { newest?: number }): Promise<Joined>;
   /** Like `join`, but fails with `NotInRoom` instead of making the user a member. `newest` is 0 by default. */
@@ -266,6 +287,7 @@ export class ClusterClient {
     after?: number;
     /** The entries that you have. The server sends only those that differ, and the result is still complete. */
     known?: OwnRoom[];
+    withLast?: boolean;
   }): Promise<{ rooms: OwnRoom[]; after?: number }>;
   /**
    * For work that can wait after a reconnect, such as `watch`. It calls `action` within 8 s, and sooner on a node with few clients.
@@ -282,7 +304,9 @@ export class ClusterClient {
   say(
     room: Room,
     text: string,
-    options?: MessageContent & Targeted & { reply?: number; answers?: number; files?: readonly { id: string }[] },
+    options?: MessageContent & Targeted & {
+      reply?: number; answers?: number; files?: readonly { id: string }[]; outboxKey?: string; seenSeq?: number;
+    },
   ): Promise<Sequenced>;
   /** Without `data`, the message keeps its data. */
   edit(room: Room, seq: number, text: string, options?: Pick<MessageContent, 'data'> & Targeted): Promise<Sequenced>;
@@ -299,8 +323,8 @@ export class ClusterClient {
   typing(room: Room): Promise<Sequenced>;
   /** From now on `onTyping` is called only for this room; without a room, not at all. It lasts across reconnects. */
   focus(room?: Room): void;
-  /** Uploads a file for a later `say`. A Blob needs a `name`. */
-  attach(room: Room, file: Blob, options?: { name?: string; signal?: AbortSignal }): Promise<RoomFile>;
+  /** Uploads a file for a later `say`. A Blob needs a `name`. Only uploads to the page's own origin report progress. */
+  attach(room: Room, file: Blob, options?: { name?: string; signal?: AbortSignal; onProgress?: (bytes: number) => void }): Promise<RoomFile>;
   /** A download URL that is valid for a minute. */
   file(room: Room, id: string): Promise<string>;
 

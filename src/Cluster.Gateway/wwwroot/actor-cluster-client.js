@@ -72,6 +72,8 @@ export class ClusterClient {
     this.onRooms = () => {};
     /** ({room, head, read, unread, mentions}): the user has read elsewhere. Only with the option `reads`. */
     this.onRead = () => {};
+    /** ({room, user, read}): another member has read up to there. Only after receipts() on this connection. */
+    this.onReceipt = () => {};
     /** (people): how those are now whom watch() names, {user, online, show, text, seen}; first all of them, then who has changed. */
     this.onPeople = () => {};
     /** (users): their profiles have changed since users() was asked about them. Ask again, also after a reconnect. */
@@ -90,6 +92,8 @@ export class ClusterClient {
   get servers() { return this.#session.servers ?? []; }
   get clientId() { return this.#session.clientId; }
   get failOvers() { return this.#session.failOvers; }
+  get hasEnded() { return this.#ended !== null; }
+  get takesOutboxKeys() { return this.#session.takesOutboxKeys === true; }
 
   /** Fulfilled at the first welcome; from then on the client keeps itself connected until close(). */
   connect() {
@@ -104,7 +108,15 @@ export class ClusterClient {
   }
 
   /** {seq}: makes a room, the user its owner. */
-  create(room, { title, topic, type, data } = {}) { return this.#run('create', room, given({ title, topic, type, data })); }
+  create(room, { title, topic, type, data, sharedHistory } = {}) { return this.#run('create', room, given({ title, topic, type, data, sharedHistory })); }
+
+  deleteRoom(room) { return this.#run('deleteRoom', room); }
+
+  /** {receipts: [{user, read}]} */
+  receipts(room) { return this.#run('receipts', room); }
+
+  /** level: all, mentions, none or default. until: the end of a mute, or 0 for none. */
+  notify(room, { level, until } = {}) { return this.#run('notify', room, given({ level, until: until && +until })); }
 
   /** {seq}: replaces the room's type and data; what is absent is cleared. */
   setData(room, { type, data } = {}) { return this.#run('setData', room, given({ type, data })); }
@@ -128,13 +140,13 @@ export class ClusterClient {
    * {seq} of the message, which comes in the stream as well. reply: the first message of its thread.
    * answers: the one there that it answers. files: 10 at most, as attach() gave them.
    */
-  say(room, text, { reply, answers, files = [], type, data, asOf } = {}) {
-    const fields = given({ reply, answers, type, data, asOf: positionOf(asOf) });
+  say(room, text, { reply, answers, files = [], type, data, asOf, outboxKey, seenSeq } = {}) {
+    const fields = given({ reply, answers, type, data, outboxKey, seenSeq, asOf: positionOf(asOf) });
     return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) });
   }
 
   /** {id, name, type, bytes}: brings a File, or a Blob with a name, to a room; within a day a message of the user there may carry it. */
-  attach(room, file, { name = file.name, signal } = {}) { return upload(() => this.#addressOf('attach', room, { name, bytes: file.size }), file, () => this.#stay.signal, signal); }
+  attach(room, file, { name = file.name, signal, onProgress } = {}) { return upload(() => this.#addressOf('attach', room, { name, bytes: file.size }), file, () => this.#stay.signal, signal, onProgress); }
 
   /** Where a file of a message is, for a minute: for an <img>, a link or fetch(). */
   file(room, id) { return this.#addressOf('file', room, { file: id }); }
@@ -211,12 +223,12 @@ export class ClusterClient {
   members(room, { behind, invited, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind, invited }), limit }); }
 
   /** {rooms: [{room, title, role, invited, since, head, read, unread, at}]}: what the user is in or invited to. */
-  rooms({ after, known = [] } = {}) {
+  rooms({ after, known = [], withLast } = {}) {
     if (!Array.isArray(known) || known.some(entry => typeof entry?.room !== 'string'))
       throw new TypeError('known must be an array of entries, as rooms() returns them.');
-    if (known.length === 0) return this.#run('rooms', '', given({ after }));
+    if (known.length === 0) return this.#run('rooms', '', given({ after, withLast }));
     const copies = known.slice(0, KNOWN_MAX).map(copyOf);
-    const fields = given({ after, known: copies.map(entry => fingerprintOf(addressOf(entry.room), entry)) });
+    const fields = given({ after, withLast, known: copies.map(entry => fingerprintOf(addressOf(entry.room), entry)) });
     const page = this.#run('rooms', '', fields).then(reply => pageOf(reply, copies));
     page.catch(() => {}); // Observed, as in #run.
     return page;
@@ -426,6 +438,7 @@ export class ClusterClient {
       else if (effect.typing) this.#raise(() => this.onTyping(effect.typing.room, effect.typing.user));
       else if (effect.roomsChanged) this.#raise(() => this.onRooms());
       else if (effect.read) this.#raise(() => this.onRead(effect.read));
+      else if (effect.receipt) this.#raise(() => this.onReceipt(effect.receipt));
       else if (effect.people) this.#raise(() => this.onPeople(effect.people));
       else if (effect.endRoom) this.#raise(() => this.#listenerOf(effect.endRoom.room).onEnded(effect.endRoom.code, effect.endRoom.message));
       else if (effect.timer) this.#after(effect.afterMs, () => this.#feed(this.#socket, due => this.#session.due(effect.timer, due)));

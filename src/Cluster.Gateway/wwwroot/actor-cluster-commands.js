@@ -7,7 +7,7 @@ import { addressOf, fieldOf, itemOf, roomOf } from './actor-cluster-rooms.js';
 /** These take effect once and in order; all others are simply asked again. */
 const ORDERED = new Set([
   'create', 'join', 'leave', 'say', 'edit', 'delete', 'react', 'pinMessage', 'unpinMessage', 'do', 'schedule', 'setData', 'block', 'reschedule',
-  'stopMessage',
+  'stopMessage', 'deleteRoom',
 ]);
 const ROOMLESS = new Set([
   'presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions',
@@ -264,6 +264,7 @@ export function answerOf({ kind, room }, frame) {
       ...(frame.partial && { partial: true }),
     };
     case 'directory': return { rooms: frame.listed ?? [], behind: frame.behind ?? '' };
+    case 'receipts': return { receipts: frame.receipts ?? [] };
     case 'blocked': return { users: frame.blocked ?? [] };
     case 'members': return { members: frame.members ?? [] };
     case 'attach':
@@ -291,4 +292,7 @@ const ownRoomOf = raw => ({
   room: roomOf(raw), title: raw.title ?? '', role: raw.role ?? '', invited: raw.invited === true, type: raw.type ?? '',
   since: raw.since ?? 0, head: raw.head ?? 0, read: raw.read ?? 0, unread: raw.unread ?? 0, at: raw.at ?? 0,
   ...(raw.mentions && { mentions: raw.mentions }),
+  ...(raw.notify && { notify: raw.notify }),
+  ...(raw.mutedUntil && { mutedUntil: raw.mutedUntil }),
+  ...(raw.last && { last: itemOf(raw.last) }),
 });

@@ -54,6 +54,8 @@ export class Conference {
   readonly people: ReadonlyMap<string, Participant>;
   /** The number of all participants. In a large webinar it may be 30 s old. */
   readonly count: number;
+  /** The users whose hands are raised, the earliest first. */
+  readonly hands: string[];
   readonly webinar: boolean;
   readonly hosts: ReadonlySet<string>;
   readonly waiting: ReadonlySet<string>;

@@ -19,6 +19,8 @@ export class Conference {
   #isIn = false;
   #wants = 0;
   #stateSeq = 0;
+  /** The item with which each participant last raised their hand. */
+  #raisedAt = new WeakMap();
 
   /** user: whose name it is that the server knows; the client's own by default. */
   constructor(client, name, user = client.user) {
@@ -57,6 +59,11 @@ export class Conference {
     });
     /** What is sent and received (actor-cluster-media.js). */
     this.streams = new ConferenceMedia(this, this.#calls, user);
+  }
+
+  /** The users whose hands are raised, the earliest first. */
+  get hands() {
+    return [...this.people].filter(([, { hand }]) => hand).sort(([, a], [, b]) => this.#raisedAt.get(a) - this.#raisedAt.get(b)).map(([user]) => user);
   }
 
   /** Whether a participant can send: everybody can, but for the audience of a webinar. */
@@ -113,7 +120,8 @@ export class Conference {
   /** What came before this answer is in it; what came meanwhile is applied on top. */
   async #begin() {
     const state = await this.#calls.state();
-    this.people = new Map(state.people.map(({ user, ...person }) => [user, { muted: false, hand: false, media: [], ...person }]));
+    this.people = new Map(state.people.map(({ user, handSince, ...person }) => [user, { muted: false, hand: false, media: [], ...person }]));
+    for (const { user, handSince = 0 } of state.people) this.#raisedAt.set(this.people.get(user), handSince);
     this.hosts = new Set(state.hosts);
     this.waiting = new Set(state.waiting);
     Object.assign(this, { locked: state.locked, ended: state.ended, pinned: state.pinned === true, media: state.media, node: state.node ?? null });
@@ -151,6 +159,7 @@ export class Conference {
     else if (kind === 'did') {
       if (listed && !this.people.has(whom)) this.people.set(whom, { muted: false, hand: false, media: [] });
       this.#did(act, whom, media);
+      if (act === 'hand' && this.people.has(whom)) this.#raisedAt.set(this.people.get(whom), seq);
       if (!this.maySend(whom) && this.people.has(whom)) Object.assign(this.people.get(whom), { muted: false, media: [] });
       if (listed === false && whom !== this.#user) this.people.delete(whom);
       if (members > 0) this.count = members;

@@ -1,5 +1,7 @@
 // Brings files to rooms over HTTP (docs/client-protocol.md, "Files"), behind addresses that the gateway gives for a minute.
 
+import { isReadable, post } from './actor-cluster-post.js';
+
 /** The cluster or the connection to it refused something; `code` says what in one word ('ClientReset': the outcome is unknown). */
 export class ClusterClientError extends Error {
   constructor(code, message, options) {
@@ -23,12 +25,13 @@ const waiting = [];
  * askFor(): a new address. Where a node fails, the file is sent again to whichever is connected to by then. moved(): a signal that is
  * aborted when that is another one.
  */
-export async function upload(askFor, file, moved, signal) {
+export async function upload(askFor, file, moved, signal, onProgress) {
   if (underWay === AT_ONCE) await new Promise(go => waiting.push(go));
   else underWay++;
   try {
     for (let tries = 1, busy = 1; ;) {
-      const answer = await uploadTo(await askFor(), file, moved(), signal);
+      signal?.throwIfAborted();
+      const answer = await uploadTo(await askFor(), file, moved(), signal, onProgress);
       if (answer.id) return answer;
       if (!answer.retry || tries === TRIES || busy === BUSY_TRIES) throw new ClusterClientError(answer.code, answer.message);
       await new Promise(done => setTimeout(done, PAUSE_MS * tries + Math.random() * PAUSE_MS));
@@ -42,13 +45,14 @@ export async function upload(askFor, file, moved, signal) {
 }
 
 /** {id, name, type, bytes}, or why not: {code, message, retry}. */
-async function uploadTo(address, file, moved, signal) {
+async function uploadTo(address, file, moved, signal, onProgress) {
   try {
-    const answer = await fetch(address, { method: 'POST', body: file.slice(), signal: signal ? AbortSignal.any([signal, moved]) : moved }); // A slice has no type, so the browser need not ask first whether it may.
+    const answer = await post(address, file.slice(), signal ? AbortSignal.any([signal, moved]) : moved, onProgress); // A slice has no type, so the browser need not ask first whether it may.
     // What is not JSON was said by something before the node.
     return await answer.json().catch(() => ({ code: `${answer.status}`, message: `The file was answered by ${answer.status} ${answer.statusText}.`, retry: answer.status >= 500 }));
   } catch (error) {
     if (signal?.aborted) throw error;
+    if (!await isReadable(file)) return { code: 'FileUnreadable', message: `${file.name ?? 'The file'} cannot be read. It is a folder, or has changed since it was chosen.` };
     return { code: 'Unreachable', message: `The file could not be sent: ${error.message}`, retry: true };
   }
 }

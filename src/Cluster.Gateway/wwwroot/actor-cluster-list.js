@@ -10,17 +10,22 @@ export const KNOWN_MAX = 1000;
  * @param {OwnRoom} entry
  * @returns {OwnRoom}
  */
-export const copyOf = ({ room, title, type, role, since = 0, head = 0, read = 0, unread = 0, mentions = 0, at = 0 }) => ({
+export const copyOf = ({
+  room, title, type, role, since = 0, head = 0, read = 0, unread = 0, mentions = 0, at = 0, notify, mutedUntil, last,
+}) => ({
   room, title: `${title ?? ''}`, role: role ?? '', invited: +since === 0, type: `${type ?? ''}`,
   since: +since, head: +head, read: +read, unread: +unread, at: +at, ...(+mentions > 0 && { mentions: +mentions }),
+  ...(notify && { notify }), ...(mutedUntil && { mutedUntil }), ...(last && { last: JSON.parse(JSON.stringify(last)) }),
 });
 
 /**
  * @param {{kind: string, name: string}} address
  * @param {OwnRoom} entry
  */
-export function fingerprintOf({ kind, name }, { title, type, role, since, head, read, unread, mentions = 0, at }) {
-  const text = [kind, name, title, type, role, since, head, read, unread, mentions, at].join('\n');
+export function fingerprintOf({ kind, name }, entry) {
+  const { title, type, role, since, head, read, unread, mentions = 0, at, notify, mutedUntil, last } = entry;
+  const optional = [...[notify, mutedUntil].filter(Boolean), ...last ? [last.seq, last.text, last.files.length] : []];
+  const text = [kind, name, title, type, role, since, head, read, unread, mentions, at, ...optional].join('\n');
   let hash = 0xcbf29ce484222325n;
   for (const byte of new TextEncoder().encode(text)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
   return hash.toString(16);

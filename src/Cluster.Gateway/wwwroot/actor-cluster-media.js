@@ -148,7 +148,7 @@ export class ConferenceMedia {
         const [track, sender] = [this.#tracks.get(kind) ?? null, sending.senders.get(kind)];
         if (sender) await sender.replaceTrack(track);
         else if (track) {
-          const sendEncodings = kind === 'camera' ? cameraEncodings(this.simulcast, this.#cameraScale) : [{}];
+          const sendEncodings = kind === 'camera' ? cameraEncodings(this.simulcast, this.#cameraScale, track.getSettings?.()) : [{}];
           sending.senders.set(kind, sending.pc.addTransceiver(track, { direction: 'sendonly', sendEncodings }).sender);
           isNew = true;
         }
@@ -264,7 +264,7 @@ export class ConferenceMedia {
     const sender = sending?.senders.get('camera');
     const parameters = sender?.getParameters();
     if (!parameters?.encodings[0] || parameters.encodings[0].scaleResolutionDownBy === this.#cameraScale) return;
-    const scaled = cameraEncodings(parameters.encodings.length > 1, this.#cameraScale);
+    const scaled = cameraEncodings(parameters.encodings.length > 1, this.#cameraScale, sender.track?.getSettings?.());
     parameters.encodings.forEach((encoding, i) => { encoding.scaleResolutionDownBy = scaled[i].scaleResolutionDownBy; });
     sender.setParameters(parameters).catch(() => {}); // The connection has ended.
   }

@@ -3,6 +3,7 @@
 import type {
   AccessTokenCallback, ClusterClient, ConnectionChange, ErrorCode, Item, Message, MessageContent, Room, Sequenced,
 } from './actor-cluster-client.js';
+import type { TextStorage } from './actor-cluster-outbox.js';
 
 /** Returns the content of a message, or null for its text. Build it from text nodes: the item comes from another user. */
 export type MessageRenderer = (item: Message) => Node | null | undefined;
@@ -31,6 +32,8 @@ export interface ActorClusterRoomEvents {
 export class ActorClusterRoom extends HTMLElement {
   /** Takes precedence over the attribute `token-url`. */
   accessToken: AccessTokenCallback | null;
+  /** Keeps drafts and unsent messages. `localStorage` by default; null for none. */
+  storage: TextStorage | null;
   renderMessage: MessageRenderer | null;
   /** The current client, for further commands. Leave its handlers to the element. Null without a room or a document. */
   readonly client: ClusterClient | null;

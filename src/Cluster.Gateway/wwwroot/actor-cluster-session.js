@@ -93,7 +93,7 @@ class HostList {
 /**
  * One client's side of the protocol. Every input takes `effects`, an array, and appends what is to be done, in order: {send},
  * {complete, answer}, {reset}, {deliver: {room, items}}, {skip: {room, after}}, {rewind: {room, after}},
- * {endRoom}, {grow: {room, seq, text}}, {typing: {room, user}}, {roomsChanged}, {read}, {people}, {tell},
+ * {endRoom}, {grow: {room, seq, text}}, {typing: {room, user}}, {roomsChanged}, {read}, {receipt}, {people}, {tell},
  * {stream, event}, {stream, rewound}, {stream, ended}, {timer, afterMs}, {disconnect}, {giveUp}.
  * A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt that fails skips the middle.
  */
@@ -196,6 +196,7 @@ export class ClientSession {
       case 'typing': effects.push({ typing: { room: roomOf(frame), user: frame.user ?? '' } }); break;
       case 'rooms': effects.push({ roomsChanged: true }); break;
       case 'read': effects.push({ read: readPositionOf(frame) }); break;
+      case 'receipt': effects.push({ receipt: { room: roomOf(frame), user: frame.user, read: frame.read } }); break;
       case 'presence': effects.push({ people: (frame.people ?? []).map(personOf) }); break;
       case 'profiles': effects.push({ profilesChanged: frame.users ?? [] }); break;
       case 'spread': this.takeSpread(frame.ms); this.takeHosts(frame); break;
@@ -214,6 +215,7 @@ export class ClientSession {
     this.user = frame.user ?? this.user;
     this.token = frame.token ?? this.token;
     this.expiresInMs = expiryOf(frame);
+    this.takesOutboxKeys = frame.outboxKeys === true;
     this.takeSpread(frame.spreadMs);
     this.takeHosts(frame);
     effects.push({ tell: { state: 'connected', node: this.node, resumed: Boolean(frame.resumed) } });

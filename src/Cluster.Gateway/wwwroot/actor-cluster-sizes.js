@@ -1,6 +1,8 @@
 // Simulcast: the two sizes in which a camera is sent, and which of them a receiver asks for.
 
 const SMALL_SCALE = 3;
+/** The shorter side of the small picture has at most this many pixels, whatever the camera's size. */
+const SMALL_SIDE_MAX = 180;
 const SMALL_BITS_PER_SECOND = 60_000;
 const SMALL_FRAMES_PER_SECOND = 12;
 /** An element up to this width, in CSS pixels, gets the small picture. */
@@ -16,14 +18,17 @@ const LAST_PAUSE_MS = 240_000;
  * The encodings of a camera, the large one first, as the media server expects them.
  * @param {boolean} isSimulcast
  * @param {number} scale The factor by which the large picture is reduced.
+ * @param {MediaTrackSettings} [camera]
  * @returns {RTCRtpEncodingParameters[]}
  */
-export const cameraEncodings = (isSimulcast, scale) => (isSimulcast
-  ? [
+export function cameraEncodings(isSimulcast, scale, { width = 0, height = 0 } = {}) {
+  if (!isSimulcast) return [{ scaleResolutionDownBy: scale }];
+  const smallScale = scale * Math.max(SMALL_SCALE, Math.min(width, height) / SMALL_SIDE_MAX);
+  return [
     { rid: 'h', scaleResolutionDownBy: scale },
-    { rid: 'l', scaleResolutionDownBy: scale * SMALL_SCALE, maxBitrate: SMALL_BITS_PER_SECOND, maxFramerate: SMALL_FRAMES_PER_SECOND },
-  ]
-  : [{ scaleResolutionDownBy: scale }]);
+    { rid: 'l', scaleResolutionDownBy: smallScale, maxBitrate: SMALL_BITS_PER_SECOND, maxFramerate: SMALL_FRAMES_PER_SECOND },
+  ];
+}
 
 export class PictureSizes {
   #counted = { received: 0, lost: 0 };

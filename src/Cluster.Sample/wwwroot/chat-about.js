@@ -2,9 +2,10 @@
 
 import { t } from './language.js';
 import { $, apart, attempt, button, element, notice, sure } from './page.js';
+import { NotifyChoice } from './room/inbox/notify-choice.js';
 import { mayModerate, ROLES } from './room/roles.js';
 import { isComposing } from './shell/controls.js';
-import { nameOf, named } from './shell/names.js';
+import { nameOf, named, words as sdkWords } from './shell/names.js';
 
 const MEMBERS_MAX = 500;
 const ACTS = { moderator: t('Make moderator'), owner: t('Make owner'), member: t('Make plain member'), guest: t('Make guest'), remove: t('Remove'), ban: t('Ban') };
@@ -16,6 +17,7 @@ export class About {
   #client;
   #people;
   #talk;
+  #choice;
   #room = null;
   #members = [];
   /** The newest title or topic that awaits the server's reply, by the field and the room's key. */
@@ -26,6 +28,8 @@ export class About {
     [this.#client, this.#people, this.#talk] = [client, people, talk];
     /** (): other members are shown. */
     this.onMembers = () => {};
+    this.#choice = new NotifyChoice(sdkWords, (key, change) => attempt(() => client.notify(key, change)));
+    $('block').before(this.#choice.node);
     $('more').addEventListener('click', () => this.#open($('about').hidden));
     $('about').addEventListener('keydown', event => {
       if (event.key !== 'Escape' || isComposing(event)) return;
@@ -53,6 +57,8 @@ export class About {
       notice(`${room.label}: ${off ? t('This person can write to you again.') : t('This person can no longer write to you or invite you.')}`, 'done');
     }));
   }
+
+  drawChoice() { this.#choice.draw(this.#room?.entry); }
 
   close() { this.#open(false); }
 

@@ -2,16 +2,16 @@
 
 import { t } from './language.js';
 import { element } from './room/dom.js';
-import { CALL_TYPE } from './rooms/calls.js';
+import { conferenceOf } from './rooms/calls.js';
 import { addressOfPage } from './shell/header.js';
 
 /**
  * Null for other messages.
  * @param {import('./actor-cluster-client.js').Item} item
  */
-export function callOf({ type, data, edited }) {
-  const name = /** @type {{conference?: unknown} | null | undefined} */ (data)?.conference;
-  if (type !== CALL_TYPE || typeof name !== 'string' || edited) return null;
+export function callOf(item) {
+  const name = conferenceOf(item);
+  if (name === null) return null;
   const join = element('a', { part: 'call-link', href: addressOfPage('conference.html', { name }), target: '_blank' }, t('Join'));
   return element('span', { part: 'call' }, t('A call has been started.'), join);
 }

@@ -1,11 +1,13 @@
 // Shows the open room in the SDK's room view, and passes the streams of the page's client to its conversations.
 
+import { Outbox } from './actor-cluster-outbox.js';
 import { offerDrop } from './chat-files.js';
 import { callOf } from './chat-lines.js';
-import { draftStoreOf } from './chat-writer.js';
+import { draftShelfOf } from './chat-writer.js';
 import { $ } from './page.js';
 import { Conversation } from './room/conversation.js';
 import { Drafts } from './room/drafts.js';
+import { needsPage } from './room/outbox.js';
 import { RoomNotices } from './rooms/notices.js';
 import { knownProfiles, words } from './shell/names.js';
 import { roomViewIn } from './shell/room-view.js';
@@ -16,20 +18,25 @@ import { roomViewIn } from './shell/room-view.js';
 /**
  * @typedef {object} Listener
  * @property {(room: Room, seq: number, messages: Item[]) => void} read
+ * @property {(key: string) => string} labelOf
+ * @property {(key: string) => boolean} isListed
+ * @property {() => void} rejectionsChanged
  * @property {(room: Room) => void} sent
  * @property {(room: Room, info: RoomInfo) => void} described
  * @property {(room: Room, seq: number) => unknown} link
  */
 
-/** This many rooms are cached, so that returning to them needs no query. Rooms with unsent messages are kept as well. */
+/** This many rooms are cached, so that returning to them needs no query. */
 const KEPT_MAX = 10;
 
 export class Messages {
   #client;
   #listener;
   #view;
-  #drafts;
-  #notices = new RoomNotices($('room-notices'));
+  #drafts = new Drafts();
+  #notices = new RoomNotices($('room-notices'), key => this.#listener.isListed(key) || this.#drafts.keepRejected(this.outbox, key));
+  /** @type {unknown[]} */
+  #reported = [];
   /** The most recently shown comes last. @type {Map<Room, Conversation>} */
   #conversations = new Map();
   /** @type {Room | null} */
@@ -42,7 +49,11 @@ export class Messages {
   constructor(client, listener) {
     this.#client = client;
     this.#listener = listener;
-    const drafts = this.#drafts = new Drafts(draftStoreOf(client.user ?? ''));
+    const drafts = this.#drafts;
+    drafts.assign(client.user ?? '', draftShelfOf(client.user ?? ''));
+    this.outbox = new Outbox(client, { scope: new URL('.', location.href).pathname });
+    this.outbox.onChange = () => this.#outboxChanged();
+    client.onReceipt = receipt => receipt.room === this.#shown?.key && this.#conversations.get(this.#shown)?.receipts.learn(receipt);
     this.#view = roomViewIn($('log'), {
       drafts,
       link: seq => this.#shown && listener.link(this.#shown, seq),
@@ -52,15 +63,14 @@ export class Messages {
     this.#view.renderMessage = callOf;
     offerDrop($('log'), files => this.#view.addFiles(files));
     addEventListener('popstate', () => history.state?.isPanel || this.#view.closePanel());
-    addEventListener('beforeunload', event => {
-      const hasUnsent = [...this.#conversations.values()].some(({ outbox, isClosed }) => outbox.entries.length > 0 && !isClosed);
-      if (drafts.hasUnstored || hasUnsent) event.preventDefault();
-    });
+    addEventListener('beforeunload', event => (drafts.hasUnstored || needsPage(this.outbox)) && event.preventDefault());
   }
 
   get hasPanel() { return this.#view.hasPanel; }
 
   closePanel() { this.#view.closePanel(); }
+
+  reconnected() { if (this.#shown) this.#conversations.get(this.#shown)?.receipts.reload(); }
 
   focus() { this.#view.focus(); }
 
@@ -106,16 +116,16 @@ export class Messages {
   }
 
   /**
-   * The room has left the user's list. Messages that were not sent stay in its draft.
+   * The room has left the user's list. Its rejected messages move to its draft when the user closes their notice.
    * @param {Room} room
    * @param {string} reason Empty if only rejected messages need a notice.
    */
   end(room, reason) {
     const conversation = this.#conversations.get(room);
-    const rejection = conversation?.outbox.entries.find(entry => entry.rejection)?.rejection;
-    if (rejection) this.#notices.show(room, reason || words.explain(rejection), conversation.outbox.entries);
-    else if (reason && room === this.#shown) this.#notices.show(room, reason, []);
-    if (conversation) this.#close(conversation);
+    const rejection = this.outbox.entries.find(entry => entry.room === room.key && entry.rejection)?.rejection;
+    if (rejection) this.#report(room.key, reason || words.explain(rejection), room.label);
+    else if (reason && room === this.#shown) this.#report(room.key, reason, room.label);
+    if (conversation) conversation.isClosed = true;
     this.#conversations.delete(room);
   }
 
@@ -125,10 +135,24 @@ export class Messages {
    */
   showTyping(room, user) { this.#conversations.get(room)?.showTyping(user); }
 
-  /** @param {Conversation} conversation */
-  #close(conversation) {
-    conversation.isClosed = true;
-    this.#drafts.keepRejected(conversation);
+  #outboxChanged() {
+    const rejected = this.outbox.entries.filter(entry => entry.rejection);
+    const fresh = rejected.filter(entry => !this.#reported.includes(entry.rejection));
+    for (const { room, rejection } of fresh) if (rejection && !this.#isSeen(room)) this.#report(room, words.explain(rejection));
+    if (fresh.length > 0 || rejected.length !== this.#reported.length) this.#listener.rejectionsChanged();
+    this.#reported = rejected.map(entry => entry.rejection);
+    this.#view.update();
+  }
+
+  /** @param {string} key On a narrow page, the list of rooms replaces the room. */
+  #isSeen(key) { return key === this.#shown?.key && this.#conversations.has(this.#shown) && $('log').offsetHeight > 0; }
+
+  /**
+   * @param {string} key
+   * @param {string} reason
+   */
+  #report(key, reason, label = this.#listener.labelOf(key)) {
+    this.#notices.show({ key, label }, reason, this.outbox.entries.filter(entry => entry.room === key));
   }
 
   /** @param {Room} room */
@@ -137,20 +161,15 @@ export class Messages {
     const conversation = this.#conversations.get(room) ?? new Conversation(this.#client, room.key, knownProfiles(), {
       read: (seq, messages) => this.#listener.read(room, seq, messages),
       described: info => this.#listener.described(room, info),
-      failed: failure => {
-        const isSeen = room === this.#shown && $('log').offsetHeight > 0; // On a narrow page, the list of rooms replaces the room.
-        if (!isSeen || conversation.isClosed) this.#notices.show(room, words.explain(failure), conversation.outbox.entries);
-        if (['NoUser', 'OtherUser'].includes(failure.code)) this.#close(conversation); // Signing in leaves the page.
-      },
+      outbox: this.outbox,
+      failed: failure => this.#isSeen(room.key) || this.#report(room.key, words.explain(failure), room.label),
       sent: () => this.#listener.sent(room),
       isOffline: () => $('connection').dataset.state !== 'connected',
     });
     conversation.state = 'connected'; // The page's header shows the connection.
     this.#conversations.delete(room);
     this.#conversations.set(room, conversation);
-    for (const [old, { outbox }] of [...this.#conversations].slice(0, -KEPT_MAX)) {
-      if (outbox.entries.length === 0) this.#conversations.delete(old);
-    }
+    for (const old of [...this.#conversations.keys()].slice(0, -KEPT_MAX)) this.#conversations.delete(old);
     return conversation;
   }
 }

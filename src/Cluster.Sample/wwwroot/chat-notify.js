@@ -1,25 +1,90 @@
-// Notifications of the desktop for what somebody says to whoever uses the chat page.
+// The desktop notifications of the chat page.
 
 import { t } from './language.js';
 import { $ } from './page.js';
+import { isAttended } from './room/dom.js';
+import { levelOf } from './room/inbox/notify-choice.js';
 import { mentionsUser } from './room/mentions.js';
 import { unformatted } from './room/text.js';
+import { CALL_TYPE } from './rooms/calls.js';
+import { byId } from './shell/controls.js';
 import { knownProfiles, nameOf } from './shell/names.js';
 
-const isThere = 'Notification' in window;
+/** @import { Item, OwnRoom } from './actor-cluster-client.js' */
+/** @typedef {{key: string, kind: string, label: string, read: number, entry: OwnRoom}} Room */
+
+/** By then another tab or device has reported what the user reads there. */
+const DELAY_MS = 3000;
+const BURST_MAX = 20;
+
+const permission = () => globalThis.Notification?.permission;
+
+/** The messages whose notification is due soon, by the room's key. @type {Map<string, Item[]>} */
+const bursts = new Map();
 
 export function offerNotifications() {
-  $('notify').hidden = !isThere || Notification.permission !== 'default';
-  $('notify').addEventListener('click', async () => { $('notify').hidden = await Notification.requestPermission() !== 'default'; });
+  const buttons = [$('notify'), $('allow-notifications')];
+  const draw = () => buttons.forEach(button => { button.hidden = permission() !== 'default'; });
+  for (const button of buttons) button.addEventListener('click', () => Notification.requestPermission().then(draw));
+  draw();
 }
 
-/** Somebody else has said something. In a room only that counts which names one. */
-export function notify(room, item, me) {
-  if (!document.hidden || $('status').value === 'doNotDisturb') return;
-  if (!isThere || Notification.permission !== 'granted' || (room.kind !== 'direct' && !mentionsUser(item.text, me, knownProfiles()))) return;
+/**
+ * @param {Room} room
+ * @param {Item} item Another user's message.
+ * @param {string} me
+ */
+export function wantsNotice(room, { at, text }, me) {
+  const level = byId('status', HTMLSelectElement).value === 'doNotDisturb' ? 'none' : levelOf(room.entry, at);
+  return level === 'all' || (level === 'mentions' && mentionsUser(text ?? '', me, knownProfiles()));
+}
+
+/**
+ * Notifies the user of a message that stays unread while they work elsewhere. A burst gives one notification.
+ * @param {Room} room
+ * @param {Item} item
+ * @param {(seq: number) => unknown} open
+ */
+export function notify(room, item, open) {
+  if (permission() !== 'granted') return;
+  nameOf(item.user); // Requests the display name in time.
+  const burst = bursts.get(room.key);
+  bursts.set(room.key, [...burst ?? [], item].slice(-BURST_MAX));
+  if (burst) return;
+  setTimeout(() => {
+    const last = bursts.get(room.key)?.at(-1);
+    bursts.delete(room.key);
+    if (last && last.seq > room.read && !isAttended()) show(room, last, open);
+  }, DELAY_MS);
+}
+
+/**
+ * Keeps deleted messages out of the notifications that are due.
+ * @param {Room} room
+ * @param {Item[]} items
+ */
+export function reviseNotifications({ key }, items) {
+  const kept = bursts.get(key)?.filter(due => !items.some(({ kind, of }) => kind === 'deleted' && of === (due.of ?? due.seq)));
+  if (kept) bursts.set(key, kept);
+}
+
+/**
+ * @param {Room} room
+ * @param {Item} item
+ * @param {(seq: number) => unknown} open
+ */
+function show({ key, kind, label }, { user, text, type, files, seq, of }, open) {
+  const title = kind === 'direct' ? nameOf(user) : t('{name} in {room}', { name: nameOf(user), room: label });
+  const body = type === CALL_TYPE ? t('A call has been started.') : unformatted(text ?? '', true) || files?.[0]?.name;
+  const options = { body, tag: key, renotify: true };
   try {
-    new Notification(t('{name} in {room}', { name: nameOf(item.user), room: room.label }), { body: unformatted(item.text, true), tag: room.key });
-  } catch {
-    // Some phones let only installed pages do that.
+    const notification = new Notification(title, options);
+    notification.onclick = () => {
+      focus();
+      notification.close();
+      open(of ?? seq);
+    };
+  } catch (error) {
+    console.warn('This browser shows notifications only for installed pages.', error);
   }
 }

@@ -1,10 +1,10 @@
 // One room as the chat page knows it: its entry in the list, its topic, and what is unread. Knows no page and no client.
 
 import { addressOf } from './actor-cluster-client.js';
-import { t } from './language.js';
+import { labelOf } from './room/inbox/own-rooms.js';
 import { roleAfter } from './room/roles.js';
 import { UnreadCounts } from './rooms/unread.js';
-import { nameOf } from './shell/names.js';
+import { nameOf, words } from './shell/names.js';
 
 export class Room {
   /** The item as of which the title is known, and that as of which the role is. */
@@ -31,19 +31,19 @@ export class Room {
 
   /** Its entry in the list, as far as this page knows it. */
   get entry() {
-    const { key, title, type, role, since, head, read, unread, mentions, at } = this;
-    return { room: key, title, type, role, since, head, read, unread, mentions, at };
+    const { key, title, type, role, since, head, read, unread, mentions, at, notify, mutedUntil } = this;
+    return { room: key, title, type, role, since, head, read, unread, mentions, at, notify, mutedUntil };
   }
 
   /** The role whose actions are offered. */
   get permissions() { return this.isAdmin ? 'owner' : this.role; }
 
-  get label() { return this.title || (this.kind === 'private' ? t('Private room') : this.kind === 'direct' ? nameOf(this.name) : this.name); }
+  get label() { return labelOf({ room: this.key, title: this.title }, nameOf, words); }
 
   /** Takes an entry of the list, which may be ahead of the stream or behind it. */
   list(entry) {
-    const { title = '', type = '', role = 'member', invited, at = 0, since = this.since, head = 0 } = entry;
-    Object.assign(this, { type, isInvited: invited === true, since, at: Math.max(this.at, at) });
+    const { title = '', type = '', role = 'member', invited, at = 0, since = this.since, head = 0, notify, mutedUntil } = entry;
+    Object.assign(this, { type, notify, mutedUntil, isInvited: invited === true, since, at: Math.max(this.at, at) });
     if (!this.isFollowed) { // Without a stream, the page does not learn of a rollback.
       this.#titleAt = this.#roleAt = this.head = head;
       Object.assign(this, { at, counts: new UnreadCounts() });

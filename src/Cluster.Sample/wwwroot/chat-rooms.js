@@ -2,14 +2,14 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { Room } from './chat-room.js';
+import { STREAMS_MAX, readOwnRooms } from './room/inbox/own-rooms.js';
 import { hasAtSign } from './room/mentions.js';
 import { isUnread, lacksPosition } from './room/read-position.js';
 
-const ROOMS_MAX = 5000;
-const STREAMS_MAX = 1000;
 /** By then the server has resolved the mentions of an edited message. */
 const RECOUNT_AFTER_MS = 1500;
 const RECOUNT_AFTER_MAX_MS = 60000;
+const EARLIER_NEWS_MAX = 20;
 const GONE = 'You are no longer in this room.';
 
 export class Rooms {
@@ -18,12 +18,15 @@ export class Rooms {
   #next = null;
   #blocked = new Set();
   #ownName = '';
+  #isListed = false;
   #recount = { timer: 0, afterMs: RECOUNT_AFTER_MS };
 
   /** client: a connected ClusterClient. */
   constructor(client) {
     this.#client = client;
     this.all = new Map();
+    /** The conferences to which the user is invited. */
+    this.invitations = [];
     /** (): the list has changed, or something in it. */
     this.onList = () => {};
     /** (room, items): they are new there. */
@@ -90,15 +93,10 @@ export class Rooms {
   }
 
   async #ask() {
-    const rooms = [];
     const known = this.list.map(room => room.entry);
     const settled = this.list.filter(room => !room.isJoining); // The reply may be older than a later join.
-    let after;
-    do {
-      const page = await this.#client.rooms({ after, known: known.slice(rooms.length) });
-      rooms.push(...page.rooms);
-      after = page.after;
-    } while (after && rooms.length < ROOMS_MAX);
+    const rooms = await readOwnRooms(this.#client, known);
+    this.invitations = rooms.filter(entry => addressOf(entry.room).kind === 'conference' && entry.invited);
     const own = rooms.filter(entry => addressOf(entry.room).kind !== 'conference');
     const listed = new Set(own.map(entry => entry.room));
     for (const room of settled) if (!listed.has(room.key) && !room.isJoining) this.#drop(room);
@@ -109,12 +107,13 @@ export class Rooms {
       room.list(entry);
       if (hasMissed) this.onRestarted(room, room.head);
       if (own.length <= STREAMS_MAX) room.isOverLimit = false;
-      if (!room.isInvited && !room.isFollowed && !room.isOverLimit) this.#subscribe(room);
+      if (!room.isInvited && !room.isFollowed && !room.isOverLimit) this.#subscribe(room, this.#isListed);
       const read = Math.min(readWhenAsked.get(room.key) ?? 0, room.read);
       if (lacksPosition(entry, read)) this.#client.read(room.key, read);
     }
     if (own.every(entry => this.#of(entry.room).counts.isExact)) this.#recount.afterMs = RECOUNT_AFTER_MS;
     else this.#recountLater();
+    this.#isListed = true;
     this.onList();
   }
 
@@ -201,12 +200,23 @@ export class Rooms {
   }
 
   /** A join would undo a leave or a removal that is newer than the list. */
-  #subscribe(room) {
-    this.#follow(room, this.#client.subscribe(room.key)).catch(({ code }) => {
+  #subscribe(room, isNew) {
+    this.#follow(room, this.#client.subscribe(room.key)).then(() => isNew && this.#tellEarlierNews(room), ({ code }) => {
       if (code !== 'NotInRoom') return; // The user gets the reason when they open the room.
       this.#drop(room);
       this.onList();
     });
+  }
+
+  /** The messages that have made a room appear precede its stream. */
+  async #tellEarlierNews(room) {
+    try {
+      const { items } = await this.#client.historyBefore(room.key, (await room.joined).head + 1, EARLIER_NEWS_MAX);
+      const news = items.filter(item => isUnread(item, Math.max(room.read, room.since), this.#client.user) && item.stream !== 'open');
+      for (const item of news) if (!this.#blocked.has(item.user)) this.onNews(room, item);
+    } catch (error) {
+      console.warn('The messages of a new room could not be read for a notification.', error);
+    }
   }
 
   async #follow(room, joined) {

@@ -1,6 +1,7 @@
 // How the others see whoever uses the chat page, and what he says of himself.
 
 import { t } from './language.js';
+import { Shelf, defaultStorage } from './outbox/shelf.js';
 import { $, attempt } from './page.js';
 
 /** So long after a connection it may take until the cluster has noticed it. */
@@ -8,12 +9,13 @@ const NOTICED_MS = 5000;
 
 export class OwnStatus {
   #key;
+  #shelf = new Shelf(defaultStorage(), '');
   #doubt = 0;
   #saved = Promise.resolve();
 
   constructor(client) {
     this.#key = `status ${client.user}`;
-    this.#show(JSON.parse(localStorage.getItem(this.#key) ?? '{"show":"available","text":""}'));
+    this.#show(this.#shelf.read(this.#key) ?? { show: 'available', text: '' });
     $('own').hidden = false;
     $('own-status').addEventListener('change', ({ target }) => {
       const said = { show: $('status').value, text: $('doing').value.trim() };
@@ -39,7 +41,7 @@ export class OwnStatus {
   #show(said) {
     const option = [...$('status').options].find(({ value }) => value === said.show);
     if (!option) return; // Said by a newer page.
-    localStorage.setItem(this.#key, JSON.stringify(said));
+    this.#shelf.write(this.#key, said);
     $('status').value = said.show;
     if (document.activeElement !== $('doing')) $('doing').value = said.text;
     $('own').textContent = option.textContent;

@@ -2,9 +2,9 @@
 
 import { addressOf, directRoom } from './actor-cluster-client.js';
 import { About } from './chat-about.js';
-import { RoomList } from './chat-list.js';
+import { createList, entriesOf } from './chat-list.js';
 import { Messages } from './chat-messages.js';
-import { notify, offerNotifications } from './chat-notify.js';
+import { notify, offerNotifications, reviseNotifications, wantsNotice } from './chat-notify.js';
 import { People } from './chat-people.js';
 import { Room } from './chat-room.js';
 import { Rooms } from './chat-rooms.js';
@@ -15,9 +15,10 @@ import { $, apart, attempt, connect, notice, sure } from './page.js';
 import { Completion } from './room/completion.js';
 import { mentionsUser } from './room/mentions.js';
 import { fragmentOf, placeOf } from './rooms/address.js';
-import { startCall } from './rooms/calls.js';
+import { reportDeclines, startCall } from './rooms/calls.js';
 import { Directory } from './rooms/directory.js';
 import { Finder } from './rooms/finder.js';
+import { Ringing } from './rooms/ringing.js';
 import { copyLink } from './shell/controls.js';
 import { knownProfiles, nameOf, names } from './shell/names.js';
 
@@ -35,6 +36,7 @@ let listTimer = 0;
 let about;
 let messages;
 let own;
+let ringing;
 let search;
 let finder;
 let directory;
@@ -51,12 +53,17 @@ $('call').addEventListener('click', () => {
   const title = current.kind === 'direct' ? `${nameOf(client.user)}, ${current.label}` : current.label;
   attempt(() => startCall(client, current.key, title));
 });
+$('join-general').addEventListener('click', () => attempt(() => finder.join('general')));
+$('begin').addEventListener('click', () => {
+  $('chat').dataset.view = 'rooms';
+  $('room-name').focus();
+});
 $('room-link').addEventListener('click', () => copyLink(linkTo(current.key)));
 addEventListener('hashchange', () => { if (rooms) attempt(follow); });
 $('back').addEventListener('click', () => {
   if (messages.hasPanel) return messages.closePanel();
   $('chat').dataset.view = 'rooms';
-  document.querySelector('#rooms [aria-current="true"]')?.focus();
+  list.focus();
 });
 $('accept').addEventListener('click', () => attempt(() => choose(() => rooms.open(current.key))));
 $('decline').addEventListener('click', () => attempt(() => leave(current)));
@@ -136,11 +143,15 @@ async function leave(room) {
   const question = t('Leave {room}? You can come back only when somebody invites you.', { room: room.label });
   if (room.kind === 'private' && !room.isInvited && !await sure(question, t('Leave'))) return;
   if (room === current) show(null); // Messages that arrive before the reply must stay unread.
+  await messages.outbox.settled(room.key);
   await rooms.leave(room);
 }
 
 function showItems(room, items) {
   messages.take(room, items);
+  ringing.take(room.key, items);
+  reportDeclines(room.key, items);
+  reviseNotifications(room, items);
   search.revise(room.key, items);
   if (items.some(({ text }) => text?.includes('@') && rooms.mentionsMe(text))) search.reviseMentions();
   if (room === current) about.take(items);
@@ -160,7 +171,9 @@ function showListSoon() {
 }
 
 function showList() {
-  list.show(rooms.list, current, people);
+  list.show(entriesOf(rooms, people, messages.outbox), current?.key);
+  $('chat').classList.toggle('is-new', rooms.all.size === 0);
+  about.drawChoice();
   messages.update();
   watch();
   const unread = rooms.list.filter(room => room.unread > 0 || room.isInvited).length;
@@ -176,7 +189,7 @@ function showList() {
 function watch(options) { people.watch([client.user, ...rooms.list.filter(room => room.kind === 'direct').map(room => room.name), ...about.members], options); }
 
 function showPeople(changed) {
-  list.show(rooms.list, current, people);
+  list.show(entriesOf(rooms, people, messages.outbox), current?.key);
   if (current && !current.isInvited) about.draw();
   const self = changed.find(person => person.user === client.user);
   if (self) own.heard(self);
@@ -193,16 +206,20 @@ async function start() {
     if (people) client.defer(() => {
       watch({ again: true });
       rooms.learnBlocked();
+      messages.reconnected();
     });
   });
   if (!client) return;
   $('chat').hidden = false;
   people = new People(client);
   rooms = new Rooms(client);
-  list = new RoomList($('rooms'), $('room-name'), key => go(key));
+  list = createList(go);
+  ringing = new Ringing(client);
+  const labelOf = key => (rooms.all.get(key) ?? new Room(key)).label;
   about = new About(client, people, { talk: user => choose(() => rooms.open(directRoom(user))), leave });
   messages = new Messages(client, {
     read: (room, seq, read) => rooms.markRead(room, seq, read), described: describe, link: (room, seq) => copyLink(linkTo(room.key, seq)),
+    labelOf, isListed: key => rooms.all.has(key), rejectionsChanged: showList,
     sent: room => room.isOverLimit && attempt(() => rooms.refresh()),
   });
   for (const id of ['whom', 'author']) new Completion($(id), async text => (await client.searchUsers(text)).profiles, t('People'));
@@ -225,7 +242,7 @@ async function start() {
   rooms.mentionsMe = text => mentionsUser(text, client.user, knownProfiles());
   own = new OwnStatus(client);
   search = new Search(client, { form: $('search'), input: $('wanted'), facts: $('found-facts'), list: $('found'), rooms: $('rooms') }, {
-    labelOf: key => (rooms.all.get(key) ?? new Room(key)).label, choose: showFound, roomNow: () => current?.key,
+    labelOf, choose: showFound, roomNow: () => current?.key,
   });
   people.onChange = showPeople;
   about.onMembers = () => {
@@ -236,12 +253,17 @@ async function start() {
   rooms.onItems = showItems;
   rooms.onEnded = (room, message, code) => {
     search.revise(room.key);
+    ringing.stop(room.key);
     if (code !== 'TooManyRooms') messages.end(room, message && explain({ code, message }));
     else if (room === current) notice(`${room.label}: ${explain({ code, message })}`);
   };
   rooms.onTyping = (room, user) => messages.showTyping(room, user);
   client.onGrowth = key => key === current?.key && messages.update();
-  rooms.onNews = (room, item) => notify(room, item, client.user);
+  rooms.onNews = (room, item) => {
+    if (!wantsNotice(room, item, client.user)) return;
+    notify(room, item, seq => rooms.all.has(room.key) && attempt(() => showFound(room.key, { seq })));
+    ringing.offer(room, item);
+  };
   rooms.onRestarted = (room, after) => {
     messages.restart(room, after);
     search.revise(room.key);

@@ -8,12 +8,14 @@ import { titleOf } from './call/names.js';
 import { showOverview } from './call/overview.js';
 import { Preview } from './call/preview.js';
 import { explain, t } from './language.js';
-import { $, attempt, connect } from './page.js';
+import { $, attempt, connect, notice } from './page.js';
 import { field, onUse } from './shell/controls.js';
 
 /** @import { ClusterClient } from './actor-cluster-client.js' */
 
 const link = new URLSearchParams(location.hash.slice(1)).get('guest');
+/** Only participants may ask the server whether a conference is a webinar, so its links say it. */
+const isAudience = [location.search, location.hash].some(part => new URLSearchParams(part.slice(1)).has('audience'));
 
 /** @param {string} part */
 function show(part) {
@@ -55,7 +57,7 @@ async function connectAsGuest(token) {
  */
 function prepare(name, clientNow) {
   const devices = new Devices();
-  const preview = new Preview(devices, titleOf(name));
+  const preview = new Preview(devices, titleOf(name), isAudience);
   document.title = `${titleOf(name)} – ActorCluster`;
   show('preview');
   onUse('rejoin', () => location.reload());
@@ -69,6 +71,7 @@ function prepare(name, clientNow) {
     show('conference');
     call.run().then(ending => {
       devices.close();
+      opener?.postMessage('left', location.origin);
       showEnd(ending ? explain(forGuest(ending)) : t('You have left the conference.'));
     });
   }));
@@ -91,6 +94,10 @@ function prepareForGuest(token) {
   });
 }
 
+addEventListener('message', ({ origin, data }) => {
+  if (origin !== location.origin || !data?.declinedBy) return;
+  notice(t('{name} has declined the call.', { name: data.declinedBy }));
+});
 addEventListener('hashchange', () => location.reload());
 attempt(async () => {
   if (link !== null) return prepareForGuest(link);

@@ -1,6 +1,6 @@
 // The sign-in page. The server decides who may do what, and where to go on; this page asks it and shows its words.
 
-import { forgetDrafts } from './chat-writer.js';
+import { confirmSignOut, forgetDrafts } from './chat-writer.js';
 import { explain, t } from './language.js';
 import { showNavigation } from './shell/header.js';
 import { ask as askServer } from './shell/server.js';
@@ -47,7 +47,9 @@ $('switch').addEventListener('click', () => {
 });
 
 $('sign-out').addEventListener('click', async () => {
-  forgetDrafts();
+  const { user } = $('user').dataset;
+  if (!await confirmSignOut(user)) return;
+  forgetDrafts(user);
   if (await ask('sign-out', {})) location.reload();
 });
 
@@ -91,6 +93,7 @@ async function start() {
   if (!me) return;
   ways = me.ways;
   if (me.user !== null) {
+    $('user').dataset.user = me.user;
     $('user').textContent = t('You are signed in as {name}.', { name: me.user });
     showNavigation(me);
     $('go-on').href = me.return;

@@ -1,6 +1,7 @@
 // Draws the action buttons of a message. The server enforces permissions; buttons are only left out where it would reject the action.
 
 import { button, element } from './dom.js';
+import { chooseEmoji } from './emoji.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { LineContext } from './lines.js' */
@@ -51,7 +52,7 @@ export function actionsOf(item, context) {
   const remove = () => conversation.attempt(client.delete(room, item.seq));
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
-    isChatRoom && place === 'room' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
+    isChatRoom && place !== 'pins' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
     isChatRoom && place !== 'pins' && isOwn && item.stream !== 'open'
       && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
     (isOwn || isOwnBots || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
@@ -62,7 +63,8 @@ export function actionsOf(item, context) {
  * @param {Item} item
  * @param {LineContext} context
  */
-function moreActionsOf({ seq, user, reply }, context) {
+function moreActionsOf(item, context) {
+  const { seq, user, reply } = item;
   const { conversation, place, link, words: { t } } = context;
   const { client, room, kind, mayModerate, pins, profiles } = conversation;
   const isPinned = pins.items.some(pinned => pinned.seq === seq);
@@ -71,6 +73,7 @@ function moreActionsOf({ seq, user, reply }, context) {
   const isRemovable = mayModerate && user !== '' && user !== client.user;
   const name = profiles.nameOf(user);
   return [
+    button(t('Choose an emoji'), node => chooseEmoji(node, context.words, emoji => toggleReaction(item, emoji, context))),
     place !== 'thread' && button(t('Open the thread'), () => context.openThread(reply || seq)),
     place === 'thread' && button(t('Show in the room'), () => context.reveal(seq)),
     link && button(t('Copy a link'), () => link(seq)),
@@ -94,17 +97,19 @@ function moreButton(label, actions) {
 }
 
 /**
- * A button for an action that cannot be undone. It acts on the second press.
+ * A button for an action that cannot be undone. It acts on the second press, but not on a double click or a held key.
  * @param {string} label
  * @param {string} question
  * @param {() => unknown} action
  */
 function confirmed(label, question, action) {
-  const node = button(label, () => {
+  const node = button(label, (_, { detail: clicks }) => {
+    if (clicks > 1) return;
     const isConfirmed = node.textContent === question;
     node.textContent = isConfirmed ? label : question;
     if (isConfirmed) action();
   }, { 'data-key': label });
+  node.addEventListener('keydown', event => event.repeat && event.key === 'Enter' && event.preventDefault());
   node.addEventListener('blur', () => node.replaceChildren(label));
   return node;
 }

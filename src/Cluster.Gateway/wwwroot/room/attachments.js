@@ -1,5 +1,6 @@
 // Draws the files of a message. Their URLs are valid for a minute, so each is requested when it is needed.
 
+import { showDialog } from './dialog.js';
 import { button, element, isolated } from './dom.js';
 
 /** @import { RoomFile } from '../actor-cluster-client.js' */
@@ -26,12 +27,17 @@ export function attachmentsOf(files, { conversation, words, drawnFiles: drawn })
  * @param {Conversation} conversation
  * @param {import('./words.js').Words} words
  */
-function attachmentOf(file, conversation, { t }) {
+function attachmentOf(file, conversation, words) {
+  const { t } = words;
   const requestUrl = () => conversation.client.file(conversation.room, file.id);
   const download = async () => element('a', { href: await requestUrl(), download: file.name, target: '_blank', rel: 'noopener' }).click();
   const label = element('span', {}, isolated(file.name), ` (${sizeOf(file.bytes)})`);
-  const node = button(label, () => conversation.attempt(download()), { part: 'file', class: 'file' });
-  if (IMAGE_TYPES.includes(file.type)) node.prepend(previewOf(requestUrl, t('The picture cannot be loaded.')));
+  const save = () => conversation.attempt(download());
+  if (!IMAGE_TYPES.includes(file.type)) return button(label, save, { part: 'file', class: 'file' });
+  const picture = () => previewOf(requestUrl, t('The picture cannot be loaded.'));
+  const viewer = () => element('div', { class: 'viewer' }, picture(), button(t('Download'), save, { class: 'replies' }));
+  const node = button(label, opener => showDialog(opener, file.name, words, viewer()), { part: 'file', class: 'file' });
+  node.prepend(picture());
   return node;
 }
 

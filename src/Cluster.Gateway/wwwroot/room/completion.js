@@ -1,6 +1,6 @@
 // Autocompletes user names in a text field, with a list of suggestions that the arrow keys navigate.
 
-import { element, isComposing, isolated } from './dom.js';
+import { element, isComposing, isolated, typeInto } from './dom.js';
 
 /** @import { UserProfile } from '../actor-cluster-client.js' */
 
@@ -72,9 +72,13 @@ export class Completion {
     const end = this.#input.selectionStart ?? 0;
     // Two people may have the same display name; they never have the same id.
     const isUnique = !ambiguous && this.#found.filter(other => other.displayName === displayName).length === 1;
-    if (this.#input instanceof HTMLInputElement) this.#input.value = user;
-    else this.#input.setRangeText(`${(isUnique ? displayName : user).replace(/^@/, '')} `, end - (this.#typed ?? '').length, end, 'end');
-    this.#input.dispatchEvent(new Event('input'));
+    if (this.#input instanceof HTMLInputElement) {
+      this.#input.value = user;
+      this.#input.dispatchEvent(new Event('input'));
+    } else {
+      this.#input.setSelectionRange(end - (this.#typed ?? '').length, end);
+      typeInto(this.#input, `${(isUnique ? displayName : user).replace(/^@/, '')} `);
+    }
     this.#show([]);
   }
 

@@ -1,8 +1,12 @@
 // The text box with its files, for new messages, replies and edits. Every change goes to the drafts at once.
 
+import { newKey } from '../outbox/shelf.js';
+import { Chips } from './chips.js';
 import { Completion } from './completion.js';
-import { button, element, isComposing, isTouchScreen, isolated, setText } from './dom.js';
+import { button, element, isComposing, isTouchScreen, setText, typeInto } from './dom.js';
 import { FILES_MAX, NOTHING, draftKeyOf, isEmpty } from './drafts.js';
+import { chooseEmoji } from './emoji.js';
+import { mayHaveArrived } from './outbox.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { Conversation } from './conversation.js' */
@@ -29,10 +33,9 @@ export class Composer {
   #picker = element('input', { type: 'file', multiple: '', hidden: '' });
   #attach;
   #send = button('', () => this.#submit(), { part: 'send', class: 'send' });
-  #context = element('div', { class: 'context' });
+  #emoji;
+  #chips;
   #excess = element('div', { part: 'limit', class: 'limit', role: 'alert' });
-  /** The inputs from which the chips were last drawn. @type {unknown[]} */
-  #drawn = [];
   /** @type {Conversation | null} */
   #conversation = null;
   #thread = 0;
@@ -47,8 +50,14 @@ export class Composer {
     this.#options = options;
     this.#input = element('textarea', { id, part: 'input', rows: '1', dir: 'auto', placeholder, 'aria-label': label });
     this.#attach = button('+', () => this.#picker.click(), { part: 'attach', class: 'attach', 'aria-label': t('Attach files') });
-    const row = element('div', { class: 'row' }, this.#attach, this.#picker, this.#input, this.#send);
-    this.node = element('div', { part: 'composer', class: 'composer' }, this.#context, this.#excess, row);
+    this.#emoji = button('☺', node => chooseEmoji(node, options.words, emoji => typeInto(this.#input, emoji)),
+      { part: 'emoji', class: 'attach', 'aria-label': t('Choose an emoji') });
+    this.#chips = new Chips(options.words, fields => {
+      this.#change(fields);
+      this.focus();
+    });
+    const row = element('div', { class: 'row' }, this.#attach, this.#picker, this.#input, this.#emoji, this.#send);
+    this.node = element('div', { part: 'composer', class: 'composer' }, this.#chips.node, this.#excess, row);
     new Completion(this.#input, async text => this.#conversation?.mentionable?.find(text) ?? [], t('People'));
     this.#input.addEventListener('keydown', event => this.#keyDown(event));
     this.#input.addEventListener('input', () => this.#typed(this.#input.value));
@@ -93,15 +102,18 @@ export class Composer {
   }
 
   /**
-   * @param {Draft} draft A rejected message.
-   * @param {'retry' | 'discard'} action
+   * @param {Draft} draft A rejected message, or one whose upload is cancelled.
+   * @param {'retry' | 'discard' | 'cancel'} action
    */
   resolve(draft, action) {
     const { rejected, text, edit } = this.#unsent;
-    if (rejected === draft && text === draft.text) this.#change({ ...NOTHING, edit });
+    if (rejected === draft.key && text === draft.text) this.#change({ ...NOTHING, edit });
     this.focus();
     if (action === 'retry') this.#post(draft, '');
-    else this.#conversation?.outbox.discard(draft);
+    else this.#conversation?.outbox.all.discard(draft.key);
+    if (action !== 'cancel') return;
+    this.#options.drafts.append(this.#key, { text: draft.text, files: [] });
+    this.reload();
   }
 
   /** @param {FileList | null | undefined} files */
@@ -113,7 +125,7 @@ export class Composer {
     const all = [...this.#unsent.files, ...chosen.filter(file => file.size > 0)];
     if (empty) notify(t('{name} is empty; there is nothing to send.', { name: empty.name }));
     if (all.length > FILES_MAX) notify(t('A message can have at most {count} files.', { count: FILES_MAX }));
-    this.#change({ files: all.slice(0, FILES_MAX) });
+    this.#change({ files: all.slice(0, FILES_MAX), lostFiles: [] });
     this.focus();
   }
 
@@ -133,11 +145,13 @@ export class Composer {
     this.#input.ariaInvalid = `${count > limit}`;
     this.#attach.hidden = conversation?.isChatRoom === false;
     this.#attach.disabled = isDisabled;
+    this.#emoji.disabled = this.#input.readOnly;
     this.#send.disabled = isDisabled || count > limit;
     setText(this.#send, edit ? t('Save') : t('Send'));
     const values = { count, limit };
     setText(this.#excess, count > limit ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
-    this.#drawChips();
+    this.#chips.draw(this.#unsent, conversation?.profiles, this.#saving.has(this.#key));
+    this.#input.ariaDescription = this.#chips.summary;
   }
 
   get #rootAt() { return this.#thread ? this.#conversation?.find(this.#thread)?.at : undefined; }
@@ -186,17 +200,18 @@ export class Composer {
   #submit() {
     const { reply, edit, files, rejected } = this.#unsent;
     const text = withoutBlankEnds(this.#input.value);
-    if (this.#input.readOnly || this.#send.disabled || (text === '' && (edit || files.length === 0))) return;
+    if (this.#input.readOnly || this.#send.disabled || (text === '' && !edit && files.length === 0)) return;
     this.focus();
     if (edit) {
       this.#save(edit, text);
       return;
     }
     this.#change(NOTHING);
-    if (rejected) this.#conversation?.outbox.discard(rejected);
+    const revised = this.#conversation?.outbox.entries.find(({ draft, rejection }) => draft.key === rejected && rejection);
+    if (revised) this.#conversation?.outbox.all.discard(revised.draft.key);
     const { rootAt } = this.#unsent;
     const asOf = rootAt ? { seq: this.#thread, at: rootAt } : reply?.asOf;
-    this.#post({ text, reply: this.#thread || (reply?.seq ?? 0), answers: reply?.answers, files, asOf }, reply?.user ?? '');
+    this.#post({ key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, files, asOf }, reply?.user ?? '');
   }
 
   /**
@@ -209,19 +224,23 @@ export class Composer {
     const conversation = this.#conversation;
     const key = this.#key;
     const author = drafts.user;
-    const rootAt = this.#thread ? draft.asOf?.at : undefined;
-    const user = repliedTo || (conversation?.find(draft.answers ?? draft.reply)?.user ?? '');
-    const reply = draft.reply && !this.#thread ? { seq: draft.reply, answers: draft.answers, user, asOf: draft.asOf } : null;
+    const { answers, asOf } = draft;
+    const rootAt = this.#thread ? asOf?.at : undefined;
+    const user = repliedTo || (conversation?.find(answers ?? draft.reply ?? 0)?.user ?? '');
+    const reply = draft.reply && (answers || !this.#thread) ? { seq: draft.reply, answers, user, asOf } : null;
     notify('');
     sending();
     try {
       await conversation?.send(draft);
-    } catch {
+    } catch (error) {
       // The conversation has already reported the rejection. The text box cannot hold a message's type and data.
       if (draft.type !== undefined || draft.data !== undefined || (author !== '' && author !== drafts.user)) return;
-      const begun = drafts.get(key);
-      if (isEmpty(begun)) drafts.set(key, { ...NOTHING, text: draft.text, files: draft.files, reply, rootAt, rejected: draft });
-      else if (conversation?.isClosed) drafts.append(key, draft);
+      const entry = conversation?.outbox.entries.find(other => other.draft.key === draft.key);
+      if (Object(error).code === 'Discarded' || (entry && mayHaveArrived(entry))) return;
+      const staysShown = entry && !(conversation?.isClosed && conversation.outbox.all.user === '');
+      const { text, files } = draft;
+      if (isEmpty(drafts.get(key))) drafts.set(key, { ...NOTHING, text, files, reply, rootAt, rejected: draft.key });
+      else if (!staysShown) drafts.append(key, draft);
       drafts.changed();
     }
   }
@@ -232,10 +251,11 @@ export class Composer {
    * @param {string} text
    */
   async #save({ seq, asOf }, text) {
-    const { drafts, notify } = this.#options;
+    const { drafts, notify, words: { t } } = this.#options;
     const conversation = this.#conversation;
     const key = this.#key;
-    notify('');
+    notify(text === '' ? t('A message cannot be empty. To remove it, choose Delete.') : '');
+    if (text === '') return;
     this.#saving.add(key);
     this.draw();
     const isSaved = await conversation?.attempt(conversation.client.edit(conversation.room, seq, text, { asOf }));
@@ -252,36 +272,6 @@ export class Composer {
 
   #cancel() {
     if (!this.#saving.has(this.#key)) this.#change(this.#unsent.edit ? { edit: null } : { reply: null });
-  }
-
-  #drawChips() {
-    const { t, tNodes } = this.#options.words;
-    const { reply, edit, files } = this.#unsent;
-    const name = reply?.user ? this.#conversation?.profiles.nameOf(reply.user) : undefined;
-    const isSaving = this.#saving.has(this.#key);
-    const inputs = [reply, edit?.seq, files, name, isSaving];
-    if (inputs.every((input, index) => input === this.#drawn[index])) return;
-    this.#drawn = inputs;
-    const chips = files.map(file => this.#chip([isolated(file.name)], t('Do not send {name}', { name: file.name }),
-      () => this.#change({ files: this.#unsent.files.filter(other => other !== file) })));
-    const replying = name ? tNodes('Reply to {name}', { name: isolated(name) }) : [t('Reply to an earlier message')];
-    const mode = edit ? [t('Editing a message')] : reply && replying;
-    if (isSaving) chips.unshift(element('span', { part: 'chip', class: 'chip' }, t('Sending…')));
-    else if (mode) chips.unshift(this.#chip(mode, t('Cancel'), () => this.#cancel()));
-    this.#context.replaceChildren(...chips);
-    this.#input.ariaDescription = this.#context.firstElementChild?.firstChild?.textContent ?? null;
-  }
-
-  /**
-   * @param {(Node | string)[]} content
-   * @param {string} label The label of the chip's button.
-   * @param {() => void} remove
-   */
-  #chip(content, label, remove) {
-    return element('span', { part: 'chip', class: 'chip' }, element('span', {}, ...content), button('×', () => {
-      remove();
-      this.focus();
-    }, { 'aria-label': label }));
   }
 }
 

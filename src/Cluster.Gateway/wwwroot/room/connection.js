@@ -3,7 +3,7 @@
 import { Conversation, failureOf } from './conversation.js';
 import { Profiles } from './profiles.js';
 import { lacksPosition } from './read-position.js';
-import { tokenUrlFaultIn } from './settings.js';
+import { followConnection } from './status.js';
 
 /** @import { ClusterClient, ConnectionChange, Item } from '../actor-cluster-client.js' */
 /** @import { Failure } from './conversation.js' */
@@ -17,7 +17,6 @@ import { tokenUrlFaultIn } from './settings.js';
 
 const LIST_PAGES_MAX = 5;
 const SEND_AFTER_CLOSE_MS = 60000;
-const LOOK_EVERY_MS = 100;
 
 export class Connection {
   #listener;
@@ -25,14 +24,15 @@ export class Connection {
   #stored;
 
   /**
-   * @param {ClusterClient} client Not connected yet. The connection owns it.
+   * @param {{client: ClusterClient, outbox: import('../actor-cluster-outbox.js').Outbox}} link The connection owns both.
    * @param {string} room
    * @param {import('./words.js').Words} words
    * @param {Listener} listener
    */
-  constructor(client, room, words, listener) {
+  constructor({ client, outbox }, room, words, listener) {
     const profiles = new Profiles(client, () => this.conversation.changed(), words);
-    const conversation = new Conversation(client, room, profiles, { failed: listener.failed });
+    const conversation = new Conversation(client, room, profiles, { outbox, failed: listener.failed });
+    outbox.onChange = () => conversation.changed();
     this.client = client;
     this.conversation = conversation;
     this.#listener = listener;
@@ -49,6 +49,7 @@ export class Connection {
     };
     client.onGrowth = key => key === room && conversation.changed();
     client.onTyping = (key, user) => key === room && conversation.showTyping(user);
+    client.onReceipt = receipt => [room, this.#stored].includes(receipt.room) && conversation.receipts.learn(receipt);
     client.onRead = position => {
       if (position.room !== this.#stored) return;
       conversation.learnPosition(position.read);
@@ -65,15 +66,16 @@ export class Connection {
     conversation.position.flush();
     conversation.state = 'ended';
     conversation.isClosed = true;
-    for (const until = Date.now() + SEND_AFTER_CLOSE_MS; conversation.outbox.isWaiting && Date.now() < until;) {
-      await new Promise(resolve => setTimeout(resolve, LOOK_EVERY_MS));
+    const { all, entries } = conversation.outbox;
+    if (entries.length > 0) {
+      await Promise.race([all.settled(conversation.room), new Promise(resolve => setTimeout(resolve, SEND_AFTER_CLOSE_MS))]);
     }
+    all.close();
     this.client.close();
   }
 
   async #join() {
     const { client, conversation } = this;
-    client.connect();
     const { after, stored } = await client.join(conversation.room, { newest: 0 });
     if (stored && conversation.kind === 'direct') {
       if (!conversation.isClosed) this.#listener.resolved(stored);
@@ -90,7 +92,10 @@ export class Connection {
   async #refresh() {
     const { client, conversation } = this;
     const { role } = conversation;
-    client.defer(() => conversation.profiles.expire());
+    client.defer(() => {
+      conversation.profiles.expire();
+      conversation.receipts.reload();
+    });
     const entry = await this.#ownEntry().catch(() => undefined); // After a failure, the element keeps what it has.
     if (!entry) return;
     if (conversation.role === role) conversation.role = entry.role;
@@ -116,9 +121,7 @@ export class Connection {
     const { conversation } = this;
     if (conversation.state === 'ended') return;
     if (change.state === 'connected' && this.client.failOvers > 0) this.#refresh();
-    if (change.state === 'connected') conversation.state = 'connected';
-    else if (change.state === 'lost') conversation.state = 'reconnecting';
-    conversation.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';
+    followConnection(conversation, change);
     conversation.changed();
     this.#listener.connection(change);
     if (change.state === 'ended') this.#end({ code: change.code, message: change.reason });
@@ -130,6 +133,10 @@ export class Connection {
     if (conversation.state === 'ended') return;
     conversation.state = 'ended';
     conversation.ending = failure;
+    if (failure.code === 'RoomDeleted') {
+      conversation.panel = null;
+      conversation.restart(conversation.pager.head);
+    }
     conversation.changed();
     this.#listener.failed(failure);
   }

@@ -2,11 +2,13 @@
 // Its owner joins the room and passes the stream in, so that many conversations can share a client.
 
 import { addressOf } from '../actor-cluster-client.js';
+import { Outbox } from '../actor-cluster-outbox.js';
 import { Excerpt } from './excerpt.js';
 import { Mentionable } from './mentionable.js';
-import { Outbox } from './outbox.js';
+import { RoomOutbox } from './outbox.js';
 import { Pager } from './pager.js';
 import { ReadPosition, lastSeqOf, unreadIn } from './read-position.js';
+import { Receipts } from './receipts.js';
 import { mayModerate, roleAfter } from './roles.js';
 import { Typing } from './typing.js';
 
@@ -15,6 +17,7 @@ import { Typing } from './typing.js';
 /**
  * @typedef {object} Owner
  * @property {(failure: Failure) => void} [failed]
+ * @property {Outbox} [outbox] Its owner reports its changes. Without one, unsent messages last as long as the page.
  * @property {() => void} [sent]
  * @property {() => boolean} [isOffline] For an owner that shows the connection itself, and leaves `state` at 'connected'.
  * @property {(info: RoomInfo) => void} [described]
@@ -77,7 +80,8 @@ export class Conversation {
     const pages = this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
     this.pager = new Pager(client, room, { ...pages, attempt: query => this.attempt(query), changed });
     this.position = new ReadPosition(seq => client.read(room, seq));
-    this.outbox = new Outbox(client, room, changed);
+    this.outbox = new RoomOutbox(owner.outbox ?? Object.assign(new Outbox(client, { storage: null }), { onChange: changed }), room);
+    this.receipts = new Receipts(client, room, changed);
     this.typing = new Typing(() => client.typing(room), changed);
     this.mentionable = this.isChatRoom ? new Mentionable(client, room, profiles) : null;
     this.pins = new Excerpt(before => client.pinnedMessages(room, { before }));
@@ -105,6 +109,7 @@ export class Conversation {
     this.position.learn(unread > 0 || isOutdated ? Math.max(read, since) : after);
     this.isStarted = true;
     this.#mayLackPosition = isOutdated;
+    if (this.isChatRoom) this.receipts.reload();
     this.changed();
   }
 
@@ -137,7 +142,7 @@ export class Conversation {
   /** @param {Item[]} items The next items of the stream. */
   take(items) {
     for (const item of items) {
-      for (const part of new Set([this.pager, this.outbox, this.pins, this.panel])) part?.take(item);
+      for (const part of new Set([this.pager, this.outbox, this.receipts, this.pins, this.panel])) part?.take(item);
       if (item.kind === 'message') this.typing.hide(item.user);
       if (item.kind === 'joined' || item.kind === 'left') this.mentionable?.expire();
       this.role = roleAfter(item, this.client.user, this.role);
@@ -200,11 +205,13 @@ export class Conversation {
     this.typing.sent();
     try {
       const result = await this.outbox.send(draft);
+      this.changed();
       this.#owner.sent?.();
       return result;
     } catch (error) {
+      if (failureOf(error).code === 'Discarded') throw error;
       if (this.isClosed) this.#owner.failed?.(failureOf(error));
-      else this.#report(error, this.outbox.entries.some(entry => entry.draft === draft));
+      else this.#report(error, this.outbox.entries.some(entry => entry.draft.key === draft.key));
       throw error;
     }
   }

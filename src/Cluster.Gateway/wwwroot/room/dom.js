@@ -17,12 +17,12 @@ export function element(tag, attributes = {}, ...children) {
 
 /**
  * @param {Child} label
- * @param {(button: HTMLButtonElement) => unknown} action
+ * @param {(button: HTMLButtonElement, click: MouseEvent) => unknown} action
  * @param {Record<string, string>} [attributes]
  */
 export function button(label, action, attributes = {}) {
   const node = element('button', { type: 'button', part: 'button', ...attributes }, label);
-  node.addEventListener('click', () => action(node));
+  node.addEventListener('click', click => action(node, click));
   return node;
 }
 
@@ -53,3 +53,25 @@ export const isComposing = event => event.isComposing || event.keyCode === IME_K
 
 /** On a touch screen the keyboard appears when a field gets the focus, and has no Shift+Enter. */
 export const isTouchScreen = () => matchMedia('(pointer: coarse)').matches;
+
+/**
+ * Replaces the selection. Only `execCommand` keeps the field's undo history.
+ * @param {HTMLTextAreaElement} input
+ * @param {string} text
+ */
+export function typeInto(input, text) {
+  input.focus();
+  if (input.readOnly || document.execCommand('insertText', false, text)) return;
+  input.setRangeText(text, input.selectionStart, input.selectionEnd, 'end');
+  input.dispatchEvent(new Event('input'));
+}
+
+/** The outermost window that this page may access. A frame has no focus of its own until the user clicks into it. */
+export function outerWindow() {
+  let outer = /** @type {Window} */ (window);
+  while (outer.frameElement) outer = outer.parent;
+  return outer;
+}
+
+/** Whether the user works in this window. */
+export const isAttended = () => !document.hidden && outerWindow().document.hasFocus();

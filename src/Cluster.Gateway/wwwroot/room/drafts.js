@@ -1,6 +1,7 @@
 // What the user has written and not sent, for each room and thread.
 
 /** @import { Targeted } from '../actor-cluster-client.js' */
+/** @import { Shelf } from '../outbox/shelf.js' */
 /**
  * @typedef {object} Unsent
  * @property {string} text
@@ -8,20 +9,17 @@
  * @property {Targeted & {seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
  * @property {File[]} files
  * @property {number} [rootAt] In a thread: the time of its first message, whose number a rollback may give to another.
- * @property {import('./outbox.js').Draft | null} rejected The rejected message that the user is revising.
- */
-/**
- * @typedef {object} DraftStore Keeps texts after the page is closed. Files cannot be kept.
- * @property {(key: string) => string | null} read
- * @property {(key: string, value: string | null) => boolean} write Null removes it. Returns whether that succeeded.
- * @property {(changed: () => void) => void} watch Registers a callback for changes that other tabs write.
+ * @property {string | null} rejected The key of the rejected message that the user is revising.
+ * @property {string[]} [lostFiles] The names of files that were attached on another page. Files cannot be stored.
  */
 
 export const FILES_MAX = 10;
 const KEPT_MAX = 100;
+/** A longer draft lasts only as long as its page, so that the storage has room for the outbox. */
+const STORED_CHARACTERS_MAX = 20_000;
 
 /** @type {Unsent} */
-export const NOTHING = Object.freeze({ text: '', reply: null, edit: null, files: [], rejected: null });
+export const NOTHING = Object.freeze({ text: '', reply: null, edit: null, files: [], lostFiles: [], rejected: null });
 
 /** @param {Unsent} unsent */
 export const isEmpty = ({ text, reply, edit, files }) => text === '' && !reply && !edit && files.length === 0;
@@ -35,41 +33,50 @@ export const draftKeyOf = (room, thread) => (thread ? `${room}\n${thread}` : roo
 export class Drafts {
   /** @type {Map<string, {unsent: Unsent, isStored: boolean}>} */
   #kept = new Map();
-  /** @type {WeakSet<import('./outbox.js').Draft>} */
-  #appended = new WeakSet();
-  #store;
+  /** @type {Shelf | null} */
+  #shelf = null;
   #user = '';
   /** Makes the text boxes show the drafts as they are now. */
   changed = () => {};
 
-  /** @param {DraftStore | null} store */
-  constructor(store = null) {
-    this.#store = store;
-    store?.watch(() => this.changed());
-  }
-
   /** The user who owns the drafts; empty while that is not known. Another user does not get them. */
   get user() { return this.#user; }
 
-  set user(user) {
-    const isAnother = this.#user !== '' && user !== this.#user;
+  /**
+   * What was typed before the user was known is added to their stored drafts.
+   * @param {string} user
+   * @param {Shelf | null} shelf Keeps the user's texts after the page is closed.
+   */
+  assign(user, shelf) {
+    if (user === this.#user) return;
+    const early = this.#user === '' ? [...this.#kept] : [];
     this.#user = user;
-    if (!isAnother) return;
+    this.#shelf = shelf;
     this.#kept.clear();
+    for (const [key, { unsent }] of early) this.append(key, unsent);
     this.changed();
   }
 
-  /** Whether a draft is not in the store, and would be lost if the page closed. */
-  get hasUnstored() { return [...this.#kept.values()].some(({ isStored }) => !isStored); }
+  /** Forgets the user. Their stored drafts stay. */
+  forget() {
+    this.#kept.clear();
+    this.assign('', null);
+  }
+
+  /** Whether a draft or its files would be lost if the page closed. */
+  get hasUnstored() { return [...this.#kept.values()].some(({ isStored, unsent }) => !isStored || unsent.files.length > 0); }
 
   /**
-   * The store takes precedence, because another tab may have changed the draft.
+   * The storage takes precedence, because another tab may have changed the draft.
    * @param {string} key
    * @returns {Unsent}
    */
   get(key) {
     const { unsent = NOTHING, isStored = true } = this.#kept.get(key) ?? {};
-    return this.#store && isStored ? { ...unsent, ...parsed(this.#store.read(key)) } : unsent;
+    if (!this.#shelf || !isStored) return unsent;
+    const { text = '', reply = null, edit = null, rootAt, rejected = null, fileNames = [] } = this.#shelf.read(key) ?? {};
+    const lostFiles = /** @type {string[]} */ (fileNames).filter(name => !unsent.files.some(file => file.name === name));
+    return { ...unsent, text, reply, edit, rootAt, rejected, lostFiles };
   }
 
   /**
@@ -77,8 +84,7 @@ export class Drafts {
    * @param {Unsent} unsent
    */
   set(key, unsent) {
-    const { text, reply, edit, rootAt } = unsent;
-    const isStored = this.#store?.write(key, isEmpty(unsent) ? null : JSON.stringify({ text, reply, edit, rootAt })) ?? false;
+    const isStored = this.#store(key, unsent);
     this.#kept.delete(key);
     if (!isEmpty(unsent)) this.#kept.set(key, { unsent, isStored });
     for (const oldest of [...this.#kept.keys()].slice(0, -KEPT_MAX)) this.#kept.delete(oldest);
@@ -86,12 +92,9 @@ export class Drafts {
 
   /**
    * @param {string} key
-   * @param {import('./outbox.js').Draft} draft
+   * @param {Pick<Unsent, 'text' | 'files'>} addition
    */
-  append(key, draft) {
-    if (this.#appended.has(draft)) return;
-    this.#appended.add(draft);
-    const { text, files } = draft;
+  append(key, { text, files }) {
     const unsent = this.get(key);
     const texts = [unsent.text, text].filter(Boolean);
     this.set(key, { ...unsent, text: texts.join('\n'), files: [...unsent.files, ...files].slice(0, FILES_MAX) });
@@ -105,32 +108,34 @@ export class Drafts {
   detach(room, thread) {
     const key = draftKeyOf(room, thread);
     const { text, edit, files } = this.get(key);
-    this.append(room, { text: [text, edit?.text].filter(Boolean).join('\n'), files, reply: 0 });
+    this.append(room, { text: [text, edit?.text].filter(Boolean).join('\n'), files });
     this.set(key, NOTHING);
     this.changed();
   }
 
   /**
-   * Adds the rejected messages of a conversation that will not be shown again. A draft cannot hold a type or data.
-   * @param {import('./conversation.js').Conversation} conversation
+   * Moves a room's rejected messages from the outbox to its draft. A draft cannot hold a type or data.
+   * @param {import('../actor-cluster-outbox.js').Outbox} outbox
+   * @param {string} room
    */
-  keepRejected({ room, outbox }) {
-    for (const { draft, rejection } of outbox.entries) {
-      const isKept = [...this.#kept.values()].some(({ unsent }) => unsent.rejected === draft);
-      if (rejection && !isKept && draft.type === undefined && draft.data === undefined) this.append(room, draft);
+  keepRejected(outbox, room) {
+    for (const { draft } of outbox.entries.filter(entry => entry.room === room && entry.rejection)) {
+      if (this.get(room).rejected !== draft.key && draft.type === undefined && draft.data === undefined) this.append(room, draft);
+      outbox.discard(draft.key);
     }
   }
-}
 
-/**
- * @param {string | null} stored
- * @returns {Pick<Unsent, 'text' | 'reply' | 'edit' | 'rootAt'>}
- */
-function parsed(stored) {
-  try {
-    const { text = '', reply = null, edit = null, rootAt } = JSON.parse(stored ?? '{}');
-    return { text, reply, edit, rootAt };
-  } catch {
-    return { text: '', reply: null, edit: null };
+  /**
+   * @param {string} key
+   * @param {Unsent} unsent
+   */
+  #store(key, unsent) {
+    const { files, lostFiles = [], ...texts } = unsent;
+    const others = this.#shelf?.keys()?.filter(other => other !== key) ?? [];
+    const fits = others.length < KEPT_MAX && JSON.stringify(texts).length <= STORED_CHARACTERS_MAX;
+    const fileNames = [...lostFiles, ...files.map(file => file.name)];
+    if (!isEmpty(unsent) && fits && this.#shelf?.write(key, { ...texts, fileNames })) return true;
+    this.#shelf?.remove(key);
+    return false;
   }
 }

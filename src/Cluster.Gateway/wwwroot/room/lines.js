@@ -1,4 +1,4 @@
-// Draws the lines of a room's messages, and of the user's pending and rejected ones.
+// Draws the lines of a room's messages.
 
 import { actionsOf, reactionsOf, stopOf } from './actions.js';
 import { attachmentsOf } from './attachments.js';
@@ -8,7 +8,7 @@ import { hueOf, initialOf } from './profiles.js';
 import { textOf, unformatted } from './text.js';
 
 /** @import { Item, Message, RoomFile } from '../actor-cluster-client.js' */
-/** @import { Draft, Outgoing } from './outbox.js' */
+/** @import { Draft } from './outbox.js' */
 /**
  * @typedef {object} ViewContext
  * @property {import('./conversation.js').Conversation} conversation
@@ -25,7 +25,7 @@ import { textOf, unformatted } from './text.js';
  * @property {WeakMap<RoomFile[], HTMLElement>} drawnFiles
  * @property {(item: Item) => void} reply
  * @property {(item: Item) => void} edit
- * @property {(draft: Draft, action: 'retry' | 'discard') => void} resolve
+ * @property {(draft: Draft, action: 'retry' | 'discard' | 'cancel') => void} resolve
  */
 /** @typedef {ViewContext & PaneContext} LineContext */
 /**
@@ -33,6 +33,7 @@ import { textOf, unformatted } from './text.js';
  * @property {boolean} continues Whether the line before it is a recent message of the same user.
  * @property {boolean} isPinned
  * @property {string} replies The label of its thread; empty for none.
+ * @property {string} readers The names of those who have read up to it.
  */
 
 const QUOTED_MAX = 100;
@@ -42,7 +43,7 @@ const QUOTED_MAX = 100;
  * @param {Surroundings} surroundings
  * @param {LineContext} context
  */
-export function messageLine(item, { continues, isPinned, replies }, context) {
+export function messageLine(item, { continues, isPinned, replies, readers }, context) {
   const { conversation: { client, profiles, isChatRoom }, place, words: { t } } = context;
   const style = item.system ? 'system' : item.user === client.user ? 'own' : 'other';
   const isMention = isChatRoom && style !== 'own' && mentionsUser(item.text ?? '', client.user ?? '', profiles);
@@ -58,32 +59,13 @@ export function messageLine(item, { continues, isPinned, replies }, context) {
     item.stream === 'open' && stopOf(item, context),
     !item.deleted && reactionsOf(item, context),
     replies && button(replies, () => context.openThread(item.seq), { part: 'replies', class: 'replies', 'data-key': 'replies' }),
+    readers && element('div', { part: 'receipt', class: 'receipt' }, t('Seen by {name}', { name: readers })),
     place === 'pins' && button(t('Show in the room'), () => context.reveal(item.seq), { class: 'replies' }),
     !item.deleted && actionsOf(item, context));
   line.classList.toggle('continues', continues);
   line.classList.toggle('mention', isMention);
   if (item.stream === 'open') line.ariaBusy = 'true';
   return line;
-}
-
-/**
- * @param {Outgoing} outgoing
- * @param {LineContext} context
- */
-export function outgoingLine({ draft, rejection, seq }, context) {
-  const { t, tNodes, explain } = context.words;
-  const state = rejection === null ? 'pending' : 'rejected';
-  const files = draft.files.map(file => element('div', {}, isolated(file.name)));
-  const bubble = element('div', { part: 'bubble own', class: 'bubble' }, textOf(`${draft.text}`, context), ...files);
-  const status = rejection === null
-    ? seq === 0 && element('div', { class: 'note' }, t('Sending…'))
-    : element('div', { class: 'reason' },
-      element('span', { part: 'reason', role: 'alert' }, ...rejection.code === 'ClientReset'
-        ? [explain(rejection)]
-        : tNodes('Not sent: {reason}', { reason: isolated(explain(rejection)) })),
-      button(t('Retry'), () => context.resolve(draft, 'retry')),
-      button(t('Discard'), () => context.resolve(draft, 'discard')));
-  return element('li', { part: state, class: `message own ${state}` }, bubble, status);
 }
 
 /**

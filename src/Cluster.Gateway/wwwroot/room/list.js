@@ -1,6 +1,6 @@
 // The scrolling list of lines. It keeps unchanged lines, the scroll position and the keyboard focus across updates.
 
-import { element, isTouchScreen } from './dom.js';
+import { element, isAttended, isTouchScreen } from './dom.js';
 import { Sight } from './sight.js';
 
 /** @import { Row } from './rows.js' */
@@ -26,6 +26,8 @@ export class LineList {
   /** The one message that the Tab key stops at; the arrow keys reach the others. @type {HTMLElement | undefined} */
   #tabStop;
   #scrollTop = 0;
+  /** The message at the top. It is noted in advance, because a change of width is seen only after the text is wrapped again. */
+  #place = { width: 0, seq: /** @type {string | undefined} */ (undefined), offset: 0, height: 0 };
   /** The key of the line that the list last jumped to. @type {unknown} */
   #found;
   #sight;
@@ -58,11 +60,11 @@ export class LineList {
   get isNearEnd() { return this.#distanceToEnd < NEAR_PX; }
 
   /**
-   * The messages that the user can see; null if the page or the list is hidden, covered or out of the window.
+   * The messages that the user can see; null if the window has no focus, or the list is hidden, covered or out of the window.
    * @returns {import('./read-position.js').Shown | null}
    */
   get shown() {
-    const band = document.hidden ? null : this.#sight.band();
+    const band = isAttended() ? this.#sight.band() : null;
     if (!band) return null;
     const { top, bottom } = band;
     const messages = this.#messages();
@@ -80,16 +82,18 @@ export class LineList {
   update(rows, isComplete = true) {
     this.#readPosition();
     const focused = this.node.querySelector(':focus');
-    const anchor = this.follows ? undefined : this.#messages().find(line => line.offsetTop + line.offsetHeight > this.node.scrollTop);
-    const anchorOffset = (anchor?.offsetTop ?? 0) - this.node.scrollTop;
+    const isRewrapped = this.#isRewrapped;
+    if (!isRewrapped) this.#notePlace();
+    const { seq, offset, height } = this.#place;
     const focusedSeq = focused?.closest('li')?.dataset.seq;
 
     this.#reconcile(rows);
     this.#lines.get(this.#found)?.node.classList.add('found');
 
-    const kept = this.#message(anchor?.dataset.seq);
-    if (kept) this.#scrollTo(kept.offsetTop - anchorOffset);
+    const kept = this.follows ? undefined : this.#message(seq);
+    if (kept) this.#scrollTo(kept.offsetTop - (isRewrapped && offset < 0 ? offset * kept.offsetHeight / height : offset));
     else if (this.follows) this.#scrollTo(this.node.scrollHeight);
+    this.#notePlace();
     this.#mayFollow = isComplete;
     this.follows = isComplete && (this.follows || (this.isVisible && this.#distanceToEnd < 1));
     if (focused && !this.node.querySelector(':focus')) this.#refocus(this.#message(focusedSeq), focused.getAttribute('data-key'));
@@ -140,14 +144,26 @@ export class LineList {
   #jumpTo(top) {
     this.#scrollTo(top);
     this.follows = this.#mayFollow && this.#distanceToEnd < 1;
+    this.#notePlace();
+  }
+
+  get #isRewrapped() { return this.node.clientWidth !== this.#place.width; }
+
+  #notePlace() {
+    if (!this.isVisible) return;
+    const { clientWidth: width, scrollTop } = this.node;
+    const line = this.follows ? undefined : this.#messages().find(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight > scrollTop);
+    this.#place = { width, seq: line?.dataset.seq, offset: (line?.offsetTop ?? 0) - scrollTop, height: line?.offsetHeight ?? 0 };
   }
 
   /** @param {Row[]} rows */
   #reconcile(rows) {
     const former = this.#lines;
-    this.#lines = new Map(rows.map(({ key, inputs, draw }) => {
-      const line = former.get(key);
-      return [key, line && inputs.every((input, index) => input === line.inputs[index]) ? line : { inputs, node: draw() }];
+    this.#lines = new Map(rows.map(({ key, inputs, draw, refresh }) => {
+      const known = former.get(key);
+      const line = known && inputs.every((input, index) => input === known.inputs[index]) ? known : { inputs, node: draw() };
+      refresh?.(line.node);
+      return [key, line];
     }));
     for (const [key, line] of former) if (this.#lines.get(key) !== line) line.node.remove();
     let next = this.node.firstElementChild;
@@ -160,7 +176,7 @@ export class LineList {
   /** The list stops following new messages only when the user scrolls, not when its content grows. */
   #readPosition() {
     const { scrollTop } = this.node;
-    if (scrollTop === this.#scrollTop || !this.isVisible) return;
+    if (scrollTop === this.#scrollTop || !this.isVisible || this.#isRewrapped) return;
     this.follows = this.#mayFollow && this.#distanceToEnd < (scrollTop < this.#scrollTop ? ROUNDING_PX : END_PX);
     this.#scrollTop = scrollTop;
   }

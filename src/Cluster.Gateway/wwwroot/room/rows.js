@@ -1,8 +1,9 @@
 // Decides which lines a list has, and what each of them depends on.
 
 import { eventLine } from './events.js';
-import { dividerLine, messageLine, outgoingLine } from './lines.js';
+import { dividerLine, messageLine } from './lines.js';
 import { hasAtSign } from './mentions.js';
+import { outgoingRow } from './outgoing.js';
 import { unreadIn } from './read-position.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
@@ -12,6 +13,7 @@ import { unreadIn } from './read-position.js';
  * @property {unknown} key Identifies the line from one update to the next: a sequence number, or `UNREAD`.
  * @property {unknown[]} inputs The line is drawn again when one of them changes.
  * @property {() => HTMLElement} draw
+ * @property {(line: HTMLElement) => unknown} [refresh] Called at each update.
  */
 
 /** The key of the divider "New". */
@@ -31,6 +33,7 @@ export function rowsOf(items, outgoing, context) {
   const firstNew = isRoom ? firstNewOf(conversation) : undefined;
   const replies = isRoom ? replyLabelsOf(items, context) : new Map();
   const pinned = new Set(conversation.pins.items.map(item => item.seq));
+  const receipts = conversation.receipts.readersIn(isRoom ? items : [], conversation.kind !== 'direct');
   const days = items.map(item => new Date(item.at).toDateString());
   const rows = items.flatMap((item, index) => {
     const previous = items[index - 1];
@@ -43,10 +46,10 @@ export function rowsOf(items, outgoing, context) {
     const isPinned = pinned.has(item.seq) && !item.deleted;
     const continues = dividers.length === 0 && !isPinned && previous.kind === 'message' && previous.user === item.user
       && item.at - previous.at < CONTINUES_WITHIN_MS;
-    return [...dividers, itemRow(item, { continues, isPinned, replies: replies.get(item.seq) ?? '' }, context)];
+    const readers = (receipts.get(item.seq) ?? []).map(user => conversation.profiles.nameOf(user)).join(', ');
+    return [...dividers, itemRow(item, { continues, isPinned, readers, replies: replies.get(item.seq) ?? '' }, context)];
   });
-  for (const entry of outgoing) rows.push({ key: entry, inputs: [entry.rejection, entry.seq], draw: () => outgoingLine(entry, context) });
-  return rows;
+  return [...rows, ...outgoing.map(entry => outgoingRow(entry, context))];
 }
 
 /**

@@ -1,10 +1,11 @@
-// Turns the attributes of <actor-cluster-room> into a room and the options of a client.
+// Turns the attributes of an element into a room and the options of a client.
 
 import { directRoom, privateRoom } from '../actor-cluster-client.js';
 
 /** @import { AccessTokenCallback, ClusterClientOptions } from '../actor-cluster-client.js' */
 
-export const ATTRIBUTES = ['room', 'private', 'direct', 'server', 'path', 'token-url', 'user', 'markdown', 'lang'];
+export const ROOM_ATTRIBUTES = ['room', 'private', 'direct'];
+export const COMMON_ATTRIBUTES = ['server', 'path', 'token-url', 'user', 'markdown', 'lang'];
 
 /** After a long time offline the element loads the newest page, not all that it missed. */
 const MISSED_ITEMS_MAX = 200;
@@ -14,7 +15,7 @@ const MISSED_ITEMS_MAX = 200;
  * @returns {string | null} Null while the element names no room.
  */
 export function roomOf(element) {
-  const [name, id, user] = ['room', 'private', 'direct'].map(attribute => element.getAttribute(attribute));
+  const [name, id, user] = ROOM_ATTRIBUTES.map(attribute => element.getAttribute(attribute));
   const rooms = [name, id && privateRoom(id), user && directRoom(user)].filter(Boolean);
   if (rooms.length > 1) throw new TypeError('Give only one of the attributes room, private and direct.');
   return rooms[0] ?? null;

@@ -31,7 +31,7 @@ a { color: inherit; }
   position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap;
 }
 .status { padding: .4em 1em; font-size: .9em; text-align: center; background: var(--_bubble); }
-.status button, .reason button { text-decoration: underline; }
+.status button, .reason button, .pending button, .unsent button { text-decoration: underline; }
 .error, .limit { padding: 0 .7em .5em; font-size: .9em; color: var(--_error); overflow-wrap: anywhere; }
 .limit { padding-inline: 0; }
 .error:empty, .limit:empty { padding: 0; }
@@ -90,6 +90,10 @@ button.bar:enabled:hover { background: var(--_bubble); }
 .own .bubble :focus-visible { outline-color: var(--_on-accent); }
 .system .bubble { font-size: .9em; background: none; border: 1px dashed var(--_border); }
 .mention .bubble { background: color-mix(in srgb, var(--_accent) 16%, var(--_background)); }
+.unsent { flex: none; max-height: 30%; overflow-y: auto; overflow-wrap: anywhere; color: var(--_error); }
+.unsent q { color: var(--_text); }
+.receipt { margin: .1em .3em; font-size: .8em; color: var(--_muted); overflow-wrap: anywhere; }
+progress { width: 6em; accent-color: var(--_accent); }
 .pending .note { color: var(--_muted); }
 .rejected .bubble { color: var(--_text); background: none; border: 1px solid var(--_error); }
 .reason { font-size: .85em; color: var(--_error); text-align: end; overflow-wrap: anywhere; }
@@ -133,6 +137,15 @@ button.bar:enabled:hover { background: var(--_bubble); }
   .row textarea { font-size: max(1em, 16px); }
 }
 
+dialog { padding: 0; color: inherit; background: var(--_background); border: 1px solid var(--_border); border-radius: var(--_radius); }
+dialog::backdrop { background: #0008; }
+dialog .title { overflow-wrap: anywhere; }
+.viewer { display: grid; justify-items: center; gap: .5em; padding: .5em; }
+.viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 10em); }
+.emojis { display: grid; grid-template-columns: repeat(8, minmax(0, 2.75em)); padding: .4em; }
+.emojis button { padding: .25em 0; font-size: 1.35em; }
+.emojis button:hover { background: var(--_bubble); }
+
 .composer { padding: .6em; border-top: 1px solid var(--_border); }
 .context { display: flex; flex-wrap: wrap; gap: .3em; }
 .chip {
@@ -158,14 +171,15 @@ button.bar:enabled:hover { background: var(--_bubble); }
 @media (forced-colors: active) { .bubble, .send { border: 1px solid; } }
 `;
 
-/** @type {CSSStyleSheet | undefined} */
-let sheet;
+/** @type {Map<string, CSSStyleSheet>} */
+const sheets = new Map();
 
-/** The sheet that all elements share. */
-export function styleSheet() {
-  if (!sheet) {
-    sheet = new CSSStyleSheet();
-    sheet.replaceSync(CSS);
-  }
+/** Returns a sheet that all elements share. */
+export function styleSheet(css = CSS) {
+  const known = sheets.get(css);
+  if (known) return known;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(css);
+  sheets.set(css, sheet);
   return sheet;
 }

@@ -1,8 +1,10 @@
 // The room view, in a shadow root of its own: shows a conversation, and passes the user's actions to it.
 
-import { button, element, isTouchScreen, isolated, setText } from './dom.js';
+import { element, isTouchScreen, isolated, outerWindow } from './dom.js';
+import { UnsentBar } from './outgoing.js';
 import { RoomPane } from './room-pane.js';
 import { SidePane } from './side-pane.js';
+import { StatusBanner } from './status.js';
 import { styleSheet } from './styles.js';
 import { unformatted } from './text.js';
 
@@ -13,6 +15,7 @@ import { unformatted } from './text.js';
  * @property {Words} words
  * @property {import('./drafts.js').Drafts} drafts
  * @property {boolean} hasMarkdown
+ * @property {boolean} [reportsOtherRooms] Whether it shows the rejected messages of other rooms too.
  * @property {() => void} [reconnect] Offered when the conversation has ended.
  * @property {(seq: number) => unknown} [link] Copies a link to a message.
  * @property {(isOpen: boolean) => void} [panelToggled] The user has opened or closed the thread or the pinned messages.
@@ -32,9 +35,9 @@ export class View {
   #frame;
   #room;
   #side;
-  #status = element('span', { role: 'status' });
-  #banner = element('div', { part: 'status', class: 'status' }, this.#status);
-  #reconnect;
+  #banner;
+  #unsent = new UnsentBar();
+  #listening = new AbortController();
   #notice = element('div', { part: 'error', class: 'error', role: 'alert' });
   /** The live region for new messages. The list itself is not one, or screen readers would also announce each page of history. */
   #announcements = element('div', { class: 'unseen', role: 'log', 'aria-live': 'polite' });
@@ -54,9 +57,9 @@ export class View {
     this.#room = new RoomPane(paneOptions, () => this.#openPanel(conversation => (conversation.panel = conversation.pins)));
     this.#side = new SidePane(paneOptions, () => this.closePanel());
     drafts.changed = () => [this.#room, this.#side].forEach(({ composer }) => composer.reload());
-    this.#reconnect = this.#banner.appendChild(button(words.t('Reconnect'), () => reconnect?.()));
+    this.#banner = new StatusBanner(words, reconnect);
     this.#frame = element('section', { part: 'frame', class: 'frame', lang: words.language, 'aria-label': words.t('Chat') },
-      this.#banner, element('div', { class: 'panes' }, this.#room.node), this.#notice, this.#announcements);
+      this.#banner.node, this.#unsent.node, element('div', { class: 'panes' }, this.#room.node), this.#notice, this.#announcements);
     this.#frame.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
     this.#frame.addEventListener('drop', event => {
       if (!event.dataTransfer?.files.length) return;
@@ -77,6 +80,8 @@ export class View {
       former.watcher = former.panel = null;
     }
     this.#conversation = conversation;
+    this.#listening.abort();
+    this.#frame.querySelector('dialog')?.close();
     if (conversation) {
       conversation.watcher = {
         changed: () => this.update(),
@@ -88,9 +93,10 @@ export class View {
         },
         failed: failure => this.notify(this.#options.words.explain(failure)),
       };
-      document.addEventListener('visibilitychange', this.#onVisibilityChange);
-    } else {
-      document.removeEventListener('visibilitychange', this.#onVisibilityChange);
+      const { signal } = this.#listening = new AbortController();
+      document.addEventListener('visibilitychange', this.#onVisibilityChange, { signal });
+      for (const target of [window, outerWindow()]) target.addEventListener('focus', this.#onVisibilityChange, { signal });
+      addEventListener('storage', () => this.#options.drafts.changed(), { signal });
     }
     this.#announcements.replaceChildren();
     this.#side.node.remove();
@@ -171,11 +177,9 @@ export class View {
 
   #draw() {
     const conversation = this.#conversation;
-    const { words, hasMarkdown, link, reconnect } = this.#options;
-    setText(this.#status, conversation ? statusOf(conversation, words) : '');
-    this.#banner.dataset.state = conversation?.state ?? 'ended';
-    this.#banner.classList.toggle('unseen', this.#status.textContent === '');
-    this.#reconnect.hidden = !conversation?.ending || !reconnect;
+    const { words, hasMarkdown, link, reportsOtherRooms = false } = this.#options;
+    this.#banner.draw(conversation);
+    this.#unsent.draw(conversation?.outbox.all, room => reportsOtherRooms && room !== conversation?.room, words);
     if (!conversation) return;
     if (!conversation.pager.timeline) this.#announcements.replaceChildren(); // A gap may hide deletions.
     if (!conversation.panel) this.#side.node.remove();
@@ -193,20 +197,5 @@ export class View {
     };
     this.#side.draw(context);
     this.#room.draw(context);
-  }
-}
-
-/**
- * @param {Conversation} conversation
- * @param {Words} words
- */
-function statusOf({ state, ending, tokenUrlFault }, { t, explain }) {
-  if (tokenUrlFault) return t('Signing in to the chat failed: {reason}', { reason: tokenUrlFault });
-  if (state === 'connecting') return t('Connecting…');
-  if (state === 'reconnecting') return t('Connection lost. Reconnecting…');
-  switch (ending?.code) {
-    case 'Expired': return t('Your sign-in has expired.');
-    case 'Unreachable': return t('The chat server cannot be reached.');
-    default: return ending ? explain(ending) : '';
   }
 }

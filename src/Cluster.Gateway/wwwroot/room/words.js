@@ -70,12 +70,15 @@ export function wordsFor(tag) {
     if (code === 'NoUser') return t('You are not signed in.');
     if (code === 'OtherUser') return t('Another user has signed in.');
     if (code === 'ClientReset') return t('The connection was lost. Check whether this has arrived before you try again.');
+    if (code === 'Outdated') return t('This has waited for a day. Check whether it has arrived before you try again.');
     return catalog.get(`error ${code}`) ?? message;
   }
 
   const formats = {
     day: new Intl.DateTimeFormat(locale, { dateStyle: 'full' }),
     time: new Intl.DateTimeFormat(locale, { hour: '2-digit', minute: '2-digit' }),
+    date: new Intl.DateTimeFormat(locale, { dateStyle: 'short' }),
+    short: new Intl.DateTimeFormat(locale, { dateStyle: 'short', timeStyle: 'short' }),
     moment: new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'medium' }),
   };
   return { language, locale, formats, t, tNodes, explain };

@@ -1,6 +1,6 @@
 // The page of the user's own account: display name, password and sessions.
 
-import { forgetDrafts } from '../chat-writer.js';
+import { confirmSignOut, forgetDrafts } from '../chat-writer.js';
 import { locale, t } from '../language.js';
 import { $, attempt, button, notice } from '../page.js';
 import { element } from '../room/dom.js';
@@ -52,8 +52,10 @@ onUse('changing', async () => {
 });
 onUse('end-others', async () => show(await ask('end-session', {})));
 onUse('sign-out', async () => {
+  const user = $('user').textContent ?? '';
+  if (!await confirmSignOut(user)) return;
   await ask('sign-out', {});
-  forgetDrafts();
+  forgetDrafts(user);
   location.assign('sign-in.html');
 });
 

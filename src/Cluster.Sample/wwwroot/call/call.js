@@ -13,6 +13,8 @@ import { Stage } from './stage.js';
 
 /** @typedef {{code: string, message: string} | null} Ending Null if the user has left. */
 
+const LEAVE_MS = 2000;
+
 export class Call {
   #client;
   #conference;
@@ -46,11 +48,16 @@ export class Call {
     streams.onStream = (user, kind, player) => (kind === 'audio' ? this.#play(user, player) : this.#stage.show(user, kind, player));
     streams.onSpeaking = users => this.#stage.hear(users);
     streams.onSoundBlocked = () => { $('unblock').hidden = false; };
+    let trouble = '';
     streams.onTrouble = (way, message, code) => {
-      const reason = explain({ code, message: message ?? '' });
-      if (message === null) notice('');
-      else if (way === 'send') notice(t('You cannot be seen or heard: {reason}', { reason }));
-      else notice(t('You cannot see or hear the others: {reason}', { reason }));
+      const reason = code === 'MediaUnavailable' ? t('No media server is available.') : explain({ code, message: message ?? '' });
+      if ($('notice').textContent === trouble) notice(''); // Another notice stays.
+      if (message === null) return;
+      console.warn(message);
+      trouble = way === 'send'
+        ? t('You cannot be seen or heard: {reason}', { reason })
+        : t('You cannot see or hear the others: {reason}', { reason });
+      notice(trouble);
     };
   }
 
@@ -61,7 +68,10 @@ export class Call {
       if (this.#maySend !== this.#conference.maySend()) this.#changeRole();
       this.#draw();
     };
-    this.#conference.onMuted = () => this.#devices.silence();
+    this.#conference.onMuted = () => {
+      this.#devices.silence();
+      notice(t('A host has muted you. You can turn your microphone on again.'));
+    };
     this.#devices.close(this.#sender.allowed);
     this.#devices.addEventListener('change', () => {
       for (const voice of $('voices').querySelectorAll('audio')) this.#route(voice);
@@ -78,16 +88,46 @@ export class Call {
     this.#chat.start();
     this.#sender.send().catch(error => notice(explain(error)));
 
+    const running = new AbortController();
+    addEventListener('beforeunload', event => event.preventDefault(), running);
+    document.querySelector('.top')?.addEventListener('click', event => this.#followLink(/** @type {MouseEvent} */ (event)), running);
     const ending = await this.#ended;
+    running.abort();
     this.#sender.stop();
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     if (ending?.code === 'Ended') this.#chat.showAfterEnd();
     return ending;
   }
 
+  /** @param {MouseEvent} event Without a leave, the others would see the user until the connection has timed out. */
+  async #followLink(event) {
+    const link = event.target;
+    if (!(link instanceof HTMLAnchorElement) || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    if (!await sure(t('Leave the conference?'), t('Leave'))) return;
+    await Promise.race([attempt(() => this.#leave()), new Promise(resolve => setTimeout(resolve, LEAVE_MS))]);
+    location.assign(link.href);
+  }
+
+  #leave() {
+    this.#end(null);
+    return this.#conference.leave();
+  }
+
+  /** A participant may leave meanwhile. */
+  #muteAll() {
+    const conference = this.#conference;
+    const heard = [...conference.people].filter(([user, { muted }]) => user !== this.#me && !muted && conference.maySend(user));
+    return Promise.all(heard.map(([whom]) => conference.do('mute', { whom }).catch(error => {
+      if (error.code !== 'NobodyThere') throw error;
+    })));
+  }
+
   #changeRole() {
     this.#maySend = !this.#maySend;
-    notice(this.#maySend ? t('You are on stage. You can turn on your microphone and camera.') : '');
+    notice(this.#maySend
+      ? t('You are on stage. You can turn on your microphone and camera.')
+      : t('You are no longer on stage. The others cannot see or hear you.'));
     this.#sender.restrict().catch(error => notice(explain(error)));
   }
 
@@ -112,10 +152,9 @@ export class Call {
       $('unblock').hidden = true;
       return conference.streams.resume();
     });
-    onUse('leave', () => {
-      this.#end(null);
-      return conference.leave();
-    });
+    onUse('leave', () => this.#leave());
+    onUse('mute-all', () => this.#muteAll());
+    onUse('without-tile', () => togglePanel('people'));
   }
 
   #offerSettings() {

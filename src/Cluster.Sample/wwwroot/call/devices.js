@@ -6,7 +6,9 @@ import { t } from '../language.js';
 /** @typedef {{audio: boolean, camera: boolean, ids: Partial<Record<MediaDeviceKind, string>>}} Choices */
 
 const STORED_AS = 'devices';
-const PICTURE = { width: { ideal: 640 }, height: { ideal: 360 }, frameRate: { ideal: 24 } };
+/** The browser sends less if the connection needs that. Small machines are spared the encoding of 720 lines. */
+const LINES = navigator.hardwareConcurrency >= 4 ? 720 : 360;
+const PICTURE = { width: { ideal: LINES * 16 / 9 }, height: { ideal: LINES }, frameRate: { ideal: 24 } };
 const SOURCES = /** @type {const} */ (['audio', 'camera']);
 const KINDS = /** @type {const} */ ({ audio: 'audioinput', camera: 'videoinput' });
 
@@ -111,12 +113,16 @@ export class Devices extends EventTarget {
    * @param {Source} source
    * @param {MediaStreamTrack} track
    */
-  #lost(source, track) {
+  async #lost(source, track) {
     if (this.tracks[source] !== track) return;
-    this.#stop(source);
-    this.#tell(source === 'camera'
-      ? t('The camera was disconnected. Connect one, then turn it on again.')
-      : t('The microphone was disconnected. Connect one, then turn it on again.'));
+    if (source === 'audio') {
+      this.#tell(t('The microphone was disconnected.'));
+      await this.#open(source, track.enabled);
+      if (this.tracks.audio) this.#tell(t('Now using {name}.', { name: this.tracks.audio.label }));
+      return;
+    }
+    this.#stop(source); // Another camera might show what the user does not expect.
+    this.#tell(t('The camera was disconnected. Connect one, then turn it on again.'));
     this.#changed();
   }
 

@@ -16,8 +16,9 @@ export class Preview {
   /**
    * @param {import('./devices.js').Devices} devices
    * @param {string} title
+   * @param {boolean} isAudience The devices of a webinar's viewer stay closed.
    */
-  constructor(devices, title) {
+  constructor(devices, title, isAudience) {
     this.#devices = devices;
     $('preview-title').textContent = title;
     onUse('try-audio', () => devices.turn('audio', !devices.isOn('audio')));
@@ -27,7 +28,8 @@ export class Preview {
     devices.addEventListener('trouble', event => notice(`${$('notice').textContent} ${/** @type {CustomEvent} */ (event).detail}`.trim()));
     offerDevices(devices, $('preview-devices'));
     this.#draw();
-    devices.start();
+    $('watches').hidden = !isAudience;
+    if (!isAudience) devices.start();
   }
 
   /** @param {(stopped: AbortSignal) => Promise<void>} join */

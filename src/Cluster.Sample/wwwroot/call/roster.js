@@ -4,12 +4,13 @@ import { guestNameOf } from '../actor-cluster-conference.js';
 import { t, tNodes } from '../language.js';
 import { $, button, sure } from '../page.js';
 import { element } from '../room/dom.js';
+import { labelIcon } from '../shell/controls.js';
 import { nameOf, named } from '../shell/names.js';
 import { signsOf } from './stage.js';
 
 /** @import { Conference, Participant } from '../actor-cluster-conference.js' */
 
-/** The most raised hands of an audience that are shown separately. The others appear only in the participant list. */
+/** The most raised hands that the banner shows. The others appear only in the participant list. */
 const HANDS_MAX = 3;
 
 /**
@@ -18,13 +19,19 @@ const HANDS_MAX = 3;
  */
 export function drawRoster(conference, me) {
   const isHost = conference.hosts.has(me);
-  const asking = [...conference.people].filter(([user, { hand }]) => hand && !conference.maySend(user)).slice(0, HANDS_MAX);
+  const { hands, people } = conference;
+  const placeOf = (/** @type {string} */ user) => hands.indexOf(user) + 1 || hands.length + 1;
   /** @type {[string, () => HTMLElement][]} */
   const requests = [...conference.waiting].map(user => [`waits ${user}`, () => waitingEntry(conference, user)]);
-  for (const [user] of asking) requests.push([`asks ${user}`, () => handEntry(conference, user)]);
+  for (const user of hands.slice(0, HANDS_MAX)) {
+    requests.push([`asks ${placeOf(user)} ${conference.maySend(user)} ${user}`, () => handEntry(conference, user)]);
+  }
   update($('waiting'), isHost ? requests : []);
-  update($('roster'), [...conference.people].map(([user, person]) => [
-    JSON.stringify([user, person, isHost, conference.hosts.has(user)]),
+  $('hands').textContent = hands.length > 0 ? `${hands.length}` : '';
+  const raised = t('{count} raised hand|{count} raised hands', { count: hands.length });
+  labelIcon($('show-people'), hands.length > 0 ? `${t('People')}: ${raised}` : t('People'));
+  update($('roster'), [...people].sort(([one], [other]) => placeOf(one) - placeOf(other)).map(([user, person]) => [
+    JSON.stringify([user, person, hands.indexOf(user), isHost, conference.hosts.has(user)]),
     () => personEntry(conference, user, person, me),
   ]));
 }
@@ -61,7 +68,7 @@ const waitingEntry = (conference, whom) => element('li', {},
  */
 const handEntry = (conference, whom) => element('li', {},
   element('span', {}, ...tNodes('{name} has raised their hand.', { name: named(whom, 'who') })),
-  button(t('Bring on stage'), () => conference.do('stage', { whom }), 'primary'),
+  !conference.maySend(whom) && button(t('Bring on stage'), () => conference.do('stage', { whom }), 'primary'),
   button(t('Lower hand'), () => conference.do('unhand', { whom })));
 
 /**
@@ -78,6 +85,7 @@ function personEntry(conference, whom, person, me) {
     && button(t('Move to the audience'), () => conference.do('unstage', { whom }));
   const remove = async () => await sure(t('Remove {name}?', { name: nameOf(whom) }), t('Remove')) && conference.do('remove', { whom });
   const who = element('div', {}, named(whom), ' ', role && element('span', { class: 'note' }, role), ' ', ...signsOf(person));
+  if (person.hand) who.prepend(`${conference.hands.indexOf(whom) + 1}. `);
   return element('li', {}, who, unstage, ...(leads ? [
     person.hand && !conference.maySend(whom) && button(t('Bring on stage'), () => conference.do('stage', { whom })),
     !person.muted && conference.maySend(whom) && button(t('Mute'), () => conference.do('mute', { whom })),

@@ -14,7 +14,8 @@ const DAY_MS = 24 * 60 * 60 * 1000;
  */
 export function offerSharing(client, conference) {
   const page = new URL('conference.html', location.href).href;
-  field('link').value = `${page}?${new URLSearchParams({ name: conference.name })}`;
+  const audience = conference.webinar ? '&audience' : '';
+  field('link').value = `${page}?${new URLSearchParams({ name: conference.name })}${audience}`;
   new Completion(field('whom'), async text => (await client.searchUsers(text)).profiles, t('People'));
   onUse('share', () => {
     $('shared').textContent = '';
@@ -32,7 +33,7 @@ export function offerSharing(client, conference) {
   });
   inDialog('make-link', async () => {
     const { token, until } = await conference.guestLink(Date.now() + Number(byId('lasts', HTMLSelectElement).value) * DAY_MS);
-    field('guest-link').value = `${page}#guest=${token}`;
+    field('guest-link').value = `${page}#guest=${token}${audience}`;
     $('guest-line').hidden = false;
     return t('The link is valid until {time}.', { time: timeOf(until) });
   });

@@ -11,6 +11,8 @@ import { layoutOf } from './layout.js';
 
 /** The most tiles in each layout. Further users appear only in the participant list. */
 const TILES_MAX = { grid: 25, stage: 10 };
+/** The first raised hands always get a tile. */
+const HAND_TILES_MAX = 3;
 /** The stage keeps showing a speaker who pauses for less than this time. */
 const SPEAKER_KEPT_MS = 1500;
 
@@ -75,9 +77,14 @@ export class Stage {
     const all = [...this.#conference.people].filter(([user]) => this.#conference.maySend(user))
       .flatMap(([user, { media }]) => tilesOf(user, media.includes('screen')));
     const staged = this.#stagedOf(all);
-    const rank = (/** @type {Tile} */ tile) => (tile === staged ? 0 : this.#videos.has(tile.key) ? 1 : 2);
+    const asking = this.#conference.hands.slice(0, HAND_TILES_MAX);
+    const rank = (/** @type {Tile} */ tile) =>
+      (tile === staged ? 0 : asking.includes(tile.user) ? 1 : this.#videos.has(tile.key) ? 2 : 3);
     const kept = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(0, staged ? TILES_MAX.stage : TILES_MAX.grid));
     const shown = [...(staged ? [staged] : []), ...all.filter(tile => tile !== staged && kept.has(tile))];
+    const count = new Set(all.map(({ user }) => user)).size - new Set(shown.map(({ user }) => user)).size;
+    $('without-tile').hidden = count === 0;
+    $('without-tile').textContent = t('+{count} more', { count });
     const boxes = layoutOf(shown.length, staged !== undefined, $('people').clientWidth, $('people').clientHeight);
     for (const [key, node] of this.#tiles) {
       if (all.some(tile => tile.key === key)) node.hidden = !shown.some(tile => tile.key === key);

@@ -54,6 +54,9 @@ export class Finder {
     this.#changed();
   }
 
+  /** @param {string} name A public room, in any spelling. */
+  join(name) { return this.#take('room', name); }
+
   get #text() { return this.#input.value.trim(); }
 
   #changed() {

@@ -1,0 +1,38 @@
+// Types of actor-cluster-room-list.js.
+
+import type { AccessTokenCallback, ClusterClient, OwnRoom, Room, RoomKind } from './actor-cluster-client.js';
+import type { TextStorage } from './actor-cluster-outbox.js';
+import type { ActorClusterRoomAttributes } from './actor-cluster-room.js';
+
+export interface ActorClusterRoomListAttributes extends Omit<ActorClusterRoomAttributes, 'room' | 'private' | 'direct'> {
+  /** The id of the `<actor-cluster-room>` that shows the chosen room. */
+  for?: string;
+}
+
+/** They bubble. The element also raises `actor-cluster-error` and `actor-cluster-connection`. */
+export interface ActorClusterRoomListEvents {
+  /** The user has chosen a room. `preventDefault()` keeps the former one. */
+  'actor-cluster-select': CustomEvent<{ room: Room; kind: RoomKind; name: string }>;
+  'actor-cluster-rooms': CustomEvent<{ rooms: OwnRoom[] }>;
+}
+
+export class ActorClusterRoomList extends HTMLElement {
+  accessToken: AccessTokenCallback | null;
+  /** Give it the same storage as the room element. */
+  storage: TextStorage | null;
+  /** The highlighted room. With `for`, it is the room of that element. */
+  selected: Room | null;
+  readonly rooms: OwnRoom[];
+  /** Leave its handlers to the element. Null outside a document. */
+  readonly client: ClusterClient | null;
+  /** Reads the list again. Call it after you have changed the list through `client`. */
+  refresh(): void;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'actor-cluster-room-list': ActorClusterRoomList;
+  }
+
+  interface GlobalEventHandlersEventMap extends ActorClusterRoomListEvents {}
+}

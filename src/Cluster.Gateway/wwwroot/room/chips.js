@@ -1,0 +1,56 @@
+// The chips above a text box: the message that is answered or edited, and the attached files.
+
+import { button, element, isolated } from './dom.js';
+
+/** @import { Unsent } from './drafts.js' */
+
+export class Chips {
+  node = element('div', { class: 'context' });
+  #words;
+  #change;
+  /** The inputs from which they were last drawn. @type {unknown[]} */
+  #drawn = [];
+
+  /**
+   * @param {import('./words.js').Words} words
+   * @param {(fields: Partial<Unsent>) => void} change
+   */
+  constructor(words, change) {
+    this.#words = words;
+    this.#change = change;
+  }
+
+  get summary() { return this.node.firstElementChild?.firstChild?.textContent ?? null; }
+
+  /**
+   * @param {Unsent} unsent
+   * @param {import('./profiles.js').Profiles | undefined} profiles
+   * @param {boolean} isSaving
+   */
+  draw({ reply, edit, files, lostFiles = [] }, profiles, isSaving) {
+    const { t, tNodes } = this.#words;
+    const name = reply?.user ? profiles?.nameOf(reply.user) : undefined;
+    const lost = lostFiles.join(', ');
+    const inputs = [reply?.seq, edit?.seq, files, lost, name, isSaving];
+    if (inputs.every((input, index) => input === this.#drawn[index])) return;
+    this.#drawn = inputs;
+    const chips = files.map(file =>
+      this.#chip([isolated(file.name)], t('Do not send {name}', { name: file.name }), { files: files.filter(other => other !== file) }));
+    if (lost) chips.push(this.#chip(tNodes('No longer attached: {name}', { name: isolated(lost) }), t('Close'), { lostFiles: [] }));
+    const replying = name ? tNodes('Reply to {name}', { name: isolated(name) }) : [t('Reply to an earlier message')];
+    if (isSaving) chips.unshift(element('span', { part: 'chip', class: 'chip' }, t('Sending…')));
+    else if (edit) chips.unshift(this.#chip([t('Editing a message')], t('Cancel'), { edit: null }));
+    else if (reply) chips.unshift(this.#chip(replying, t('Cancel'), { reply: null }));
+    this.node.replaceChildren(...chips);
+  }
+
+  /**
+   * @param {(Node | string)[]} content
+   * @param {string} label The label of the chip's button.
+   * @param {Partial<Unsent>} without The draft's fields once the chip is removed.
+   */
+  #chip(content, label, without) {
+    return element('span', { part: 'chip', class: 'chip' },
+      element('span', {}, ...content), button('×', () => this.#change(without), { 'aria-label': label }));
+  }
+}

@@ -1,0 +1,148 @@
+// Draws a list of rooms. It changes entries in place, so that what the user is about to press stays where it is.
+
+import { addressOf } from '../../actor-cluster-client.js';
+import { button, element, isTouchScreen, isolated, setText } from '../dom.js';
+import { byArrows } from '../keys.js';
+import { folded } from '../mentions.js';
+import { styleSheet } from '../styles.js';
+import { levelOf } from './notify-choice.js';
+import { LIST_CSS } from './styles.js';
+
+/**
+ * @typedef {object} Looks
+ * @property {string} label
+ * @property {string} [preview]
+ * @property {string} [time]
+ * @property {boolean} [hasRejected]
+ * @property {{show: string, words: string}} [presence]
+ */
+/** @typedef {Looks & import('./notify-choice.js').Choice & {invited: boolean, unread: number, mentions?: number}} Listed */
+
+const COUNT_MAX = 99;
+/** The order is kept for this long after the pointer has moved over the list. */
+const AIMING_MS = 2000;
+
+export class ListView {
+  node = element('ul', { part: 'rooms', class: 'rooms' });
+  #words;
+  #choose;
+  #stopAt;
+  /** In the order in which they should be shown. @type {Map<string, Line>} */
+  #lines = new Map();
+  #wanted = '';
+  #aiming = 0;
+
+  /**
+   * @param {ShadowRoot} root It gets the styles; the caller places `node`.
+   * @param {import('../words.js').Words} words
+   * @param {(room: string) => unknown} choose
+   * @param {HTMLElement | null} field The down arrow leads from it into the list.
+   */
+  constructor(root, words, choose, field = null) {
+    root.adoptedStyleSheets = [styleSheet(), styleSheet(LIST_CSS)];
+    this.#words = words;
+    this.#choose = choose;
+    this.#stopAt = byArrows(this.node, 'button', field);
+    this.node.ariaLabel = words.t('Your rooms');
+    this.node.addEventListener('pointermove', () => isTouchScreen() || this.#holdOrder(AIMING_MS));
+    this.node.addEventListener('pointerleave', () => this.#holdOrder(0));
+  }
+
+  /**
+   * @param {Listed[]} rooms
+   * @param {string | null | undefined} selected
+   */
+  show(rooms, selected) {
+    const former = this.#lines;
+    this.#lines = new Map(rooms.map(entry => {
+      const line = former.get(entry.room) ?? new Line(() => this.#choose(entry.room));
+      line.fill(entry, entry.room === selected, this.#words);
+      if (!line.node.parentNode) this.node.append(line.node);
+      return [entry.room, line];
+    }));
+    const kept = new Set(this.#sorted);
+    for (const node of [...this.node.querySelectorAll('li')]) if (!kept.has(node)) node.remove();
+    this.#sort();
+    this.find(this.#wanted);
+  }
+
+  /**
+   * Shows only the rooms whose labels contain a text. Returns the best match, which it marks.
+   * @param {string} text
+   */
+  find(text) {
+    this.#wanted = text;
+    const wanted = folded(text);
+    const all = [...this.#lines].map(([room, line]) => ({ room, line, label: wanted && folded(line.label) }));
+    const best = wanted ? all.find(({ label }) => label === wanted) ?? all.find(({ label }) => label.includes(wanted)) : undefined;
+    for (const { line, label } of all) {
+      line.node.hidden = !label.includes(wanted);
+      line.node.classList.toggle('meant', line === best?.line);
+    }
+    this.#stopAt(best?.line.button ?? this.#current);
+    return best?.room ?? null;
+  }
+
+  focus() { this.#current?.focus(); }
+
+  get #current() { return [...this.#lines.values()].find(line => line.button.ariaCurrent === 'true')?.button; }
+
+  get #sorted() { return [...this.#lines.values()].map(line => line.node); }
+
+  /** @param {number} ms */
+  #holdOrder(ms) {
+    clearTimeout(this.#aiming);
+    this.#aiming = setTimeout(() => {
+      this.#aiming = 0;
+      this.#sort();
+    }, ms);
+  }
+
+  /** The focused entry would lose its focus by a move, so the others move around it. */
+  #sort() {
+    const sorted = this.#sorted;
+    if (this.#aiming || sorted.every((node, index) => this.node.children[index] === node)) return;
+    const { scrollTop } = this.node;
+    const fixed = sorted.findIndex(node => node.contains(/** @type {ShadowRoot} */ (node.getRootNode()).activeElement));
+    this.node.prepend(...sorted.slice(0, Math.max(0, fixed)));
+    this.node.append(...sorted.slice(fixed + 1));
+    this.node.scrollTop = scrollTop;
+  }
+}
+
+class Line {
+  #label = isolated('', { part: 'label', class: 'label' });
+  #note = element('span', { part: 'note', class: 'aside' });
+  #mentions = element('span', { part: 'mentions', class: 'mentions' });
+  #mark = element('span', { part: 'count', class: 'mark' });
+  #preview = isolated('', { part: 'preview', class: 'preview' });
+
+  /** @param {() => unknown} choose */
+  constructor(choose) {
+    this.button = button('', choose);
+    this.button.append(this.#label, this.#note, this.#mentions, this.#mark, this.#preview);
+    this.node = element('li', {}, this.button);
+  }
+
+  get label() { return this.#label.textContent ?? ''; }
+
+  /**
+   * @param {Listed} entry
+   * @param {boolean} isSelected
+   * @param {import('../words.js').Words} words
+   */
+  fill(entry, isSelected, { t }) {
+    const { room, label, preview = '', time, invited, unread, mentions = 0, presence, hasRejected } = entry;
+    const joined = (/** @type {unknown[]} */ parts, separator = ' ') => parts.filter(Boolean).join(separator);
+    setText(this.#label, label);
+    setText(this.#preview, preview);
+    setText(this.#note, hasRejected ? t('Not sent') : joined([levelOf(entry, Date.now()) === 'none' && t('Muted'), time], ' · '));
+    setText(this.#mentions, mentions > 0 ? `@${mentions}` : '');
+    setText(this.#mark, invited ? t('invited') : unread > COUNT_MAX ? `${COUNT_MAX}+` : `${unread || ''}`);
+    this.#mentions.title = mentions > 0 ? t('{count} mention|{count} mentions', { count: mentions }) : '';
+    this.button.title = joined([label, presence?.words], ': ');
+    this.button.className = joined([addressOf(room).kind, presence?.show, unread > 0 && 'unread', hasRejected && 'failed']);
+    this.button.setAttribute('part', joined(['room', isSelected && 'selected', unread > 0 && 'unread']));
+    this.button.ariaCurrent = `${isSelected}`;
+  }
+}

@@ -1,0 +1,32 @@
+// Lists that the arrow keys navigate. For the Tab key, each is one stop.
+
+/**
+ * @param {HTMLElement} list
+ * @param {string} selector Matches the entries.
+ * @param {HTMLElement | null} from A field above the list, from which the down arrow leads into it.
+ * @param {number} columns
+ * @returns {(preferred?: Element | null) => void} Call it when the entries have changed, with the one at which Tab should stop.
+ */
+export function byArrows(list, selector, from = null, columns = 1) {
+  const all = () => /** @type {HTMLElement[]} */ ([...list.querySelectorAll(selector)]);
+  const shown = () => all().filter(entry => !entry.closest('[hidden]'));
+  const entryOf = (/** @type {Event} */ event) => /** @type {Element} */ (event.target).closest(selector);
+  const stopAt = (/** @type {Element | null} */ stop) => all().forEach(entry => { entry.tabIndex = entry === stop ? 0 : -1; });
+  list.addEventListener('focusin', event => entryOf(event) && stopAt(entryOf(event)));
+  list.addEventListener('keydown', event => {
+    const entries = shown();
+    const at = entries.findIndex(entry => entry === entryOf(event));
+    /** @type {Record<string, number>} */
+    const sideways = columns > 1 ? { ArrowLeft: at - 1, ArrowRight: at + 1 } : {};
+    const next = { ArrowUp: at - columns, ArrowDown: at + columns, Home: 0, End: entries.length - 1, ...sideways }[event.key];
+    if (at < 0 || next === undefined) return;
+    event.preventDefault();
+    entries[next]?.focus();
+  });
+  from?.addEventListener('keydown', event => {
+    if (event.key !== 'ArrowDown' || list.hidden) return;
+    event.preventDefault();
+    shown()[0]?.focus();
+  });
+  return preferred => { if (!list.matches(':focus-within')) stopAt(preferred ?? shown()[0]); };
+}

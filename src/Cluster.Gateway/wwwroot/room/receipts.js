@@ -1,0 +1,71 @@
+// How far the other members have read a room, if the server tells.
+
+import { lastSeqOf } from './read-position.js';
+
+/** @import { ClusterClient, Item } from '../actor-cluster-client.js' */
+
+/** Receipts are off, or the server is older. */
+const UNAVAILABLE = ['NotAllowed', 'NotSupported', 'BadCommand', 'UnknownCommand'];
+
+/** Until their next connection, these clients need not ask again. @type {WeakMap<ClusterClient, number>} */
+const refusedAt = new WeakMap();
+
+export class Receipts {
+  /** @type {Map<string, number>} */
+  #positions = new Map();
+  #client;
+  #room;
+  #changed;
+
+  /**
+   * @param {ClusterClient} client
+   * @param {string} room
+   * @param {() => void} changed
+   */
+  constructor(client, room, changed) {
+    this.#client = client;
+    this.#room = room;
+    this.#changed = changed;
+  }
+
+  async reload() {
+    const client = this.#client;
+    this.#positions.clear();
+    if (refusedAt.get(client) === client.failOvers) return;
+    try {
+      for (const receipt of (await client.receipts(this.#room)).receipts) this.learn(receipt);
+    } catch (error) {
+      if (UNAVAILABLE.includes(Object(error).code)) refusedAt.set(client, client.failOvers);
+      else if (!client.hasEnded) console.warn('The read receipts could not be loaded.', error);
+    }
+  }
+
+  /** @param {{user: string, read: number}} receipt */
+  learn({ user, read }) {
+    if (user === this.#client.user || read <= (this.#positions.get(user) ?? 0)) return;
+    this.#positions.set(user, read);
+    this.#changed();
+  }
+
+  /** @param {Item} item An item of the stream, which may end or allow receipts. */
+  take({ kind, act }) {
+    const isChange = ['joined', 'left', 'erased', 'remove', 'ban'].includes(act ?? kind);
+    if (kind === 'blocked' || (isChange && this.#positions.size > 0)) this.reload();
+  }
+
+  /**
+   * Names each reader at the user's last message that they have read.
+   * @param {Item[]} items
+   * @param {boolean} beginsAtJoin Whether what precedes a member's join counts as read without having been shown.
+   */
+  readersIn(items, beginsAtJoin) {
+    /** @type {Map<number, string[]>} */
+    const readers = new Map();
+    for (const [reader, read] of this.#positions) {
+      const last = items.findLast(item => (beginsAtJoin && item.kind === 'joined' && item.user === reader)
+        || (item.kind === 'message' && item.user === this.#client.user && !item.deleted && lastSeqOf(item) <= read));
+      if (last) readers.set(last.seq, [...readers.get(last.seq) ?? [], reader]);
+    }
+    return readers;
+  }
+}

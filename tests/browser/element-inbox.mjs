@@ -1,0 +1,81 @@
+// What keeps a user from missing a message, or losing their place.
+
+import assert from 'node:assert/strict';
+
+export const inboxCases = {
+  async 'a window without focus reads nothing'({ gateway, open, part, page, room }) {
+    gateway.fill(2);
+    gateway.read = 1;
+    await page.addInitScript('document.hasFocus = () => false');
+    await open();
+    await part('unread').waitFor();
+    await room.evaluate(element => new Promise(requestAnimationFrame).then(() => element.client.blocked()));
+    assert.deepEqual(gateway.commands('read'), []);
+    await page.evaluate('delete document.hasFocus; dispatchEvent(new Event("focus"))');
+    await gateway.frame({ cmd: 'read', seq: 2 });
+  },
+
+  async 'the top message stays when the width changes'({ gateway, open, part, page }) {
+    for (let i = 1; i <= 45; i++) gateway.store({ text: `m${i}. ${'word '.repeat(48)}` });
+    await open();
+    await part('author', 'Bob Builder').first().waitFor();
+    const line = part('message', 'm25.');
+    await line.evaluate(node => { node.parentNode.scrollTop = node.offsetTop; });
+    for (const width of [600, 340, 1280]) {
+      await page.setViewportSize({ width, height: 600 });
+      await page.evaluate(async () => { for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame); });
+      assert.ok(await line.evaluate(node => Math.abs(node.offsetTop - node.parentNode.scrollTop) < 3), `at ${width} px`);
+    }
+  },
+
+  async 'a double click deletes nothing, and an emptied edit is explained'({ gateway, open, part, say }) {
+    gateway.store({ user: 'ann', text: 'mine' });
+    await open();
+    await part('message').hover();
+    await part('button', 'Delete').dblclick();
+    await part('button', 'Confirm delete').waitFor();
+    await part('input').press('ArrowUp');
+    await say('');
+    await part('error', 'cannot be empty').waitFor();
+    assert.deepEqual(gateway.commands('delete'), []);
+  },
+
+  async 'a completed mention can be undone, and emoji are chosen'({ gateway, open, part, page }) {
+    gateway.fill(1);
+    await open();
+    await part('message').waitFor();
+    await part('input').pressSequentially('@bo');
+    await page.getByRole('option').click();
+    await part('input').press('Control+z');
+    assert.equal(await part('input').inputValue(), '@bo');
+    await part('input').fill('');
+    await part('emoji').click();
+    for (const key of ['ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+    assert.equal(await part('input').inputValue(), '🥳');
+    await part('message').hover();
+    for (const label of ['⋯', 'Choose an emoji', '🚀']) await part('button', label).click();
+    await part('reaction', '🚀 1').waitFor();
+  },
+
+  async 'a message is answered from its thread'({ gateway, open, part }) {
+    gateway.store({ text: 'root' });
+    gateway.store({ text: 'an answer', reply: 1 });
+    await open();
+    await part('replies').click();
+    await part('panel').getByText('an answer').hover();
+    await part('panel').getByRole('button', { name: 'Reply' }).click();
+    await part('input').last().pressSequentially('why?\n');
+    await gateway.frame({ cmd: 'say', reply: 1, answers: 2 });
+  },
+
+  async 'a picture opens in a viewer'({ gateway, open, part, page }) {
+    const body = '<svg xmlns="http://www.w3.org/2000/svg" width="2000" height="1000"/>';
+    gateway.store({ files: [{ id: 'f', name: 'plan.png', type: 'image/png', bytes: 9 }] });
+    await open(undefined, { '/ws/files/ticket': route => route.fulfill({ contentType: 'image/svg+xml', body }) });
+    await part('file').click();
+    const image = await part('dialog', 'plan.png').locator('img').elementHandle();
+    await page.waitForFunction(({ width, height }) => width > 500 && width < 600 && Math.abs(width - 2 * height) < 2, image);
+    await page.keyboard.press('Escape');
+    await part('dialog').waitFor({ state: 'detached' });
+  },
+};
