@@ -68,6 +68,17 @@ export const inboxCases = {
     await gateway.frame({ cmd: 'say', reply: 1, answers: 2 });
   },
 
+  async 'choosing a room that has ended opens it again'({ gateway, open, part, page }) {
+    gateway.fill(1);
+    await open('<actor-cluster-room-list for="chat"></actor-cluster-room-list><actor-cluster-room id="chat" room="lobby">');
+    await part('message').waitFor();
+    gateway.send({ op: 'left', room: 'lobby', code: 'RoomDeleted', message: 'Deleted.' });
+    await part('message').waitFor({ state: 'detached' });
+    await page.addScriptTag({ type: 'module', url: '/actor-cluster-room-list.js' });
+    await part('room', 'lobby').click();
+    await part('message').waitFor();
+  },
+
   async 'a picture opens in a viewer'({ gateway, open, part, page }) {
     const body = '<svg xmlns="http://www.w3.org/2000/svg" width="2000" height="1000"/>';
     gateway.store({ files: [{ id: 'f', name: 'plan.png', type: 'image/png', bytes: 9 }] });

@@ -59,7 +59,7 @@ export const outboxCases = {
     await gateway.frame({ cmd: 'say', outboxKey, seenSeq: 2 });
     assert.equal(await part('input').inputValue(), 'a draft');
     await page.evaluate(async () => (await import('/actor-cluster-outbox.js')).forgetUnsent({ user: 'ann' }));
-    assert.equal(await page.evaluate('localStorage.length'), 0);
+    assert.deepEqual([await page.evaluate('localStorage.length'), await part('input').inputValue()], [0, '']);
   },
 
   async 'a message that was typed before the first connection is sent, with the storage of the application'(parts) {
@@ -72,6 +72,32 @@ export const outboxCases = {
     gateway.bye = null;
     await gateway.frame({ cmd: 'say', text: 'early' });
     assert.deepEqual(await page.evaluate('[localStorage.length, JSON.stringify(sessionStorage).includes("early")]'), [0, true]);
+  },
+
+  async 'a rejected message outlasts another text'({ gateway, open, part, say }) {
+    gateway.handlers.say = () => ({ code: 'FilterFailed', message: 'Later.' });
+    await open();
+    await say('the answer');
+    await part('rejected').waitFor();
+    delete gateway.handlers.say;
+    await say('one moment');
+    await part('message', 'one moment').waitFor();
+    assert.equal(await part('rejected', 'the answer').count(), 1);
+  },
+
+  async 'a message for a room that was chosen offline names the room that the user knew'({ gateway, open, part, say, room, page }) {
+    gateway.fill(3);
+    await open();
+    await part('message', 'm3.').waitFor();
+    gateway.bye = 'NotServing';
+    for (const name of ['yard', 'lobby']) {
+      await room.evaluate((element, chosen) => element.setAttribute('room', chosen), name);
+      await say(`for the ${name}`);
+    }
+    await page.clock.setSystemTime(Date.now() + 60000);
+    gateway.bye = null;
+    const seenIn = async name => (await gateway.frame({ cmd: 'say', room: name })).seenSeq;
+    assert.deepEqual([await seenIn('lobby'), await seenIn('yard')], [3, 1]);
   },
 
   async 'an upload is not overtaken, and can be cancelled'({ gateway, open, part, say, page }) {

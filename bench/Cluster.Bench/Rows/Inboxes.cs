@@ -74,6 +74,8 @@ internal static class Inboxes
         var seconds = clock.Elapsed.TotalSeconds;
         await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
         more["rows_at_end"] = cluster.Count(RowsStored);
+        foreach (var part in (string[])["file", "search"])
+            more[$"{part}_rows_at_end"] = cluster.Count($"{RowsStored} WHERE relname LIKE 'ac_{part}%'");
         await using var heir = await ConnectAsync(cluster, "bob").ConfigureAwait(false);
         await heir.JoinAsync(Room).ConfigureAwait(false);
         more["inherited"] = (await heir.HistoryAsync(Room, 0, 100).ConfigureAwait(false)).Items.Count(item =>

@@ -121,12 +121,18 @@ public sealed class ClientOutbox
             await _sender.SendAsync(CommandKind.Say, entry.Message.Room, fields, cancel).ConfigureAwait(false);
             await DiscardAsync(entry.Key).ConfigureAwait(false);
         }
-        catch (CommandRefusedException refused)
+        catch (Exception refused) when (refused is CommandRefusedException or ArgumentException)
         {
-            await ChangeAsync(entry.Key, current => current with { Code = refused.Code, Reason = refused.Message })
+            var code = (refused as CommandRefusedException)?.Code ?? ErrorCodes.BadCommand;
+            await ChangeAsync(entry.Key, current => current with { Code = code, Reason = refused.Message })
                 .ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is TimeoutException or ClientResetException)
+        catch (Exception cause)
+            when (cause
+                    is TimeoutException
+                        or ClientResetException
+                        or ClusterClientException { Code: ErrorCodes.TooManyWaiting }
+            )
         {
             // The outcome is unknown, so the entry keeps its place. Repeats must not pile up in an offline client.
             do await Task.Delay(TimeSpan.FromSeconds(1), _time, cancel).ConfigureAwait(false);

@@ -51,6 +51,8 @@ export class Outbox {
   readonly entries: readonly Readonly<OutboxEntry>[];
   /** Resolves when the server has the message. To retry a rejected entry, pass its room and draft. */
   send(room: Room, draft: OutboxDraft): Promise<Sequenced>;
+  /** Notes the `seenSeq` for a room's later messages that give none. */
+  see(room: Room, seq: number): void;
   /** Removes a message, and cancels its uploads. One that the server has already received still arrives. */
   discard(key: string): void;
   /** Resolves when the messages that this page has given for a room so far are sent or rejected. */

@@ -4,13 +4,14 @@
 import { ClusterClientError } from './actor-cluster-client.js';
 import { attempt } from './outbox/attempt.js';
 import { Queue, THIS_PAGE, queuesIn } from './outbox/queue.js';
-import { Shelf, defaultStorage, newKey, prefixOf } from './outbox/shelf.js';
+import { FORGOTTEN, Shelf, defaultStorage, newKey, prefixOf } from './outbox/shelf.js';
 
 /** @import { ClusterClient, Sequenced } from './actor-cluster-client.js' */
 /** @import { OutboxDraft, OutboxOptions } from './actor-cluster-outbox.js' */
 /** @import { Entry } from './outbox/queue.js' */
 
 const ENTRIES_MAX = 200;
+const SEEN_ROOMS_MAX = 10000;
 /** While messages wait, it looks this often for a connection, and for pages that have gone. */
 const LOOK_EVERY_MS = 300;
 
@@ -58,6 +59,7 @@ export class Outbox {
     if (!former && queue.entries.length >= ENTRIES_MAX) {
       throw new ClusterClientError('TooManyWaiting', `${ENTRIES_MAX} messages have not been sent. Wait, or discard the rejected ones.`);
     }
+    fields.seenSeq ||= queue.seen.get(room);
     /** @type {Entry} */
     const entry = {
       room, draft: { ...fields, data: copyOf(fields.data), key, files }, fileNames: files.map(file => file.name), rejection: null,
@@ -68,6 +70,15 @@ export class Outbox {
     queue.add(entry);
     this.#run();
     return outcome;
+  }
+
+  /**
+   * @param {string} room
+   * @param {number} seq
+   */
+  see(room, seq) {
+    const { seen } = this.#queue;
+    if (seen.size < SEEN_ROOMS_MAX || seen.has(room)) seen.set(room, seq);
   }
 
   /** @param {string} key */
@@ -143,4 +154,5 @@ export function forgetUnsent({ storage = defaultStorage(), user } = {}) {
     if ((user ?? queue.user) === queue.user) for (const entry of queue.entries) queue.remove(entry);
   }
   for (const kind of /** @type {const} */ (['message', 'draft', 'page'])) new Shelf(storage, prefixOf(kind, user)).clear();
+  globalThis.dispatchEvent?.(new Event(FORGOTTEN));
 }

@@ -60,7 +60,11 @@ export class ActorClusterRoomList extends ClientElement {
     const panel = this.#panel = new InboxPanel(this.#root, words, {
       hasMarkdown: this.hasAttribute('markdown'),
       reconnect: () => link.restart(),
-      choose: room => { if (link.dispatch('select', { room, ...addressOf(room) }, true)) this.selected = room; },
+      choose: room => {
+        if (!link.dispatch('select', { room, ...addressOf(room) }, true)) return;
+        this.selected = room;
+        Object(this.#target).reopen?.();
+      },
     });
     const failed = (/** @type {import('./room/conversation.js').Failure} */ failure) => link.dispatch('error', failure);
     try {

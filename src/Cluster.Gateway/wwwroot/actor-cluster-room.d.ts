@@ -41,6 +41,8 @@ export class ActorClusterRoom extends HTMLElement {
   send(text: string, content?: MessageContent): Promise<Sequenced>;
   /** Opens the room at a message, however old it is. It may be called before the element has connected. */
   showMessage(seq: number): void;
+  /** Joins the room again if it has ended, as after a removal. Otherwise it does nothing. */
+  reopen(): void;
 }
 
 declare global {

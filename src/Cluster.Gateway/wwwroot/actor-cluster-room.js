@@ -64,6 +64,11 @@ export class ActorClusterRoom extends ClientElement {
     conversation.open(seq);
   }
 
+  reopen() {
+    this[LINK].apply();
+    if (this.#connection?.conversation.state === 'ended') this[LINK].restart();
+  }
+
   connectedCallback() {
     super.connectedCallback();
     this.#view?.moved();

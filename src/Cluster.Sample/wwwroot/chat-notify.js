@@ -2,9 +2,11 @@
 
 import { t } from './language.js';
 import { $ } from './page.js';
+import { Changes } from './room/changes.js';
 import { isAttended } from './room/dom.js';
 import { levelOf } from './room/inbox/notify-choice.js';
 import { mentionsUser } from './room/mentions.js';
+import { lastSeqOf } from './room/read-position.js';
 import { unformatted } from './room/text.js';
 import { CALL_TYPE } from './rooms/calls.js';
 import { byId } from './shell/controls.js';
@@ -49,31 +51,34 @@ export function notify(room, item, open) {
   if (permission() !== 'granted') return;
   nameOf(item.user); // Requests the display name in time.
   const burst = bursts.get(room.key);
-  bursts.set(room.key, [...burst ?? [], item].slice(-BURST_MAX));
+  bursts.set(room.key, [...burst ?? [], { ...item, kind: 'message', seq: item.of ?? item.seq, endSeq: item.seq }].slice(-BURST_MAX));
   if (burst) return;
   setTimeout(() => {
-    const last = bursts.get(room.key)?.at(-1);
+    const last = bursts.get(room.key)?.findLast(message => !message.deleted);
     bursts.delete(room.key);
-    if (last && last.seq > room.read && !isAttended()) show(room, last, open);
+    if (last && lastSeqOf(last) > room.read && !isAttended()) show(room, last, open);
   }, DELAY_MS);
 }
 
 /**
- * Keeps deleted messages out of the notifications that are due.
+ * Applies edits and deletions to the notifications that are due.
  * @param {Room} room
  * @param {Item[]} items
  */
 export function reviseNotifications({ key }, items) {
-  const kept = bursts.get(key)?.filter(due => !items.some(({ kind, of }) => kind === 'deleted' && of === (due.of ?? due.seq)));
-  if (kept) bursts.set(key, kept);
+  const burst = bursts.get(key);
+  if (burst) for (const item of items) new Changes().take(item, burst);
 }
+
+/** @param {Room} room The user has lost it. */
+export function dropNotifications({ key }) { bursts.delete(key); }
 
 /**
  * @param {Room} room
  * @param {Item} item
  * @param {(seq: number) => unknown} open
  */
-function show({ key, kind, label }, { user, text, type, files, seq, of }, open) {
+function show({ key, kind, label }, { user, text, type, files, seq }, open) {
   const title = kind === 'direct' ? nameOf(user) : t('{name} in {room}', { name: nameOf(user), room: label });
   const body = type === CALL_TYPE ? t('A call has been started.') : unformatted(text ?? '', true) || files?.[0]?.name;
   const options = { body, tag: key, renotify: true };
@@ -82,7 +87,7 @@ function show({ key, kind, label }, { user, text, type, files, seq, of }, open) 
     notification.onclick = () => {
       focus();
       notification.close();
-      open(of ?? seq);
+      open(seq);
     };
   } catch (error) {
     console.warn('This browser shows notifications only for installed pages.', error);

@@ -4,7 +4,7 @@ import { addressOf, directRoom } from './actor-cluster-client.js';
 import { About } from './chat-about.js';
 import { createList, entriesOf } from './chat-list.js';
 import { Messages } from './chat-messages.js';
-import { notify, offerNotifications, reviseNotifications, wantsNotice } from './chat-notify.js';
+import { dropNotifications, notify, offerNotifications, reviseNotifications, wantsNotice } from './chat-notify.js';
 import { People } from './chat-people.js';
 import { Room } from './chat-room.js';
 import { Rooms } from './chat-rooms.js';
@@ -254,6 +254,7 @@ async function start() {
   rooms.onEnded = (room, message, code) => {
     search.revise(room.key);
     ringing.stop(room.key);
+    dropNotifications(room);
     if (code !== 'TooManyRooms') messages.end(room, message && explain({ code, message }));
     else if (room === current) notice(`${room.label}: ${explain({ code, message })}`);
   };

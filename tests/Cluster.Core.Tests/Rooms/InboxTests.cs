@@ -59,6 +59,7 @@ public abstract class InboxTests(ITestOutputHelper output, string? postgres)
         Assert.Null(await node.Rooms.InfoAsync("shop"));
         await node.Rooms.JoinAsync("shop", "bob");
         var kept = await SendFileAsync("bob");
+        Assert.Equal([tombstone + 1, kept], (await node.Rooms.HistoryAsync("shop", limit: 2)).Select(item => item.Seq));
         var store = JournalStore.Of(node.Get<ActorSystem>());
         var purge = new RoomPurge(store, new FakeTimeProvider(DateTimeOffset.UtcNow.AddMinutes(2)));
 

@@ -129,6 +129,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
         throw new NotSupportedException("Tested on a real node.");
 
+    public Task<IReadOnlyList<RoomItem>?> ReadCurrentAsync(string room, long after, int limit) =>
+        ReadAsync(room, after, limit);
+
     public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) =>
         throw new NotSupportedException("Tested on a real node.");
 

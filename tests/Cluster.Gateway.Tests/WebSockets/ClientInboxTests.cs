@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.Client;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -146,6 +147,25 @@ public sealed class ClientInboxTests : IDisposable
                     };
                 }
             );
+    }
+
+    [Fact]
+    public async Task An_oversized_or_outdated_message_is_rejected_and_holds_up_no_other()
+    {
+        await using var node = await RealNode.StartAsync(_folder);
+        await using var ann = await ChatUser.ConnectAsync("ann", node.Url);
+        await ann.Client.JoinAsync("desk", Cancel);
+        var store = new FolderOutboxStore(_folder.At("outbox"));
+        await using var yesterday = new ClusterClient(
+            new() { Hosts = [node.Url], Time = new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(-1)) }
+        );
+        await (await yesterday.Inbox.OpenOutboxAsync("ann", store, Cancel)).SendAsync(new("desk", "old"));
+        var outbox = await ann.Client.Inbox.OpenOutboxAsync("ann", store, Cancel);
+
+        await outbox.SendAsync(new("desk", new string('x', 66_000)));
+        await outbox.SendAsync(new("desk", "next"));
+
+        Assert.Equal([ErrorCodes.Outdated, "BadCommand"], (await DrainAsync(outbox)).Select(entry => entry.Code));
     }
 
     public void Dispose() => _folder.Dispose();

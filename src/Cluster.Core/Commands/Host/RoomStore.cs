@@ -37,6 +37,13 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
         ReadAsync(() => journal.MessagesAsync(room, after, last, limit, newest));
 
+    public Task<IReadOnlyList<RoomItem>?> ReadCurrentAsync(string room, long after, int limit) =>
+        ReadAsync(async () =>
+        {
+            var deleted = await journal.Starts.DeletedSeqAsync(room).ConfigureAwait(false);
+            return await journal.ReadAsync(room, Math.Max(after, deleted), limit).ConfigureAwait(false);
+        });
+
     public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) =>
         ReadAsync(() => journal.Drafts.FindAsync(room, seq, user));
 

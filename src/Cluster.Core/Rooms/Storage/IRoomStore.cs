@@ -25,6 +25,9 @@ internal interface IRoomStore
     /// <inheritdoc cref="RoomJournal.MessagesAsync" path="/summary" />
     Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest);
 
+    /// <summary>Reads events, without those of a deleted room of the same name.</summary>
+    Task<IReadOnlyList<RoomItem>?> ReadCurrentAsync(string room, long after, int limit);
+
     /// <summary>Returns the stored draft of a user's open message; an empty list if there is none.</summary>
     Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user);
 

@@ -46,7 +46,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Unread = new UnreadCounts(store, Reader, Backlog, Mentions);
         Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
-        Starts = new RoomStarts(store);
+        Starts = new RoomStarts(store, Reader);
         Choices = new NotifyChoices(store, Reader);
         Inbox = new InboxQueries(store, OldestTicks);
         StreamEnds = new StreamEnds(store);

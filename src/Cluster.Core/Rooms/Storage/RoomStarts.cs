@@ -12,7 +12,7 @@ namespace ActorCluster.Rooms;
 /// <c>reads_from</c> is <see cref="OwnRoom.ReadsFrom"/>, and <c>deleted_seq</c> the last tombstone. <c>deleted_at</c> is
 /// its time in Unix milliseconds until <see cref="RoomPurge"/> has finished, and then 0.
 /// </remarks>
-internal sealed class RoomStarts(StoreAddress store)
+internal sealed class RoomStarts(StoreAddress store, StoreReader reader)
 {
     public const string Name = "ac_room_start";
 
@@ -63,5 +63,15 @@ internal sealed class RoomStarts(StoreAddress store)
             .. snapshots.Save(id, seq, DateTime.UnixEpoch.AddMilliseconds(nowUnixMs), RoomWire.Serialize(empty)),
             new(record, ("room", id), ("from", readsFrom), ("seq", seq), ("now", nowUnixMs)),
         ];
+    }
+
+    /// <summary>Returns the last tombstone of a room's name; 0 for none.</summary>
+    public async Task<long> DeletedSeqAsync(string room)
+    {
+        var select = new StoreStatement(
+            $"SELECT deleted_seq FROM {_table} WHERE room = @room",
+            ("room", RoomJournal.IdOf(room))
+        );
+        return (await reader.ReadAsync(select, row => row.GetInt64(0)).ConfigureAwait(false)).FirstOrDefault();
     }
 }

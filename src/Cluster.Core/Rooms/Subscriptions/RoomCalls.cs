@@ -24,7 +24,7 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
-        return await AwaitReplyAsync(host.Store.ReadAsync(room, after, limit), isQuery: true, cancel)
+        return await AwaitReplyAsync(host.Store.ReadCurrentAsync(room, after, limit), isQuery: true, cancel)
             .ConfigureAwait(false)
             ?? throw new ChatRoomException(
                 "The history cannot be read: the database is unavailable.",

@@ -8,6 +8,8 @@ import { THIS_PAGE, hasLostFiles, needsUpload } from './queue.js';
 
 /** The server remembers a key, and keeps an upload, for a day. */
 const AGE_MAX_MS = 23 * 60 * 60 * 1000;
+/** An older message for a room that the user has not seen is sent only if no room of that name was ever deleted. */
+const FRESH_MS = 3000;
 
 /**
  * The message leaves the queue, is rejected, or stays for the next connection.
@@ -24,7 +26,7 @@ export async function attempt(client, queue, entry) {
     control.signal.throwIfAborted();
     queue.update(entry, { page: THIS_PAGE, uploaded, progress: null, wasUnkeyed: !isKeyed() });
     const { text, key, reply, seenSeq, ...fields } = entry.draft;
-    const keys = isKeyed() && { outboxKey: key, seenSeq };
+    const keys = isKeyed() && { outboxKey: key, seenSeq: seenSeq || (Date.now() - entry.at > FRESH_MS ? 1 : undefined) };
     const result = await client.say(entry.room, text, { ...fields, ...keys, reply: reply || undefined, files: uploaded });
     entry.settle?.(result);
     queue.remove(entry);

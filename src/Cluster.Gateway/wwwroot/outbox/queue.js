@@ -47,6 +47,8 @@ export class Queue {
   entries = [];
   /** @type {Set<() => void>} */
   watchers = new Set();
+  /** The last `seq` that this page has seen of each room. @type {Map<string, number>} */
+  seen = new Map();
   #messages;
   #pages;
 

@@ -2,6 +2,9 @@
 
 /** @import { TextStorage } from '../actor-cluster-outbox.js' */
 
+/** The event by which a page learns that it has cleared the storage. Only other pages get `storage`. */
+export const FORGOTTEN = 'actor-cluster-forgotten';
+
 let hasWarned = false;
 
 /**

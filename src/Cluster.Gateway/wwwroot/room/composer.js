@@ -106,8 +106,10 @@ export class Composer {
    * @param {'retry' | 'discard' | 'cancel'} action
    */
   resolve(draft, action) {
-    const { rejected, text, edit } = this.#unsent;
-    if (rejected === draft.key && text === draft.text) this.#change({ ...NOTHING, edit });
+    const { rejected, text, edit, files } = this.#unsent;
+    if (rejected === draft.key && text === draft.text) {
+      this.#change({ ...NOTHING, edit, files: files.filter(file => !draft.files.includes(file)) });
+    }
     this.focus();
     if (action === 'retry') this.#post(draft, '');
     else this.#conversation?.outbox.all.discard(draft.key);
@@ -141,7 +143,7 @@ export class Composer {
     const isDisabled = !conversation || conversation.state === 'ended';
     if (this.#input.value !== shown) this.#input.value = shown;
     this.node.hidden = conversation?.isReadOnly === true;
-    this.#input.readOnly = isDisabled || this.#saving.has(this.#key);
+    this.#input.readOnly = (isDisabled && conversation?.ending?.code !== 'Unreachable') || this.#saving.has(this.#key);
     this.#input.ariaInvalid = `${count > limit}`;
     this.#attach.hidden = conversation?.isChatRoom === false;
     this.#attach.disabled = isDisabled;
@@ -207,8 +209,11 @@ export class Composer {
       return;
     }
     this.#change(NOTHING);
-    const revised = this.#conversation?.outbox.entries.find(({ draft, rejection }) => draft.key === rejected && rejection);
-    if (revised) this.#conversation?.outbox.all.discard(revised.draft.key);
+    // Another text may be a revision or a new message, so only the user may discard the rejected one then.
+    const repeated = this.#conversation?.outbox.entries.find(entry => entry.draft.key === rejected && entry.rejection);
+    if (repeated?.draft.text === text && repeated.fileNames.every(name => files.some(file => file.name === name))) {
+      this.#conversation?.outbox.all.discard(repeated.draft.key);
+    }
     const { rootAt } = this.#unsent;
     const asOf = rootAt ? { seq: this.#thread, at: rootAt } : reply?.asOf;
     this.#post({ key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, files, asOf }, reply?.user ?? '');

@@ -120,7 +120,9 @@ export class Drafts {
    */
   keepRejected(outbox, room) {
     for (const { draft } of outbox.entries.filter(entry => entry.room === room && entry.rejection)) {
-      if (this.get(room).rejected !== draft.key && draft.type === undefined && draft.data === undefined) this.append(room, draft);
+      const { rejected, text } = this.get(room);
+      const isKept = rejected === draft.key && text.includes(draft.text);
+      if (!isKept && draft.type === undefined && draft.data === undefined) this.append(room, draft);
       outbox.discard(draft.key);
     }
   }

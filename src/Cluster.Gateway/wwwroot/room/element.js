@@ -106,12 +106,13 @@ class Link {
   open() {
     const { storage, drafts } = this;
     const options = clientOptionsOf(this.#host, this.accessToken && (signal => this.accessToken?.(signal)));
-    const client = new ClusterClient(options);
     const scope = [...options.hosts.toSorted(), options.path ?? '/ws'].join(' ');
     const identity = [scope, storage, options.user];
     // Connecting may take long, and the last user's texts must not show meanwhile.
     if (!isSame(identity, this.#identity)) drafts.forget();
     this.#identity = identity;
+    // For a user who has been connected, a change of rooms is only a reconnect, which never gives up.
+    const client = new ClusterClient({ ...options, ...(drafts.user && { connectRoundsMax: Infinity }) });
     const outbox = new Outbox(client, { storage, scope, user: drafts.user });
     this.#connected = () => drafts.assign(client.user ?? '', new Shelf(storage, prefixOf('draft', client.user ?? '', scope)));
     this.#opened = [...this.#opened.filter(earlier => !earlier.client.hasEnded), { client, outbox }];

@@ -54,6 +54,7 @@ export class RoomOutbox {
   /** @param {number} head Where the stream is now. */
   advance(head) {
     this.#head = head;
+    this.all.see(this.#room, head);
     this.#acknowledged = this.#acknowledged.filter(({ seq }) => seq > head);
   }
 }

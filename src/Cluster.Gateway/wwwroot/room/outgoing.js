@@ -65,8 +65,10 @@ function choicesOf(entry, { resolve, words }) {
  * @param {Outgoing} entry
  * @param {Words} words
  */
-function reasonOf(entry, { tNodes, explain }) {
-  const reason = entry.rejection ? explain(entry.rejection) : '';
+function reasonOf(entry, { t, tNodes, explain }) {
+  if (!entry.rejection) return [];
+  const isGone = entry.rejection.code === 'NotInRoom';
+  const reason = isGone ? t('The room was deleted, or you are no longer in it.') : explain(entry.rejection);
   return mayHaveArrived(entry) ? [reason] : tNodes('Not sent: {reason}', { reason: isolated(reason) });
 }
 

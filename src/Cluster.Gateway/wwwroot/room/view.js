@@ -1,5 +1,6 @@
 // The room view, in a shadow root of its own: shows a conversation, and passes the user's actions to it.
 
+import { FORGOTTEN } from '../outbox/shelf.js';
 import { element, isTouchScreen, isolated, outerWindow } from './dom.js';
 import { UnsentBar } from './outgoing.js';
 import { RoomPane } from './room-pane.js';
@@ -96,7 +97,7 @@ export class View {
       const { signal } = this.#listening = new AbortController();
       document.addEventListener('visibilitychange', this.#onVisibilityChange, { signal });
       for (const target of [window, outerWindow()]) target.addEventListener('focus', this.#onVisibilityChange, { signal });
-      addEventListener('storage', () => this.#options.drafts.changed(), { signal });
+      for (const name of ['storage', FORGOTTEN]) addEventListener(name, () => this.#options.drafts.changed(), { signal });
     }
     this.#announcements.replaceChildren();
     this.#side.node.remove();

@@ -104,6 +104,7 @@ export default {
   'error RoomDeleted': 'Le salon a été supprimé.',
   'error FilesLost': 'La page a été fermée avant l’envoi des fichiers. Joignez-les à nouveau.',
   'error FileUnreadable': 'Un fichier est illisible. C’est un dossier, ou il a été modifié depuis.',
+  'The room was deleted, or you are no longer in it.': 'Le salon a été supprimé, ou vous n’en faites plus partie.',
   'error BadRoomName':
     'Un nom compte de 1 à 64 caractères, sans caractère de contrôle, et ne peut être ni « . » ni « .. ».',
   'error Blocked': 'Cette personne n’accepte ni vos messages ni vos invitations.',

@@ -102,6 +102,7 @@ export default {
   'error RoomDeleted': 'このルームは削除されました。',
   'error FilesLost': 'アップロード前にページが閉じられました。もう一度添付してください。',
   'error FileUnreadable': 'ファイルを読み込めません。フォルダーか、選択後に変更されたファイルです。',
+  'The room was deleted, or you are no longer in it.': 'ルームが削除されたか、メンバーではなくなりました。',
   'error BadRoomName': '名前は制御文字を含まない1〜64文字にしてください。「.」と「..」は使えません。',
   'error Blocked': 'この人はあなたからのメッセージや招待を受け付けていません。',
   'error Closed': 'このルームは閉じられており、閲覧のみ可能です。',
