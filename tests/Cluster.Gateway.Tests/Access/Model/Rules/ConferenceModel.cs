@@ -177,7 +177,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         }
 
         var isGuest = call.GuestLink is not null;
-        var isStranger = person.Is is Standing.Stranger or Standing.Waiting && !Leads(call);
+        var isStranger =
+            (person.Is is Standing.Stranger or Standing.Waiting && !Leads(call)) || (isGuest && !person.IsGuest);
         if (person.Is == Standing.Removed && !call.IsAdmin)
             return "Removed";
         if (isStranger && _switches.Contains("lock"))

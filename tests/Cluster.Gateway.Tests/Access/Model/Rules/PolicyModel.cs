@@ -75,7 +75,7 @@ internal sealed class PolicyModel
             "do" when call.Act == "invite" => ["Invite"],
             "do"
                 when call.Act is "unmute" or "hand" or "send"
-                    || (call.Act is "mute" or "unhand" && call.Whom == call.User) => [],
+                    || (call.Act is "mute" or "unhand" or "unstage" && call.Whom == call.User) => [],
             "do" or "pinMessage" or "unpinMessage" or "reschedule" or "guestLink" => ["Moderate"],
             "delete"
                 when room.From(1)
