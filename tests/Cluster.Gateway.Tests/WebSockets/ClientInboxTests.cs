@@ -168,6 +168,23 @@ public sealed class ClientInboxTests : IDisposable
         Assert.Equal([ErrorCodes.Outdated, "BadCommand"], (await DrainAsync(outbox)).Select(entry => entry.Code));
     }
 
+    [Fact]
+    public async Task Receipts_end_with_the_twenty_first_member()
+    {
+        await using var node = await RealNode.StartAsync(_folder, configure: options => options.Inbox.Receipts = true);
+        var rooms = node.Get<ActorCluster.ChatRooms.IChatRooms>();
+        await using var ann = await ChatUser.ConnectAsync("ann", node.Url);
+        await ann.Client.JoinAsync("desk", Cancel);
+        for (var member = 2; member <= 20; member++)
+            await rooms.JoinAsync("desk", $"user{member}", cancel: Cancel);
+        await rooms.ReadUpToAsync("desk", "user2", await ann.Client.SayAsync("desk", "hello", Cancel), Cancel);
+        Assert.Contains("user2", (await ann.Client.Inbox.ReceiptsAsync("desk", Cancel)).Keys);
+
+        await rooms.JoinAsync("desk", "user21", cancel: Cancel);
+
+        Assert.Empty(await ann.Client.Inbox.ReceiptsAsync("desk", Cancel));
+    }
+
     public void Dispose() => _folder.Dispose();
 
     /// <summary>Runs an outbox until nothing waits, and returns what was rejected.</summary>

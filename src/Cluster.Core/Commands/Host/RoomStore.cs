@@ -50,7 +50,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) =>
         ReadAsync(async () =>
         {
-            var rooms = await journal.Lists.ListAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
+            var rooms = await journal
+                .Lists.ListAsync(user, part.Skip, only: part.Room, withLast: part.WithLast)
+                .ConfigureAwait(false);
             return await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
         });
 

@@ -24,7 +24,7 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
     public override async Task<Result<OwnRoomsPage>> HandleAsync(RequestContext context)
     {
         var store = context.Host.Store;
-        var part = new ListPart(Skip, Only);
+        var part = new ListPart(Skip, Only, WithLast);
         var reading = context.Caller.IsTrusted
             ? store.RoomsOfAsync(context.Caller.User, part)
             : store.RoomsForClientAsync(context.Caller.User, part);
@@ -40,10 +40,9 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
             return Result.Of(new OwnRoomsPage(page, next));
 
         var readable = await context.AllowedRoomsAsync(RoomEffects.Read, listed).ConfigureAwait(false);
-        if (
-            await store.WithLastMessagesAsync(page.FindAll(room => readable.Contains(room.Room))).ConfigureAwait(false)
-            is not { } found
-        )
+        page = page.ConvertAll(room => readable.Contains(room.Room) ? room : room with { Last = null });
+        var lacking = page.FindAll(room => room.Last is null && readable.Contains(room.Room));
+        if ((lacking is [] ? [] : await store.WithLastMessagesAsync(lacking).ConfigureAwait(false)) is not { } found)
             return Rejections.DatabaseUnavailable();
         var withLast = found.ToDictionary(room => room.Room);
         return Result.Of(new OwnRoomsPage(page.ConvertAll(room => withLast.GetValueOrDefault(room.Room, room)), next));

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -41,9 +42,7 @@ internal sealed class InboxQueries(StoreAddress store, Func<long> oldestKeptTick
                 .ReadAsync(statement, row =>
                     rooms[(int)row.GetInt64(0)] with
                     {
-                        Last = PreviewOf(
-                            EventRow.At(row, RoomWire.Message, 2).DecodeUnlessDamaged()?.ToItem(row.GetInt64(1))
-                        ),
+                        Last = PreviewAt(row, 2, row.GetInt64(1)),
                     }
                 )
                 .ConfigureAwait(false);
@@ -66,8 +65,10 @@ internal sealed class InboxQueries(StoreAddress store, Func<long> oldestKeptTick
             row => new ReadReceipt(row.GetString(0), row.GetInt64(1))
         );
 
-    private static RoomItem? PreviewOf(RoomItem? item)
+    /// <summary>Shortens the message in a column.</summary>
+    public static RoomItem? PreviewAt(DbDataReader row, int column, long seq)
     {
+        var item = EventRow.At(row, RoomWire.Message, column).DecodeUnlessDamaged()?.ToItem(seq);
         if (item?.Event is not SaidEvent message)
             return null;
         var length = message.Text.EnumerateRunes().Take(PreviewCharacters).Sum(rune => rune.Utf16SequenceLength);

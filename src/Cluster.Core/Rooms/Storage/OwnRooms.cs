@@ -57,7 +57,8 @@ internal sealed class OwnRooms
                 CASE WHEN {HasUnread} THEN {uncounted.BlocksOfMember} END,
                 CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END,
                 CASE WHEN {HasUnread} THEN {new StreamEnds(store).HalfReadOfMember} END,
-                {RoomStarts.ReadsFromOfMember(store)}, coalesce(c.level, 0), coalesce(c.muted_until, 0)
+                {RoomStarts.ReadsFromOfMember(store)}, coalesce(c.level, 0), coalesce(c.muted_until, 0),
+                coalesce(h.manifest = '{RoomWire.Message}' AND NOT h.deleted AND h.created >= @oldest, FALSE)
             FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
             {NotifyChoices.OfMember(store)}
@@ -104,7 +105,8 @@ internal sealed class OwnRooms
         string user,
         long skip = 0,
         bool withHidden = false,
-        string? only = null
+        string? only = null,
+        bool withLast = false
     )
     {
         var rooms = await PageAsync([]).ConfigureAwait(false);
@@ -127,7 +129,7 @@ internal sealed class OwnRooms
                 {
                     IsLookup = true,
                 },
-                ReadRoom
+                row => ReadRoom(row, withLast)
             );
     }
 
@@ -170,7 +172,7 @@ internal sealed class OwnRooms
             row => new RoomMember(row.GetString(0), row.GetInt64(1), (RoomRole)row.GetInt32(2))
         );
 
-    private static ListedRoom ReadRoom(DbDataReader row)
+    private static ListedRoom ReadRoom(DbDataReader row, bool withLast)
     {
         var id = row.GetString(0);
         var since = row.GetInt64(1);
@@ -189,6 +191,8 @@ internal sealed class OwnRooms
             MutedUntil = row.GetInt64(20) is > 0 and var until ? DateTimeOffset.FromUnixTimeMilliseconds(until) : null,
             At = active is null ? default : DateTimeOffset.FromUnixTimeMilliseconds(active.AtUnixMs),
         };
+        if (withLast && row.GetBoolean(21) && RoomAccess.Of(entry) is { IsMember: true } access && access.From <= head)
+            entry = entry with { Last = InboxQueries.PreviewAt(row, 7, head) };
         if (
             since == 0
             || read >= head
