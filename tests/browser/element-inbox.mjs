@@ -79,6 +79,29 @@ export const inboxCases = {
     await part('message').waitFor();
   },
 
+  async 'after a failover, another room opens on the new node with the last token'({ gateway, open, part, room, page }) {
+    const answers = [{ body: 'token' }];
+    gateway.store({ text: 'in the yard' }, 'yard');
+    await open('<actor-cluster-room room="lobby" token-url="/token"></actor-cluster-room>',
+      { '/token': route => route.fulfill(answers.shift() ?? { status: 502 }) });
+    await gateway.frame({ cmd: 'rooms' });
+    gateway.send({ op: 'goaway', hosts: [{ name: 'n2', url: 'http://localhost:2' }] });
+    await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.failOvers === 1);
+    await room.evaluate(element => element.setAttribute('room', 'yard'));
+    await part('message', 'in the yard').waitFor();
+    assert.equal(gateway.sockets.at(-1).url(), 'ws://localhost:2/ws');
+  },
+
+  async 'a receipt is not shown before a join that is not loaded'({ gateway, open, part, room }) {
+    for (let i = 1; i <= 300; i++) gateway.store(i === 299 ? { kind: 'joined' } : { user: 'ann', text: `m${i}.` });
+    gateway.handlers.receipts = () => ({ receipts: [{ user: 'bob', read: 300 }] });
+    await open();
+    await part('receipt').waitFor();
+    await room.evaluate(element => element.showMessage(10));
+    await part('message', 'm10.').waitFor();
+    assert.equal(await part('receipt').count(), 0);
+  },
+
   async 'a picture opens in a viewer'({ gateway, open, part, page }) {
     const body = '<svg xmlns="http://www.w3.org/2000/svg" width="2000" height="1000"/>';
     gateway.store({ files: [{ id: 'f', name: 'plan.png', type: 'image/png', bytes: 9 }] });

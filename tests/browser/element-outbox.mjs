@@ -33,6 +33,7 @@ const tellsWith = script => async parts => {
   await parts.page.addInitScript(script);
   const { id } = await sendUnanswered(parts);
   await parts.part('pending', 'Keep this page open.').waitFor();
+  assert.equal(await parts.page.evaluate(async () => (await import('/actor-cluster-outbox.js')).countUnsent()), 1);
   parts.gateway.send({ op: 'ok', id, ...parts.gateway.post({ user: 'ann', text: 'waits' }) });
   await parts.part('pending').waitFor({ state: 'detached' });
   await parts.part('input').fill('a draft');

@@ -25,10 +25,16 @@ globalThis.customElements = {
   },
 };
 
+/** A member may be inherited from another class of the SDK. */
+function membersOf(prototype) {
+  if (!prototype || [Object.prototype, Error.prototype].includes(prototype)) return [];
+  return [...Object.getOwnPropertyNames(prototype), ...membersOf(Object.getPrototypeOf(prototype))];
+}
+
 function addExports(entry, module) {
   for (const [name, value] of Object.entries(module)) {
     facts.add(`${entry} exports ${typeof value} ${name}`);
-    const members = [...Object.getOwnPropertyNames(value.prototype ?? {}), ...Object.keys(instances[name]?.(value) ?? {})];
+    const members = [...membersOf(value.prototype), ...Object.keys(instances[name]?.(value) ?? {})];
     for (const member of members) if (member !== 'constructor') facts.add(`${entry} ${name}.${member}`);
   }
 }

@@ -24,7 +24,13 @@ public sealed class FolderOutboxStore(string folder) : IOutboxStore
     public Task WriteAsync(string user, byte[] content) =>
         Task.Run(() =>
         {
-            Directory.CreateDirectory(folder);
+            if (OperatingSystem.IsWindows())
+                Directory.CreateDirectory(folder);
+            else
+                Directory.CreateDirectory(
+                    folder,
+                    UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+                );
             var next = PathOf(user) + ".next";
             using (var file = File.Create(next))
             {

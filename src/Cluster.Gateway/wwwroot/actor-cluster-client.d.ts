@@ -54,6 +54,8 @@ export interface ClusterClientOptions extends SessionOptions {
   accessToken?: AccessTokenCallback | null;
   /** Sent as `?user=`, for servers that trust it. */
   user?: string | null;
+  /** Another client of the same user and cluster. This one starts with its hosts, and falls back on its last token. */
+  predecessor?: ClusterClient;
   /** The WebSocket class, where there is no global one. */
   WebSocket?: new (url: string, protocols?: string[]) => object;
 }

@@ -51,13 +51,14 @@ export class ClusterClient {
    * accessToken: returns the token before each connection attempt and for renewals. path: the gateway's, appended to each host.
    * reads: true to get onRead, and not onRooms, when the user reads on another device.
    */
-  constructor({ user = null, accessToken = null, path = '/ws', WebSocket = globalThis.WebSocket, ...session }) {
+  constructor({ user = null, accessToken = null, path = '/ws', WebSocket = globalThis.WebSocket, predecessor, ...session }) {
     if (!WebSocket) throw new TypeError('There is no WebSocket here; pass a class as the option WebSocket.');
     if (!/^\/[^?#]*$/.test(path))
       throw new TypeError(`path is '${path}'; give one that starts with a slash and has no query, such as /ws.`);
     this.#session = new ClientSession(session);
     this.#options = { user, WebSocket, path: path.replace(/(.)\/+$/, '$1') };
-    this.#tokens = accessToken === null ? null : new AccessTokens(accessToken);
+    this.#tokens = accessToken === null ? null : new AccessTokens(accessToken, predecessor?.#tokens);
+    if (predecessor) this.#session.hosts.continueFrom(predecessor.#session.hosts);
     /** (room, items): in order, each item once. Items are {from, seq, kind, user, text, at, …}, as docs/client-protocol.md has them. */
     this.onItems = () => {};
     /** (room, after): what lies between the last item and this one was left out; history() has it. Only where newestMax is given. */

@@ -61,7 +61,7 @@ export class Outbox {
   close(): void;
 }
 
-/** Counts the unsent messages in the storage, of one user or of all. */
+/** Counts the messages that `forgetUnsent` would remove. */
 export function countUnsent(options?: Pick<OutboxOptions, 'storage' | 'user'>): number;
 
 /** Removes unsent messages and the elements' drafts from the storage, of one user or of all. Call it at sign-out. */

@@ -3,7 +3,7 @@
 
 import { ClusterClientError } from './actor-cluster-client.js';
 import { attempt } from './outbox/attempt.js';
-import { Queue, THIS_PAGE, queuesIn } from './outbox/queue.js';
+import { Queue, THIS_PAGE, queuesOf } from './outbox/queue.js';
 import { FORGOTTEN, Shelf, defaultStorage, newKey, prefixOf } from './outbox/shelf.js';
 
 /** @import { ClusterClient, Sequenced } from './actor-cluster-client.js' */
@@ -145,14 +145,13 @@ function copyOf(data) {
 
 /** @param {OutboxOptions} [options] */
 export function countUnsent({ storage = defaultStorage(), user } = {}) {
-  return new Shelf(storage, prefixOf('message', user)).keys()?.length ?? 0;
+  const unstored = queuesOf(storage, user).flatMap(queue => queue.entries).filter(entry => !entry.isStored);
+  return unstored.length + (new Shelf(storage, prefixOf('message', user)).keys()?.length ?? 0);
 }
 
 /** @param {OutboxOptions} [options] */
 export function forgetUnsent({ storage = defaultStorage(), user } = {}) {
-  for (const queue of queuesIn(storage).values()) {
-    if ((user ?? queue.user) === queue.user) for (const entry of queue.entries) queue.remove(entry);
-  }
+  for (const queue of queuesOf(storage, user)) for (const entry of queue.entries) queue.remove(entry);
   for (const kind of /** @type {const} */ (['message', 'draft', 'page'])) new Shelf(storage, prefixOf(kind, user)).clear();
   globalThis.dispatchEvent?.(new Event(FORGOTTEN));
 }

@@ -50,6 +50,11 @@ class HostList {
     this.tried = Math.max(0, this.tried - 1);
   }
 
+  continueFrom(other) {
+    this.replace(other.hosts);
+    this.nextIndex = Math.max(0, this.indexOf(other.current));
+  }
+
   settled() { this.tried = this.answered = 0; }
 
   /** Where the server names a given host without a path, the given address stays: it may have a path that the server does not know of. */

@@ -25,10 +25,14 @@ export class AccessTokens {
   /** Aborted when the connection, or the attempt to make one, ends. */
   #connection = new AbortController();
 
-  /** @param {import('./actor-cluster-client.js').AccessTokenCallback} callback */
-  constructor(callback) {
+  /**
+   * @param {import('./actor-cluster-client.js').AccessTokenCallback} callback
+   * @param {AccessTokens | null} [predecessor] Gives the earlier token.
+   */
+  constructor(callback, predecessor) {
     if (typeof callback !== 'function') throw new TypeError('accessToken is not a function; give one that returns the token.');
     this.#callback = callback;
+    if (predecessor) this.#earlier = predecessor.#earlier;
   }
 
   /**

@@ -30,11 +30,17 @@ const NO_STORAGE = {};
 const queues = new WeakMap();
 
 /** @param {TextStorage | null} storage */
-export function queuesIn(storage) {
+function queuesIn(storage) {
   const found = queues.get(storage ?? NO_STORAGE) ?? /** @type {Map<string, Queue>} */ (new Map());
   queues.set(storage ?? NO_STORAGE, found);
   return found;
 }
+
+/**
+ * @param {TextStorage | null} storage
+ * @param {string} [user] Absent for all.
+ */
+export const queuesOf = (storage, user) => [...queuesIn(storage).values()].filter(queue => (user ?? queue.user) === queue.user);
 
 /** @param {OutboxEntry} entry */
 export const needsUpload = entry => entry.fileNames.length > 0 && !entry.uploaded;

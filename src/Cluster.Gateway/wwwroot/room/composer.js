@@ -114,6 +114,7 @@ export class Composer {
     if (action === 'retry') this.#post(draft, '');
     else this.#conversation?.outbox.all.discard(draft.key);
     if (action !== 'cancel') return;
+    if (isEmpty(this.#unsent)) this.#change({ reply: this.#replyOf(draft, '') });
     this.#options.drafts.append(this.#key, { text: draft.text, files: [] });
     this.reload();
   }
@@ -220,6 +221,15 @@ export class Composer {
   }
 
   /**
+   * @param {Draft} draft
+   * @param {string} repliedTo Empty if it is not known.
+   */
+  #replyOf({ reply, answers, asOf }, repliedTo) {
+    if (!reply || (this.#thread && !answers)) return null;
+    return { seq: reply, answers, asOf, user: repliedTo || (this.#conversation?.find(answers ?? reply)?.user ?? '') };
+  }
+
+  /**
    * A rejected message goes back into its draft for revision, unless the user has begun another and still sees the message.
    * @param {Draft} draft
    * @param {string} repliedTo
@@ -229,10 +239,8 @@ export class Composer {
     const conversation = this.#conversation;
     const key = this.#key;
     const author = drafts.user;
-    const { answers, asOf } = draft;
-    const rootAt = this.#thread ? asOf?.at : undefined;
-    const user = repliedTo || (conversation?.find(answers ?? draft.reply ?? 0)?.user ?? '');
-    const reply = draft.reply && (answers || !this.#thread) ? { seq: draft.reply, answers, user, asOf } : null;
+    const rootAt = this.#thread ? draft.asOf?.at : undefined;
+    const reply = this.#replyOf(draft, repliedTo);
     notify('');
     sending();
     try {

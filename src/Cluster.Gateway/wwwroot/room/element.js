@@ -49,6 +49,9 @@ export class ClientElement extends Base {
   [RESTART]() {}
 }
 
+/** The links of the elements that are in a document. @type {Set<Link>} */
+const links = new Set();
+
 class Link {
   /** @type {AccessTokenCallback | null} */
   accessToken = null;
@@ -92,8 +95,13 @@ class Link {
     const settings = host.isConnected ? [...values, this.accessToken !== null, this.storage] : [];
     if (isSame(settings, this.settings)) return;
     this.settings = settings;
-    if (host.isConnected) addEventListener('beforeunload', this.#warn);
-    else removeEventListener('beforeunload', this.#warn);
+    if (host.isConnected) {
+      links.add(this);
+      addEventListener('beforeunload', this.#warn);
+    } else {
+      links.delete(this);
+      removeEventListener('beforeunload', this.#warn);
+    }
     this.restart();
   }
 
@@ -107,12 +115,15 @@ class Link {
     const { storage, drafts } = this;
     const options = clientOptionsOf(this.#host, this.accessToken && (signal => this.accessToken?.(signal)));
     const scope = [...options.hosts.toSorted(), options.path ?? '/ws'].join(' ');
-    const identity = [scope, storage, options.user];
+    const identity = [scope, storage, options.user, this.#host.getAttribute('token-url')];
+    // The page's own node may be down, so a new client continues where this element or a like one has failed over to.
+    const alike = [this, ...links].filter(link => isSame(identity, link.#identity) && link.accessToken === this.accessToken);
+    const predecessor = alike.map(link => link.#opened.at(-1)?.client).find(Boolean);
     // Connecting may take long, and the last user's texts must not show meanwhile.
     if (!isSame(identity, this.#identity)) drafts.forget();
     this.#identity = identity;
     // For a user who has been connected, a change of rooms is only a reconnect, which never gives up.
-    const client = new ClusterClient({ ...options, ...(drafts.user && { connectRoundsMax: Infinity }) });
+    const client = new ClusterClient({ ...options, predecessor, ...(drafts.user && { connectRoundsMax: Infinity }) });
     const outbox = new Outbox(client, { storage, scope, user: drafts.user });
     this.#connected = () => drafts.assign(client.user ?? '', new Shelf(storage, prefixOf('draft', client.user ?? '', scope)));
     this.#opened = [...this.#opened.filter(earlier => !earlier.client.hasEnded), { client, outbox }];

@@ -55,14 +55,15 @@ export class Receipts {
 
   /**
    * Names each reader at the user's last message that they have read.
-   * @param {Item[]} items
+   * @param {import('./timeline.js').Timeline | null} timeline
    * @param {boolean} beginsAtJoin Whether what precedes a member's join counts as read without having been shown.
    */
-  readersIn(items, beginsAtJoin) {
+  readersIn(timeline, beginsAtJoin) {
     /** @type {Map<number, string[]>} */
     const readers = new Map();
     for (const [reader, read] of this.#positions) {
-      const last = items.findLast(item => (beginsAtJoin && item.kind === 'joined' && item.user === reader)
+      if (!timeline?.covers(read)) continue; // Their last message, or their join, may lie outside it.
+      const last = timeline.items.findLast(item => (beginsAtJoin && item.kind === 'joined' && item.user === reader)
         || (item.kind === 'message' && item.user === this.#client.user && !item.deleted && lastSeqOf(item) <= read));
       if (last) readers.set(last.seq, [...readers.get(last.seq) ?? [], reader]);
     }

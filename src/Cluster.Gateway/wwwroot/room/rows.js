@@ -33,7 +33,7 @@ export function rowsOf(items, outgoing, context) {
   const firstNew = isRoom ? firstNewOf(conversation) : undefined;
   const replies = isRoom ? replyLabelsOf(items, context) : new Map();
   const pinned = new Set(conversation.pins.items.map(item => item.seq));
-  const receipts = conversation.receipts.readersIn(isRoom ? items : [], conversation.kind !== 'direct');
+  const receipts = conversation.receipts.readersIn(isRoom ? conversation.pager.timeline : null, conversation.kind !== 'direct');
   const days = items.map(item => new Date(item.at).toDateString());
   const rows = items.flatMap((item, index) => {
     const previous = items[index - 1];

@@ -28,6 +28,7 @@ export class Ringing {
   async offer({ key, kind, label }, call) {
     const name = conferenceOf(call);
     if (name === null || this.#calls.size >= CALLS_MAX) return;
+    if (call.reactions?.[HUNG_UP]?.includes(call.user)) return;
     const caller = named(call.user, 'who');
     const text = kind === 'direct'
       ? tNodes('{name} is calling.', { name: caller })
