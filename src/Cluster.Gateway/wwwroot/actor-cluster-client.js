@@ -147,7 +147,9 @@ export class ClusterClient {
   }
 
   /** {id, name, type, bytes}: brings a File, or a Blob with a name, to a room; within a day a message of the user there may carry it. */
-  attach(room, file, { name = file.name, signal, onProgress } = {}) { return upload(() => this.#addressOf('attach', room, { name, bytes: file.size }), file, () => this.#stay.signal, signal, onProgress); }
+  attach(room, file, { name = file.name, signal, onProgress } = {}) {
+    return upload(() => this.#addressOf('attach', room, { name, bytes: file.size }), file, () => this.#stay.signal, signal, onProgress);
+  }
 
   /** Where a file of a message is, for a minute: for an <img>, a link or fetch(). */
   file(room, id) { return this.#addressOf('file', room, { file: id }); }

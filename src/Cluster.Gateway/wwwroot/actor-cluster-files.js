@@ -47,12 +47,14 @@ export async function upload(askFor, file, moved, signal, onProgress) {
 /** {id, name, type, bytes}, or why not: {code, message, retry}. */
 async function uploadTo(address, file, moved, signal, onProgress) {
   try {
-    const answer = await post(address, file.slice(), signal ? AbortSignal.any([signal, moved]) : moved, onProgress); // A slice has no type, so the browser need not ask first whether it may.
+    // A slice has no type, so the browser need not ask first whether it may.
+    const answer = await post(address, file.slice(), signal ? AbortSignal.any([signal, moved]) : moved, onProgress);
     // What is not JSON was said by something before the node.
     return await answer.json().catch(() => ({ code: `${answer.status}`, message: `The file was answered by ${answer.status} ${answer.statusText}.`, retry: answer.status >= 500 }));
   } catch (error) {
     if (signal?.aborted) throw error;
-    if (!await isReadable(file)) return { code: 'FileUnreadable', message: `${file.name ?? 'The file'} cannot be read. It is a folder, or has changed since it was chosen.` };
+    if (!await isReadable(file))
+      return { code: 'FileUnreadable', message: `${file.name ?? 'The file'} cannot be read. It is a folder, or has changed since it was chosen.` };
     return { code: 'Unreachable', message: `The file could not be sent: ${error.message}`, retry: true };
   }
 }

@@ -82,7 +82,8 @@ export default {
   'Keep this page open.': 'このページを開いたままにしてください。',
   'Send without files': 'ファイルなしで送信',
   'In another conversation:': '別の会話:',
-  'This has waited for a day. Check whether it has arrived before you try again.': '1日送信待ちでした。再試行する前に届いているか確認してください。',
+  'This has waited for a day. Check whether it has arrived before you try again.':
+    '1日送信待ちでした。再試行する前に届いているか確認してください。',
   'Private room': 'プライベートルーム',
   'Notifications': '通知',
   'Notify me of all messages': 'すべてのメッセージを通知',
