@@ -174,6 +174,7 @@ internal static class InboxPages
         await call.CloseAsync();
         call = await gil.RunAndWaitForPopupAsync(() => gil.ClickAsync("#call"));
         await fay.ReadsAsync("#ringing", "gil is calling.");
+        await call.ReadsAsync("#preview-title", "gil");
         await call.CloseAsync();
         await Expect(fay.Locator("#ringing")).ToBeEmptyAsync();
         await gil.Context.CloseAsync();

@@ -53,6 +53,9 @@ internal static class LargeMeeting
         await host.GetByRole(AriaRole.Link, new() { Name = "Chat" }).ClickAsync();
         await host.AgreeAsync();
         await chat.WaitForFunctionAsync("() => !crowd[0].people.has('gil')", null, new() { Timeout = 10_000 });
+
+        // Chromium can drop a request to close a page that is navigating, and Playwright then waits for ever.
+        await host.WaitForSelectorAsync("#room-name");
         await host.Context.CloseAsync();
         Console.WriteLine("hands keep their order, all are muted, and a link leaves the meeting");
     }

@@ -44,19 +44,19 @@ internal sealed class SampleNodes : IAsyncDisposable
     public Task<int> BrowseAsync(IEnumerable<string> arguments, Func<IBrowser, Task> use) =>
         BrowseAsync(async playwright =>
         {
-            await using var browser = await playwright.Chromium.LaunchAsync(
-                new() { ExecutablePath = Chromium, Args = arguments }
-            );
+            // After a failure, the browser ends with the network. Closing it could hang, and hide the failure.
+            var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Chromium, Args = arguments });
             await use(browser);
+            await browser.CloseAsync();
         });
 
     /// <summary>The same for a caller that starts its own browsers.</summary>
     public async Task<int> BrowseAsync(Func<IPlaywright, Task> use)
     {
+        using var playwright = await Playwright.CreateAsync();
         try
         {
             await Task.WhenAll(Enumerable.Range(0, _nodes.Count).Select(ReadyAsync));
-            using var playwright = await Playwright.CreateAsync();
             await use(playwright);
             return 0;
         }
