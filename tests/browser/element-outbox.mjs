@@ -101,6 +101,19 @@ export const outboxCases = {
     assert.deepEqual([await seenIn('lobby'), await seenIn('yard')], [3, 1]);
   },
 
+  async 'a message for a private room names the time of an item there, also after a reload'({ gateway, open, page, part, say }) {
+    const { at } = gateway.store({ text: 'seen' });
+    gateway.handlers.say = () => null;
+    await open('<actor-cluster-room private="desk"></actor-cluster-room>');
+    await part('message', 'seen').waitFor();
+    await say('waits');
+    await gateway.frame({ cmd: 'say', seenAt: at });
+    gateway.store({ text: 'later' });
+    gateway.received = [];
+    await page.reload();
+    assert.equal((await gateway.frame({ cmd: 'say' })).seenAt, at);
+  },
+
   async 'an upload is not overtaken, and can be cancelled'({ gateway, open, part, say, page }) {
     await open(undefined, { '/ws/files/ticket': () => {} });
     await page.locator('input[type=file]').setInputFiles(FILE);

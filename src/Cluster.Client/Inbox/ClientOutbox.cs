@@ -13,6 +13,8 @@ public sealed class ClientOutbox
     /// <summary>A room recognizes a key for a day.</summary>
     private static readonly TimeSpan s_ageMax = TimeSpan.FromHours(23);
 
+    private static readonly TimeSpan s_freshFor = TimeSpan.FromSeconds(3);
+
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
     private readonly OutboxList _list;
     private readonly CommandSender _sender;
@@ -45,6 +47,7 @@ public sealed class ClientOutbox
             {
                 Data = message.Data?.Clone(),
                 Files = message.Files?.ToList(),
+                SeenAt = message.SeenAt ?? _driver.ReadSession(session => session.LastItemTimeOf(message.Room)),
             },
             _time.GetUtcNow()
         );
@@ -117,7 +120,11 @@ public sealed class ClientOutbox
                 throw new CommandRefusedException(ErrorCodes.ClientReset, "The message may have arrived.");
             if (entry.IsRepeatable is null)
                 await ChangeAsync(entry.Key, current => current with { IsRepeatable = isKeyed }).ConfigureAwait(false);
-            var fields = entry.Message.Fields with { OutboxKey = isKeyed ? $"{entry.Key:N}" : null };
+            var fields = entry.Message.Fields with
+            {
+                OutboxKey = isKeyed ? $"{entry.Key:N}" : null,
+                SeenAt = SeenAt(entry)?.ToUnixTimeMilliseconds(),
+            };
             await _sender.SendAsync(CommandKind.Say, entry.Message.Room, fields, cancel).ConfigureAwait(false);
             await DiscardAsync(entry.Key).ConfigureAwait(false);
         }
@@ -138,6 +145,16 @@ public sealed class ClientOutbox
             do await Task.Delay(TimeSpan.FromSeconds(1), _time, cancel).ConfigureAwait(false);
             while (_driver.ReadSession(static session => session.IsReconnecting));
         }
+    }
+
+    /// <summary>This machine's clock may be wrong, so it counts only for a message that has to wait.</summary>
+    private DateTimeOffset? SeenAt(OutboxEntry entry)
+    {
+        if (RoomAddress.KindOf(entry.Message.Room) != RoomKind.Private)
+            return null;
+        var waits =
+            _time.GetUtcNow() - entry.At > s_freshFor || _driver.ReadSession(static session => session.IsReconnecting);
+        return entry.Message.SeenAt ?? (waits ? entry.At : null);
     }
 
     private Task ChangeAsync(Guid key, Func<OutboxEntry, OutboxEntry> change) =>

@@ -23,10 +23,16 @@ public sealed record OutboxMessage(string Room, string Text)
     public IReadOnlyList<string>? Files { get; init; }
 
     /// <summary>
-    /// Any sequence number that the user has seen in the room. With it, the message never reaches a later room of
-    /// the same name.
+    /// Any sequence number that the user has seen in the room. With it, the message never reaches the successor of
+    /// a deleted room.
     /// </summary>
     public long? SeenSeq { get; init; }
+
+    /// <summary>
+    /// The time of any item that the user has seen in a private room. With it, the message never reaches the successor
+    /// of a room that a restore has lost. The default is the time of the last item that the client has delivered.
+    /// </summary>
+    public DateTimeOffset? SeenAt { get; init; }
 
     internal CommandFields Fields =>
         new()

@@ -140,7 +140,7 @@ internal sealed class ChatRoomActor : RoomActor
         var rejection = append.MessageSeq > CommittedSeq ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
         var before = _drafts?.Find(append.MessageSeq);
         if (rejection == RoomRefusal.None && before is not null)
-            rejection = _drafts!.Append(append);
+            rejection = _drafts!.WasWrong(call.Id) ? RoomRefusal.WrongPiece : _drafts.Append(append);
 
         // Load the draft if it is not in memory yet, or if a piece is missing: the room's previous actor may have
         // stored and acknowledged that piece.
@@ -152,6 +152,8 @@ internal sealed class ChatRoomActor : RoomActor
             return;
         }
 
+        if (rejection == RoomRefusal.WrongPiece)
+            _drafts?.RecordWrong(call.Id);
         var reply = new CallReply(call.Number, new RoomReply(rejection, 0, 0));
         if (rejection != RoomRefusal.None)
         {

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Chat;
@@ -20,7 +21,10 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     /// </summary>
     public static readonly TimeSpan OpenMax = TimeSpan.FromHours(1);
 
+    private const int RememberedMax = 128;
+
     private readonly Dictionary<long, Entry> _entries = [];
+    private readonly Queue<CommandId> _wrongCalls = new();
 
     /// <summary>The drafts of open messages that have been loaded from the database.</summary>
     public IEnumerable<(long MessageSeq, Draft Draft)> Loaded =>
@@ -62,6 +66,19 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
     }
 
     /// <summary>
+    /// Notes that a call was told that its piece is wrong. Its node may have sent it twice, and the copy must not be
+    /// appended once the missing piece has come.
+    /// </summary>
+    public void RecordWrong(CommandId call)
+    {
+        _wrongCalls.Enqueue(call);
+        if (_wrongCalls.Count > RememberedMax)
+            _wrongCalls.Dequeue();
+    }
+
+    public bool WasWrong(CommandId call) => _wrongCalls.Contains(call);
+
+    /// <summary>
     /// Restarts the timeouts of all writers. It is called while the database is unavailable, because no piece is
     /// accepted during that time.
     /// </summary>
@@ -98,8 +115,6 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
 
     private sealed class Entry(long now)
     {
-        private const int RememberedMax = 128;
-
         /// <summary>A client's newest pieces as it sent them, before any filter.</summary>
         private readonly Queue<(long Version, uint Fingerprint)> _pieces = new();
 

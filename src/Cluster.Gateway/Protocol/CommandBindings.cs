@@ -248,6 +248,7 @@ internal static class CommandBindings
             Answers = frame.Fields.Answers,
             Files = frame.Fields.Files,
             Seen = frame.Fields.SeenSeq,
+            SeenAt = frame.Fields.SeenAt,
             Type = frame.Fields.Type,
             Data = frame.Fields.Data,
             IsStreamed = frame.Fields.IsStreamed,

@@ -148,6 +148,9 @@ internal sealed record RoomFields
     /// <inheritdoc cref="SayCommand.Seen" />
     public long SeenSeq { get; init; }
 
+    /// <inheritdoc cref="SayCommand.SeenAt" />
+    public long SeenAt { get; init; }
+
     /// <summary>The list of valid actions, for the error message about an unknown one.</summary>
     public static string Acts => $"one of {s_actionNames}";
 
@@ -176,6 +179,7 @@ internal sealed record RoomFields
                     : null,
             OutboxKey = Text("outboxKey", ref error),
             SeenSeq = Number("seenSeq", 0, ref error),
+            SeenAt = Number("seenAt", 0, ref error),
             IsOff = Flag("off"),
             Invited = Flag("invited"),
             IsStreamed = Flag("streamed"),

@@ -307,7 +307,7 @@ export class ClusterClient {
     room: Room,
     text: string,
     options?: MessageContent & Targeted & {
-      reply?: number; answers?: number; files?: readonly { id: string }[]; outboxKey?: string; seenSeq?: number;
+      reply?: number; answers?: number; files?: readonly { id: string }[]; outboxKey?: string; seenSeq?: number; seenAt?: number;
     },
   ): Promise<Sequenced>;
   /** Without `data`, the message keeps its data. */

@@ -141,8 +141,8 @@ export class ClusterClient {
    * {seq} of the message, which comes in the stream as well. reply: the first message of its thread.
    * answers: the one there that it answers. files: 10 at most, as attach() gave them.
    */
-  say(room, text, { reply, answers, files = [], type, data, asOf, outboxKey, seenSeq } = {}) {
-    const fields = given({ reply, answers, type, data, outboxKey, seenSeq, asOf: positionOf(asOf) });
+  say(room, text, { reply, answers, files = [], type, data, asOf, outboxKey, seenSeq, seenAt } = {}) {
+    const fields = given({ reply, answers, type, data, outboxKey, seenSeq, seenAt, asOf: positionOf(asOf) });
     return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) });
   }
 

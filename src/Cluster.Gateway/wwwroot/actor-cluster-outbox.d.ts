@@ -12,8 +12,10 @@ export interface OutboxDraft extends MessageContent, Targeted {
   reply?: number;
   answers?: number;
   files?: File[];
-  /** Any `seq` that the user has seen in the room. The message then cannot reach a later room of the same name. */
+  /** Any `seq` that the user has seen in the room. The message then cannot reach the successor of a deleted room. */
   seenSeq?: number;
+  /** The `at` of any item that the user has seen there. It does the same for a private room that a restore has lost. */
+  seenAt?: number;
 }
 
 export interface OutboxEntry {
@@ -51,8 +53,8 @@ export class Outbox {
   readonly entries: readonly Readonly<OutboxEntry>[];
   /** Resolves when the server has the message. To retry a rejected entry, pass its room and draft. */
   send(room: Room, draft: OutboxDraft): Promise<Sequenced>;
-  /** Notes the `seenSeq` for a room's later messages that give none. */
-  see(room: Room, seq: number): void;
+  /** Notes the `seenSeq` and `seenAt` for a room's later messages that give none. */
+  see(room: Room, seq: number, at?: number): void;
   /** Removes a message, and cancels its uploads. One that the server has already received still arrives. */
   discard(key: string): void;
   /** Resolves when the messages that this page has given for a room so far are sent or rejected. */

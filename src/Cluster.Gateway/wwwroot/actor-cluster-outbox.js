@@ -59,7 +59,8 @@ export class Outbox {
     if (!former && queue.entries.length >= ENTRIES_MAX) {
       throw new ClusterClientError('TooManyWaiting', `${ENTRIES_MAX} messages have not been sent. Wait, or discard the rejected ones.`);
     }
-    fields.seenSeq ||= queue.seen.get(room);
+    fields.seenSeq ||= queue.seen.get(room)?.seq;
+    fields.seenAt ||= queue.seen.get(room)?.at;
     /** @type {Entry} */
     const entry = {
       room, draft: { ...fields, data: copyOf(fields.data), key, files }, fileNames: files.map(file => file.name), rejection: null,
@@ -75,10 +76,11 @@ export class Outbox {
   /**
    * @param {string} room
    * @param {number} seq
+   * @param {number} [at]
    */
-  see(room, seq) {
+  see(room, seq, at) {
     const { seen } = this.#queue;
-    if (seen.size < SEEN_ROOMS_MAX || seen.has(room)) seen.set(room, seq);
+    if (seen.size < SEEN_ROOMS_MAX || seen.has(room)) seen.set(room, { seq, at });
   }
 
   /** @param {string} key */

@@ -35,6 +35,42 @@ public sealed class RoomActorTests : TestKit
     }
 
     [Fact]
+    public async Task A_late_copy_of_a_rejected_piece_is_rejected_too()
+    {
+        static AppendCommand PieceOf(int number) =>
+            new("ann", 2, new Piece(number, Piece.KeepAll, "a")) { WaitsUntilStored = true };
+        _store.Execute(string.Join(';', DraftTable.Statements(_store.Address)));
+        var room = Start();
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        await AskAsync(room, 2, new SayCommand("ann", "") { IsStreamed = true });
+
+        List<RoomRefusal> replies = [];
+        foreach (var (id, piece) in new[] { (3, 2), (4, 1), (3, 2), (5, 2) })
+            replies.Add((await AskAsync(room, id, PieceOf(piece))).Reply!.Refusal);
+
+        Assert.Equal([RoomRefusal.WrongPiece, RoomRefusal.None, RoomRefusal.WrongPiece, RoomRefusal.None], replies);
+    }
+
+    [Fact]
+    public void A_snapshot_keeps_the_earliest_time_of_a_room_whose_nodes_have_different_clocks()
+    {
+        var (first, next) = (new RoomMemory(new ChatRoom("r")), new RoomMemory(new ChatRoom("r")));
+        first.HandleOwn(new JoinCommand("ann"), nowUnixMs: 500);
+        first.HandleOwn(new SayCommand("ann", "hi"), nowUnixMs: 400);
+        var (_, manifest, bytes) = RoomWire.Serialize(first.Save(600));
+        next.Restore(RoomWire.ReadSnapshot(manifest, bytes), first.Head);
+
+        RoomRefusal Say(long seenAt) =>
+            next.Handle(
+                new SayCommand("ann", "") { SeenAt = seenAt },
+                new CommandIds().Next(),
+                EntityCall.Unordered,
+                700
+            ).Reply!.Refusal;
+        Assert.Equal((RoomRefusal.NotInRoom, RoomRefusal.None), (Say(399), Say(400)));
+    }
+
+    [Fact]
     public async Task What_is_answered_is_there_after_a_restart_and_a_repeat_gets_the_first_answer()
     {
         var room = Start();

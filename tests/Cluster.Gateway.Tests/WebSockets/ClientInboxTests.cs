@@ -75,6 +75,26 @@ public sealed class ClientInboxTests : IDisposable
     }
 
     [Fact]
+    public async Task A_waiting_message_does_not_reach_the_successor_of_a_room_that_the_database_has_lost()
+    {
+        var room = RoomAddress.Private("ticket-7");
+        var store = new FolderOutboxStore(_folder.At("outbox"));
+        using var restored = new TempFolder();
+        foreach (var (folder, text) in new[] { (_folder, "secret"), (restored, "hello") })
+        {
+            await using var node = await RealNode.StartAsync(folder);
+            await using var ann = await ChatUser.ConnectAsync("ann", node.Url);
+            await ann.Client.Inbox.CreateWithHistoryAsync(room, "A ticket");
+            await ann.Client.SayAsync(room, "seen", Cancel);
+            await ann.Client.HistoryAsync(room, 0, 10, Cancel);
+            var outbox = await ann.Client.Inbox.OpenOutboxAsync("ann", store, Cancel);
+            await outbox.SendAsync(new(room, text));
+            if (folder == restored)
+                Assert.True(await DrainAsync(outbox) is [{ Code: ErrorCodes.NotInRoom, Message.Text: "secret" }]);
+        }
+    }
+
+    [Fact]
     public async Task A_support_room_has_shared_history_receipts_notices_and_an_end_across_nodes()
     {
         var url = new Uri($"http://127.0.0.1:{TestPorts.Next()}");

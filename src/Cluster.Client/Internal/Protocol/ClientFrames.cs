@@ -97,6 +97,7 @@ internal static class ClientFrames
             WriteOptional(json, "level"u8, fields.Level);
             WriteOptional(json, "outboxKey"u8, fields.OutboxKey);
             WriteNumber(json, "seenSeq"u8, fields.SeenSeq);
+            WriteNumber(json, "seenAt"u8, fields.SeenAt);
             if (fields.SharedHistory)
                 json.WriteBoolean("sharedHistory"u8, true);
             if (fields.WithLast)

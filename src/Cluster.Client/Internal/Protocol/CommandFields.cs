@@ -96,4 +96,6 @@ internal readonly record struct CommandFields
     public string? OutboxKey { get; init; }
 
     public long? SeenSeq { get; init; }
+
+    public long? SeenAt { get; init; }
 }

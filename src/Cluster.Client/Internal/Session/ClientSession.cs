@@ -78,6 +78,8 @@ internal sealed class ClientSession
     /// <summary>Whether all nodes knew the field <c>outboxKey</c> at the last welcome.</summary>
     public bool TakesOutboxKeys { get; private set; }
 
+    public DateTimeOffset? LastItemTimeOf(string room) => _rooms.LastItemTimeOf(room);
+
     /// <summary>The id that the server assigned to this client. Empty before the first <c>welcome</c> frame.</summary>
     public string ClientId { get; private set; } = "";
 

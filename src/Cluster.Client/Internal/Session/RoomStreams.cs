@@ -12,6 +12,12 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// <summary>The active subscriptions, which the <c>hello</c> frame resumes.</summary>
     public IEnumerable<RoomSubscription> Active => _rooms.Values.Where(r => r.IsActive);
 
+    /// <summary>Returns the time of the last item that was delivered of a room; null for none.</summary>
+    public DateTimeOffset? LastItemTimeOf(string room) =>
+        _rooms.GetValueOrDefault(room) is { CursorAt: > 0 and var at }
+            ? DateTimeOffset.FromUnixTimeMilliseconds(at)
+            : null;
+
     /// <summary>
     /// Adds the room's cursor to a command with a target, if it fits. The server can then tell whether a rollback has
     /// given the target's sequence number to another item.

@@ -39,6 +39,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     private EventlessReplies? _eventless;
     private long _messageCount;
     private long _headAt;
+    private long _createdAt;
 
     /// <summary>The sequence number of the newest event.</summary>
     public long Head { get; private set; }
@@ -100,7 +101,12 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         if (IsEarly(id, after))
             return OutOfOrder(id, after);
 
-        var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
+        var decision = command switch
+        {
+            FilteredCommand => RoomRefusal.Filtered,
+            SayCommand { SeenAt: > 0 } late when late.SeenAt < _createdAt => RoomRefusal.NotInRoom,
+            _ => _room.Decide(command, nowUnixMs),
+        };
         // The reply to a join opens a stream, so it must describe the current membership.
         if (_eventless?.Find(id, command) is { } earlier && (command is not JoinCommand || decision.Event is not null))
             return new RoomTurn(null, earlier with { Since = _room.JoinedSeq(command.User) });
@@ -236,7 +242,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public RoomSnapshot Save(long nowUnixMs)
     {
         _window.Expire(nowUnixMs);
-        return _room.Save(_window.Save()) with { Messages = _messageCount };
+        return _room.Save(_window.Save()) with { Messages = _messageCount, CreatedAt = _createdAt };
     }
 
     /// <summary>Loads a snapshot into an empty memory.</summary>
@@ -246,6 +252,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         _window.Restore(snapshot.Clients);
         Head = seq;
         _messageCount = snapshot.Messages;
+        _createdAt = snapshot.CreatedAt;
     }
 
     private StoredEvent Record(RoomEvent roomEvent, CommandId id, uint fingerprint, long nowUnixMs)
@@ -270,6 +277,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var changes = _room.Apply(roomEvent, seq);
         Head = seq;
         _headAt = atUnixMs;
+        _createdAt = roomEvent is CreatedEvent ? atUnixMs : Math.Min(_createdAt, atUnixMs);
         if (roomEvent is SaidEvent)
             _messageCount++;
         else if (roomEvent is ChangedEvent { RemovesText: true } changed)

@@ -20,4 +20,9 @@ internal sealed record RoomSnapshot(
 
     /// <inheritdoc cref="StoredEvent.Messages" />
     public long Messages { get; init; }
+
+    /// <summary>
+    /// The earliest time of any event since the room's creation, for nodes' clocks differ; 0 if it is not known.
+    /// </summary>
+    public long CreatedAt { get; init; }
 }

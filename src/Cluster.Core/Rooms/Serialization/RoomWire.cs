@@ -114,6 +114,7 @@ internal static class RoomWire
         else
             wire.State = state;
         wire.Messages = snapshot.Messages;
+        wire.CreatedAt = snapshot.CreatedAt;
         if (snapshot.Metadata is var metadata && metadata != ChatRoomMetadata.None)
         {
             wire.Metadata = new()
@@ -156,6 +157,7 @@ internal static class RoomWire
         )
         {
             Messages = wire.Messages,
+            CreatedAt = wire.CreatedAt,
             Metadata = wire.Metadata is { } metadata ? From(metadata) : ChatRoomMetadata.None,
         };
 

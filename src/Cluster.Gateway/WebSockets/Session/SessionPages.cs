@@ -18,7 +18,9 @@ internal sealed class SessionPages(GatewaySession session)
             rejection = (
                 await session.DispatchAsync(new AccessRequest(room) { AlsoAfterTheEnd = true }).ConfigureAwait(false)
             ).Rejection;
-        if (rejection is not null)
+
+        // The query itself tells a user who is no member, because the policy's answer to it comes first.
+        if (rejection is { Code: not nameof(ChatRooms.RoomRefusal.NotInRoom) })
         {
             session.Commands.SendReply(ServerFrames.Error(command.Id, rejection));
             return;

@@ -8,7 +8,7 @@ import { THIS_PAGE, hasLostFiles, needsUpload } from './queue.js';
 
 /** The server remembers a key, and keeps an upload, for a day. */
 const AGE_MAX_MS = 23 * 60 * 60 * 1000;
-/** An older message for a room that the user has not seen is sent only if no room of that name was ever deleted. */
+/** An older message for a room that the user has not seen is sent only if that room cannot be a successor. */
 const FRESH_MS = 3000;
 
 /**
@@ -25,8 +25,8 @@ export async function attempt(client, queue, entry) {
     const uploaded = needsUpload(entry) ? await upload(client, queue, entry, control.signal) : entry.uploaded;
     control.signal.throwIfAborted();
     queue.update(entry, { page: THIS_PAGE, uploaded, progress: null, wasUnkeyed: !isKeyed() });
-    const { text, key, reply, seenSeq, ...fields } = entry.draft;
-    const keys = isKeyed() && { outboxKey: key, seenSeq: seenSeq || (Date.now() - entry.at > FRESH_MS ? 1 : undefined) };
+    const { text, key, reply, ...fields } = entry.draft;
+    const keys = isKeyed() ? { outboxKey: key, ...seenOf(entry) } : { seenSeq: undefined, seenAt: undefined };
     const result = await client.say(entry.room, text, { ...fields, ...keys, reply: reply || undefined, files: uploaded });
     entry.settle?.(result);
     queue.remove(entry);
@@ -39,6 +39,12 @@ export async function attempt(client, queue, entry) {
     entry.attempt = undefined;
     queue.changed();
   }
+}
+
+/** @param {Entry} entry Returns what identifies its room among those of the same name. */
+function seenOf({ room, at, draft: { seenSeq, seenAt } }) {
+  const assumed = Date.now() - at > FRESH_MS ? { seq: 1, at: Math.ceil(at) } : null;
+  return { seenSeq: seenSeq || assumed?.seq, seenAt: addressOf(room).kind === 'private' ? seenAt || assumed?.at : undefined };
 }
 
 const unknownOutcome = () => new ClusterClientError('ClientReset', 'The message may have arrived.');

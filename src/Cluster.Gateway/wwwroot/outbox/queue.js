@@ -53,7 +53,7 @@ export class Queue {
   entries = [];
   /** @type {Set<() => void>} */
   watchers = new Set();
-  /** The last `seq` that this page has seen of each room. @type {Map<string, number>} */
+  /** The last item that this page has seen of each room. @type {Map<string, {seq: number, at?: number}>} */
   seen = new Map();
   #messages;
   #pages;
@@ -170,9 +170,9 @@ export class Queue {
    * @param {Entry} known
    * @param {Entry} stored
    */
-  #merge(known, { rejection, at, page, uploaded, wasUnkeyed, fileNames, draft: { seenSeq } }) {
+  #merge(known, { rejection, at, page, uploaded, wasUnkeyed, fileNames, draft: { seenSeq, seenAt } }) {
     Object.assign(known, { at, page, uploaded, wasUnkeyed, fileNames });
-    known.draft.seenSeq = seenSeq;
+    Object.assign(known.draft, { seenSeq, seenAt });
     if (page !== THIS_PAGE) known.sender = undefined;
     if (rejection?.code === known.rejection?.code) return;
     known.rejection = rejection;

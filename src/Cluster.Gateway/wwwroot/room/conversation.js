@@ -204,7 +204,7 @@ export class Conversation {
   async send(draft) {
     this.typing.sent();
     try {
-      const result = await this.outbox.send(draft);
+      const result = await this.outbox.send({ ...draft, seenAt: this.pager.timeline?.items.at(-1)?.at ?? draft.seenAt });
       this.changed();
       this.#owner.sent?.();
       return result;

@@ -48,13 +48,16 @@ export class RoomOutbox {
     const first = this.#unsent.find(entry => !entry.rejection);
     const isOwn = item.kind === 'message' && item.user === this.all.user && !this.#acknowledged.some(({ seq }) => seq === item.seq);
     if (isOwn && first?.draft.text === item.text && first.progress === null) this.#echoed.add(first);
-    this.advance(item.seq);
+    this.advance(item.seq, item.at);
   }
 
-  /** @param {number} head Where the stream is now. */
-  advance(head) {
+  /**
+   * @param {number} head Where the stream is now.
+   * @param {number} [at] The time of an item of the room.
+   */
+  advance(head, at) {
     this.#head = head;
-    this.all.see(this.#room, head);
+    this.all.see(this.#room, head, at);
     this.#acknowledged = this.#acknowledged.filter(({ seq }) => seq > head);
   }
 }

@@ -82,7 +82,7 @@ export class RoomsFeed {
     const joined = rooms.filter(entry => !entry.invited);
     this.rooms = rooms;
     this.failure = null;
-    for (const { room, head } of rooms) this.outbox.see(room, head);
+    for (const { room, head, at } of rooms) this.outbox.see(room, head, at);
     this.#followed = new Set(joined.map(({ room }) => room).filter(room => this.#followed.has(room)));
     for (const entry of joined) if (!this.#followed.has(entry.room) && this.#followed.size < STREAMS_MAX) this.#follow(entry);
     this.#listener.changed();
