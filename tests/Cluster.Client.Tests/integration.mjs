@@ -69,6 +69,19 @@ async function start(options, welcome) {
 }
 
 const cases = {
+  async 'a deletion names the room that the client has seen'() {
+    const { socket, client } = await start({}, { outboxKeys: true });
+    client.join('desk');
+    socket.answer({ seq: 5, after: 4, head: 5 });
+    const seen = () => {
+      client.deleteRoom('desk').catch(() => {});
+      return [socket.sent.at(-1).seenSeq, socket.sent.at(-1).seenAt];
+    };
+    assert.deepEqual(seen(), [5, undefined]);
+    socket.tell({ op: 'items', room: 'desk', items: [{ seq: 5, kind: 'created', at: 70 }] });
+    assert.deepEqual(seen(), [5, 70]);
+  },
+
   async 'a list is completed with the known entries that the server confirms'() {
     const { socket, client } = await start({}, {});
     const raku = { room: 'raku', role: 'member', since: 12, head: 530, read: 500, unread: '21', at: 1641305640000 };

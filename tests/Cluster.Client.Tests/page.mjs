@@ -18,6 +18,7 @@ const client = {
   user: 'ann',
   node: 'one',
   connect: async () => {},
+  seenIn: () => ({}),
   receipts: async () => ({ receipts: [] }),
   rooms: async () => ({ rooms: [{ room: 'yard', head: stored.length, read: 0, unread: stored.length }] }),
   join: async () => ({ members: 2, head: stored.length }),
@@ -195,3 +196,17 @@ const [sales] = [...spellings.keys()].map(key => new Connection({ client: spelle
 await new Promise(setImmediate);
 assert.deepEqual([sales.conversation.position.seq, sales.conversation.role, partners], [2, 'owner', [directRoom('bob')]]);
 console.log('ok only the server decides how a room is spelled');
+
+let notify = 'none';
+const returning = { ...speller(), blocked: async () => ({ users: ['eve'] }), rooms: async () => ({ rooms: [{ room: 'den', head: 9, notify }] }) };
+const resumed = new Rooms(returning);
+const told = [];
+resumed.onNews = (room, { user }) => told.push(`${user} ${room.entry.notify}`);
+await resumed.open('den');
+notify = 'all';
+resumed.reconnected();
+returning.onItems('den', ['bob', 'eve'].map((user, i) => ({ seq: 10 + i, kind: 'message', user, text: 'hi' })));
+resumed.withChoices(() => told.push('revised'));
+await new Promise(setImmediate);
+assert.deepEqual(told, ['bob all', 'revised']);
+console.log('ok what was missed is judged by the choices that were made meanwhile');

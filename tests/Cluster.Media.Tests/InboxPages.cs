@@ -177,6 +177,11 @@ internal static class InboxPages
         await call.ReadsAsync("#preview-title", "gil");
         await call.CloseAsync();
         await Expect(fay.Locator("#ringing")).ToBeEmptyAsync();
+        call = await gil.RunAndWaitForPopupAsync(() => gil.ClickAsync("#call"));
+        await fay.ReadsAsync("#ringing", "gil is calling.");
+        await call.GetByRole(AriaRole.Link, new() { Name = "Chat" }).ClickAsync();
+        await call.WaitForSelectorAsync("#room-name");
+        await Expect(fay.Locator("#ringing")).ToBeEmptyAsync();
         await gil.Context.CloseAsync();
         Console.WriteLine("a first message notifies, and a call rings until it is declined or given up");
         await LargeMeeting.RunAsync(browser, fay);

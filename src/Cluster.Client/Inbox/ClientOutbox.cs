@@ -14,6 +14,7 @@ public sealed class ClientOutbox
     private static readonly TimeSpan s_ageMax = TimeSpan.FromHours(23);
 
     private static readonly TimeSpan s_freshFor = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_retryAfter = TimeSpan.FromSeconds(1);
 
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
     private readonly OutboxList _list;
@@ -47,10 +48,12 @@ public sealed class ClientOutbox
             {
                 Data = message.Data?.Clone(),
                 Files = message.Files?.ToList(),
-                SeenAt = message.SeenAt ?? _driver.ReadSession(session => session.LastItemTimeOf(message.Room)),
             },
             _time.GetUtcNow()
-        );
+        )
+        {
+            Cursor = _driver.ReadSession(session => session.SeenIn(message.Room)),
+        };
         await ChangeAsync(all =>
                 all.Length < EntriesMax
                     ? all.Append(entry)
@@ -65,7 +68,9 @@ public sealed class ClientOutbox
 
     /// <summary>Lets a rejected message wait again.</summary>
     public Task RetryAsync(Guid key) =>
-        ChangeAsync(key, entry => entry.Code is null ? entry : new(key, entry.Message, _time.GetUtcNow()));
+        ChangeAsync(key, entry =>
+            entry.Code is null ? entry : new(key, entry.Message, _time.GetUtcNow()) { Cursor = entry.Cursor }
+        );
 
     /// <summary>Removes a message. One that is on its way may still arrive.</summary>
     public Task DiscardAsync(Guid key) => ChangeAsync(all => all.Where(entry => entry.Key != key));
@@ -111,6 +116,13 @@ public sealed class ClientOutbox
 
     private async Task AttemptAsync(OutboxEntry entry, CancellationToken cancel)
     {
+        // The client would keep the message, which could then be neither discarded nor outdated.
+        if (_driver.ReadSession(static session => session.IsReconnecting))
+        {
+            await Task.Delay(s_retryAfter, _time, cancel).ConfigureAwait(false);
+            return;
+        }
+
         var isKeyed = _driver.ReadSession(static session => session.TakesOutboxKeys);
         try
         {
@@ -120,10 +132,9 @@ public sealed class ClientOutbox
                 throw new CommandRefusedException(ErrorCodes.ClientReset, "The message may have arrived.");
             if (entry.IsRepeatable is null)
                 await ChangeAsync(entry.Key, current => current with { IsRepeatable = isKeyed }).ConfigureAwait(false);
-            var fields = entry.Message.Fields with
+            var fields = entry.FieldsFor(_time.GetUtcNow() - entry.At > s_freshFor) with
             {
                 OutboxKey = isKeyed ? $"{entry.Key:N}" : null,
-                SeenAt = SeenAt(entry)?.ToUnixTimeMilliseconds(),
             };
             await _sender.SendAsync(CommandKind.Say, entry.Message.Room, fields, cancel).ConfigureAwait(false);
             await DiscardAsync(entry.Key).ConfigureAwait(false);
@@ -141,20 +152,9 @@ public sealed class ClientOutbox
                         or ClusterClientException { Code: ErrorCodes.TooManyWaiting }
             )
         {
-            // The outcome is unknown, so the entry keeps its place. Repeats must not pile up in an offline client.
-            do await Task.Delay(TimeSpan.FromSeconds(1), _time, cancel).ConfigureAwait(false);
-            while (_driver.ReadSession(static session => session.IsReconnecting));
+            // The outcome is unknown, so the entry keeps its place.
+            await Task.Delay(s_retryAfter, _time, cancel).ConfigureAwait(false);
         }
-    }
-
-    /// <summary>This machine's clock may be wrong, so it counts only for a message that has to wait.</summary>
-    private DateTimeOffset? SeenAt(OutboxEntry entry)
-    {
-        if (RoomAddress.KindOf(entry.Message.Room) != RoomKind.Private)
-            return null;
-        var waits =
-            _time.GetUtcNow() - entry.At > s_freshFor || _driver.ReadSession(static session => session.IsReconnecting);
-        return entry.Message.SeenAt ?? (waits ? entry.At : null);
     }
 
     private Task ChangeAsync(Guid key, Func<OutboxEntry, OutboxEntry> change) =>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace ActorCluster.Client;
 
@@ -23,14 +24,14 @@ public sealed record OutboxMessage(string Room, string Text)
     public IReadOnlyList<string>? Files { get; init; }
 
     /// <summary>
-    /// Any sequence number that the user has seen in the room. With it, the message never reaches the successor of
-    /// a deleted room.
+    /// The sequence number of the newest item that the user has seen in the room. With it, the message never reaches
+    /// the successor of a deleted room. If the client streams the room, the default is its cursor.
     /// </summary>
     public long? SeenSeq { get; init; }
 
     /// <summary>
-    /// The time of any item that the user has seen in a private room. With it, the message never reaches the successor
-    /// of a room that a restore has lost. The default is the time of the last item that the client has delivered.
+    /// The time of that item. With it, the message is rejected if a restore has lost its private room, or the message
+    /// that it answers.
     /// </summary>
     public DateTimeOffset? SeenAt { get; init; }
 
@@ -43,7 +44,6 @@ public sealed record OutboxMessage(string Room, string Text)
             Type = Type,
             Data = Data,
             Files = Files,
-            SeenSeq = SeenSeq,
         };
 }
 
@@ -64,4 +64,23 @@ public sealed record OutboxEntry(Guid Key, OutboxMessage Message, DateTimeOffset
 
     /// <summary>Null before the first attempt; then whether the server would recognize a repeat.</summary>
     public bool? IsRepeatable { get; init; }
+
+    /// <summary>The client's cursor when the message was written.</summary>
+    [JsonInclude]
+    internal SeenPosition? Cursor { get; init; }
+
+    /// <param name="hasWaited">Only then does this machine's clock count, because it may be wrong.</param>
+    internal CommandFields FieldsFor(bool hasWaited)
+    {
+        var givenAt = Message.SeenAt?.ToUnixTimeMilliseconds();
+        var given = (Message.SeenSeq, givenAt) is ({ } seq, { } at) ? new SeenPosition(seq, at) : null;
+        var item = Cursor is { At: > 0 } ? Cursor : given;
+        var seenAt = givenAt ?? item?.At ?? (hasWaited ? At.ToUnixTimeMilliseconds() : null);
+        return Message.Fields with
+        {
+            SeenSeq = Message.SeenSeq ?? Cursor?.SeqInRoom,
+            SeenAt = RoomAddress.KindOf(Message.Room) == RoomKind.Private ? seenAt : null,
+            AsOf = Message.Reply > 0 ? item : null,
+        };
+    }
 }

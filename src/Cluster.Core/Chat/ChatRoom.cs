@@ -271,8 +271,6 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
                 return Create(command);
             case SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User):
                 return Say(first, new CreatedEvent(first.User));
-            case SayCommand { Seen: > 0 } late when late.Seen <= DeletedSeq:
-                return RoomRefusal.NotInRoom;
             case DeleteRoomCommand delete:
                 return Delete(delete);
             case CreateCommand:

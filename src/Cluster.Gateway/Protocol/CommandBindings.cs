@@ -247,8 +247,6 @@ internal static class CommandBindings
             Reply = frame.Fields.Reply,
             Answers = frame.Fields.Answers,
             Files = frame.Fields.Files,
-            Seen = frame.Fields.SeenSeq,
-            SeenAt = frame.Fields.SeenAt,
             Type = frame.Fields.Type,
             Data = frame.Fields.Data,
             IsStreamed = frame.Fields.IsStreamed,

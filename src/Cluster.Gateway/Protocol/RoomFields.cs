@@ -145,10 +145,10 @@ internal sealed record RoomFields
     /// <summary>For <c>say</c> on a WebSocket: an idempotency key that outlasts the session; empty for none.</summary>
     public string OutboxKey { get; init; } = "";
 
-    /// <inheritdoc cref="SayCommand.Seen" />
+    /// <inheritdoc cref="RoomCommand.Seen" />
     public long SeenSeq { get; init; }
 
-    /// <inheritdoc cref="SayCommand.SeenAt" />
+    /// <inheritdoc cref="RoomCommand.SeenAt" />
     public long SeenAt { get; init; }
 
     /// <summary>The list of valid actions, for the error message about an unknown one.</summary>

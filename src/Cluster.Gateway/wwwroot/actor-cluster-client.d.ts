@@ -260,6 +260,8 @@ export class ClusterClient {
   readonly hasEnded: boolean;
   /** Whether the server recognizes a repeated `say` by its `outboxKey`. */
   readonly takesOutboxKeys: boolean;
+  /** Where the stream of a room stands, for an outbox to store with a message. */
+  seenIn(room: Room): { seenSeq?: number; seenAt?: number };
 
   /** Resolves at the first welcome. The client then stays connected until `close()`. */
   connect(): Promise<void>;

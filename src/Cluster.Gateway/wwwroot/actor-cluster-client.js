@@ -96,6 +96,8 @@ export class ClusterClient {
   get hasEnded() { return this.#ended !== null; }
   get takesOutboxKeys() { return this.#session.takesOutboxKeys === true; }
 
+  seenIn(room) { return this.#session.rooms.seenIn(room); }
+
   /** Fulfilled at the first welcome; from then on the client keeps itself connected until close(). */
   connect() {
     if (this.#connecting === null) {

@@ -50,7 +50,8 @@ async function uploadTo(address, file, moved, signal, onProgress) {
     // A slice has no type, so the browser need not ask first whether it may.
     const answer = await post(address, file.slice(), signal ? AbortSignal.any([signal, moved]) : moved, onProgress);
     // What is not JSON was said by something before the node.
-    return await answer.json().catch(() => ({ code: `${answer.status}`, message: `The file was answered by ${answer.status} ${answer.statusText}.`, retry: answer.status >= 500 }));
+    const reason = answer.status === 413 ? 'The file is too large for a proxy' : 'The upload was rejected by a proxy';
+    return await answer.json().catch(() => ({ code: `${answer.status}`, message: `${reason} (status ${answer.status}).`, retry: answer.status >= 500 }));
   } catch (error) {
     if (signal?.aborted) throw error;
     if (!await isReadable(file))

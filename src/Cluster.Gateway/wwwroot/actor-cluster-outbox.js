@@ -59,8 +59,10 @@ export class Outbox {
     if (!former && queue.entries.length >= ENTRIES_MAX) {
       throw new ClusterClientError('TooManyWaiting', `${ENTRIES_MAX} messages have not been sent. Wait, or discard the rejected ones.`);
     }
-    fields.seenSeq ||= queue.seen.get(room)?.seq;
-    fields.seenAt ||= queue.seen.get(room)?.at;
+    const { seenSeq, seenAt } = this.#client.seenIn(room);
+    fields.seenSeq ||= seenSeq ?? queue.seen.get(room)?.seq;
+    fields.seenAt ||= seenAt ?? queue.seen.get(room)?.at;
+    if (fields.reply && seenSeq && seenAt) fields.asOf ??= { seq: seenSeq, at: seenAt };
     /** @type {Entry} */
     const entry = {
       room, draft: { ...fields, data: copyOf(fields.data), key, files }, fileNames: files.map(file => file.name), rejection: null,

@@ -160,6 +160,20 @@ export class RoomStreams {
     if ((fields.seq || fields.reply || fields.upTo) && cursorAt > 0) fields.asOf ??= { seq: cursor, at: cursorAt };
   }
 
+  /** A cursor without an item may still stand on the tombstone of the name's previous room. */
+  seenIn(room) {
+    const { following, cursor, cursorAt } = this.rooms.get(room) ?? {};
+    if (!following || this.commands.isOpening(room)) return {};
+    return cursorAt > 0 ? { seenSeq: cursor, seenAt: cursorAt } : { seenSeq: cursor + 1 };
+  }
+
+  /** Lets the server reject a command that would do harm in a later room of the same name. */
+  spareSuccessor({ kind: cmd, room, fields }) {
+    const { kind } = addressOf(room);
+    const mayHarm = cmd === 'say' ? kind === 'private' : ['do', 'setData', 'leave', 'deleteRoom'].includes(cmd) && kind !== 'conference';
+    if (mayHarm && !fields.outboxKey) for (const [name, value] of Object.entries(this.seenIn(room))) fields[name] ??= value;
+  }
+
   interrupt() { for (const room of this.rooms.values()) room.interrupt(); }
 
   /** A join whose fate is unknown follows nothing; a leave's room is followed until the server says otherwise. */

@@ -146,6 +146,7 @@ export class ClientSession {
 
   submit(command, effects) {
     this.rooms.addCursorTo(command);
+    if (this.takesOutboxKeys) this.rooms.spareSuccessor(command);
     this.commands.submit(command, effects);
   }
 

@@ -28,7 +28,7 @@ export class People {
     const names = JSON.stringify(all);
     if (names === this.#watched && !again) return;
     this.#watched = names;
-    this.#client.watch(all).catch(() => {}); // After the next welcome it is said again.
+    return this.#client.watch(all).catch(() => {}); // After the next welcome it is said again.
   }
 
   /** {show, words}: how somebody is, in one word for the page's colours and in some for its readers. */

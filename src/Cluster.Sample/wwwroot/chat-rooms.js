@@ -9,7 +9,7 @@ import { isUnread, lacksPosition } from './room/read-position.js';
 /** By then the server has resolved the mentions of an edited message. */
 const RECOUNT_AFTER_MS = 1500;
 const RECOUNT_AFTER_MAX_MS = 60000;
-const EARLIER_NEWS_MAX = 20;
+const EARLIER_NEWS_MAX = 100;
 const GONE = 'You are no longer in this room.';
 
 export class Rooms {
@@ -19,6 +19,8 @@ export class Rooms {
   #blocked = new Set();
   #ownName = '';
   #isListed = false;
+  #choices = null;
+  #mayLackBlocks = false;
   #recount = { timer: 0, afterMs: RECOUNT_AFTER_MS };
 
   /** client: a connected ClusterClient. */
@@ -33,12 +35,16 @@ export class Rooms {
     this.onItems = () => {};
     /** (room, message): somebody else has said something. */
     this.onNews = () => {};
+    /** (room, items): they precede the stream of a room that has appeared. */
+    this.onEarlierItems = () => {};
     /** (room, after): its stream continues there, after a gap or a rollback. */
     this.onRestarted = () => {};
     /** (room, message, code): it is none of one's own any more. */
     this.onEnded = () => {};
     /** (room, user): somebody writes there. */
     this.onTyping = () => {};
+    /** (): asks for further choices of the user on which news depends. */
+    this.learnOtherChoices = async () => {};
     /** (text): whether it mentions the user. */
     this.mentionsMe = () => false;
     client.onItems = (key, items) => {
@@ -53,8 +59,7 @@ export class Rooms {
       client.onSkipped(key, after);
     };
     client.onRooms = () => {
-      this.learnBlocked();
-      this.refresh().catch(() => {});
+      this.#awaitChoices(this.learnBlocked(), this.refresh());
     };
     client.onRead = position => {
       const room = this.all.get(position.room);
@@ -82,6 +87,29 @@ export class Rooms {
 
   /** Those in which something happened last come first. */
   get list() { return [...this.all.values()].sort((a, b) => b.isInvited - a.isInvited || b.at - a.at); }
+
+  /** The user may have muted or blocked on another device meanwhile. */
+  reconnected() {
+    this.#mayLackBlocks = true;
+    this.#awaitChoices(this.refresh());
+  }
+
+  /** Runs actions in their order, once the user's current choices of notifications are known. */
+  withChoices(action) {
+    if (this.#choices) this.#choices.then(action);
+    else action();
+  }
+
+  /** After a failure, the known choices apply. */
+  #awaitChoices(...asked) {
+    const choices = this.#choices = Promise.allSettled([this.#choices, ...asked]);
+    choices.then(() => { if (this.#choices === choices) this.#choices = null; });
+  }
+
+  #tell(room, item) {
+    if (this.#mayLackBlocks) this.#awaitChoices(this.learnBlocked(), this.learnOtherChoices());
+    this.withChoices(() => this.all.get(room.key) === room && !this.#blocked.has(item.user) && this.onNews(room, item));
+  }
 
   /** Fulfilled by an answer that was asked for after this call. */
   refresh() {
@@ -172,7 +200,10 @@ export class Rooms {
   }
 
   /** Asks whom the user has blocked. Those mention nobody, and raise no notification. */
-  learnBlocked() { this.#client.blocked().then(({ users }) => { this.#blocked = new Set(users); }, () => {}); }
+  learnBlocked() {
+    this.#mayLackBlocks = false;
+    return this.#client.blocked().then(({ users }) => { this.#blocked = new Set(users); }, () => {});
+  }
 
   /** Texts that arrived before the page knew the user's display name may mention it. */
   learnOwnName(name) {
@@ -213,7 +244,8 @@ export class Rooms {
     try {
       const { items } = await this.#client.historyBefore(room.key, (await room.joined).head + 1, EARLIER_NEWS_MAX);
       const news = items.filter(item => isUnread(item, Math.max(room.read, room.since), this.#client.user) && item.stream !== 'open');
-      for (const item of news) if (!this.#blocked.has(item.user)) this.onNews(room, item);
+      for (const item of news) this.#tell(room, item);
+      this.withChoices(() => this.onEarlierItems(room, items));
     } catch (error) {
       console.warn('The messages of a new room could not be read for a notification.', error);
     }
@@ -253,7 +285,7 @@ export class Rooms {
     if (!room.counts.isExact) this.#recountLater();
     if (item.kind === 'blocked' && isOwn) this.learnBlocked();
     const isNews = item.stream ? item.kind === 'edited' : isNew; // A streamed message is told once it has its text.
-    if (isNews && !isOwn && !this.#blocked.has(item.user)) this.onNews(room, item);
+    if (isNews && !isOwn) this.#tell(room, item);
   }
 
   #recountLater() {

@@ -149,9 +149,11 @@ async function leave(room) {
 
 function showItems(room, items) {
   messages.take(room, items);
-  ringing.take(room.key, items);
   reportDeclines(room.key, items);
-  reviseNotifications(room, items);
+  rooms.withChoices(() => {
+    ringing.take(room.key, items);
+    reviseNotifications(room, items);
+  });
   search.revise(room.key, items);
   if (items.some(({ text }) => text?.includes('@') && rooms.mentionsMe(text))) search.reviseMentions();
   if (room === current) about.take(items);
@@ -186,7 +188,7 @@ function showList() {
 }
 
 /** Oneself, those one talks to, and the members that are shown. */
-function watch(options) { people.watch([client.user, ...rooms.list.filter(room => room.kind === 'direct').map(room => room.name), ...about.members], options); }
+function watch(options) { return people.watch([client.user, ...rooms.list.filter(room => room.kind === 'direct').map(room => room.name), ...about.members], options); }
 
 function showPeople(changed) {
   list.show(entriesOf(rooms, people, messages.outbox), current?.key);
@@ -201,7 +203,7 @@ async function showFound(key, { seq }) {
 
 async function start() {
   client = await connect({ newestMax: 100, reads: true }, () => {
-    rooms?.refresh().catch(() => {}); // What somebody changed meanwhile, nobody has told.
+    rooms?.reconnected();
     search?.reviseAll();
     if (people) client.defer(() => {
       watch({ again: true });
@@ -251,6 +253,8 @@ async function start() {
   };
   rooms.onList = () => (rooms.all.size < LONG_LIST ? showList() : showListSoon());
   rooms.onItems = showItems;
+  rooms.onEarlierItems = (room, items) => ringing.take(room.key, items);
+  rooms.learnOtherChoices = () => watch({ again: true }); // It brings "Do not disturb".
   rooms.onEnded = (room, message, code) => {
     search.revise(room.key);
     ringing.stop(room.key);

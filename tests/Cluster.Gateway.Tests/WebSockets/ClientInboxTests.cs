@@ -75,7 +75,7 @@ public sealed class ClientInboxTests : IDisposable
     }
 
     [Fact]
-    public async Task A_waiting_message_does_not_reach_the_successor_of_a_room_that_the_database_has_lost()
+    public async Task A_waiting_message_is_rejected_if_the_database_has_lost_its_room_or_what_it_answers()
     {
         var room = RoomAddress.Private("ticket-7");
         var store = new FolderOutboxStore(_folder.At("outbox"));
@@ -84,13 +84,69 @@ public sealed class ClientInboxTests : IDisposable
         {
             await using var node = await RealNode.StartAsync(folder);
             await using var ann = await ChatUser.ConnectAsync("ann", node.Url);
+            var delivered = 0;
+            ann.Client.ItemsReceived += batch => delivered += batch.Items.Count(item => item.Seq == 2);
             await ann.Client.Inbox.CreateWithHistoryAsync(room, "A ticket");
             await ann.Client.SayAsync(room, "seen", Cancel);
-            await ann.Client.HistoryAsync(room, 0, 10, Cancel);
+            await ann.Client.JoinAsync("hall", Cancel);
+            var asked = await ann.Client.SayAsync("hall", $"{text}?", Cancel);
+            await Eventually.IsAsync("both are delivered", () => delivered == 2, () => $"{delivered}");
             var outbox = await ann.Client.Inbox.OpenOutboxAsync("ann", store, Cancel);
             await outbox.SendAsync(new(room, text));
-            if (folder == restored)
-                Assert.True(await DrainAsync(outbox) is [{ Code: ErrorCodes.NotInRoom, Message.Text: "secret" }]);
+            await outbox.SendAsync(new("hall", text) { Reply = asked });
+            if (folder != restored)
+                continue;
+            foreach (var rejected in await DrainAsync(outbox))
+                await outbox.RetryAsync(rejected.Key);
+            Assert.Equal(
+                [(ErrorCodes.NotInRoom, "secret"), (ErrorCodes.NoSuchMessage, "secret")],
+                (await DrainAsync(outbox)).Select(entry => (entry.Code!, entry.Message.Text))
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Waiting_commands_spare_the_successor_of_their_room_and_a_discarded_message_is_not_sent()
+    {
+        await using var node = await RealNode.StartAsync(_folder, configure: options =>
+            options.Inbox.ClientsDeleteRooms = true
+        );
+        var rooms = node.Get<ActorCluster.ChatRooms.IChatRooms>();
+        var online = Task.FromResult("ann");
+        await using var ann = new ClusterClient(
+            new()
+            {
+                Hosts = [node.Url],
+                User = "ann",
+                AccessToken = async _ => await online,
+            }
+        );
+        await ann.ConnectAsync(Cancel);
+        await ann.JoinAsync("desk", Cancel);
+        await ann.JoinAsync("hall", Cancel);
+        var outbox = await ann.Inbox.OpenOutboxAsync("ann", new FolderOutboxStore(_folder.At("outbox")), Cancel);
+        var back = new TaskCompletionSource<string>();
+        online = back.Task;
+        Assert.Equal(1, node.Get<ClusterGateway>().Disconnect("ann", session: null));
+        await Eventually.IsAsync("ann is offline", () => ann.Node == "", () => ann.Node);
+
+        Task[] waiting = [ann.DoAsync("desk", "ban", "bob", cancel: Cancel), ann.Inbox.DeleteRoomAsync("desk", Cancel)];
+        var regretted = await outbox.SendAsync(new("hall", "regretted"));
+        var drained = DrainAsync(outbox);
+        await outbox.SendAsync(new("hall", "meant"));
+        await rooms.DeleteRoomAsync("desk", "ann", cancel: Cancel);
+        await rooms.JoinAsync("desk", "ann", Cancel);
+        await outbox.DiscardAsync(regretted);
+        back.SetResult("ann");
+
+        foreach (var command in waiting)
+            Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => command)).Code);
+        await drained;
+        Assert.Equal("meant", Assert.Single(await rooms.MessagesAsync("hall", cancel: Cancel)).Text);
+        for (var round = 0; round < 20; round++)
+        {
+            await ann.JoinAsync("desk", Cancel);
+            await ann.Inbox.DeleteRoomAsync("desk", Cancel);
         }
     }
 

@@ -96,8 +96,7 @@ internal static class ClientFrames
             WriteList(json, "known"u8, fields.Known);
             WriteOptional(json, "level"u8, fields.Level);
             WriteOptional(json, "outboxKey"u8, fields.OutboxKey);
-            WriteNumber(json, "seenSeq"u8, fields.SeenSeq);
-            WriteNumber(json, "seenAt"u8, fields.SeenAt);
+            WriteCursor(json, fields);
             if (fields.SharedHistory)
                 json.WriteBoolean("sharedHistory"u8, true);
             if (fields.WithLast)
@@ -139,18 +138,9 @@ internal static class ClientFrames
         return frame;
     }
 
-    /// <summary>Returns a body with the field <c>asOf</c> added.</summary>
-    public static byte[] WithAsOf(byte[] body, long seq, long atUnixMs)
-    {
-        var field = Write(json =>
-        {
-            json.WriteStartObject("asOf"u8);
-            json.WriteNumber("seq"u8, seq);
-            json.WriteNumber("at"u8, atUnixMs);
-            json.WriteEndObject();
-        });
-        return [.. body.AsSpan(..^1), (byte)',', .. field.AsSpan(1)];
-    }
+    /// <summary>Returns a body with the given ones of <c>seenSeq</c>, <c>seenAt</c> and <c>asOf</c> added.</summary>
+    public static byte[] WithCursor(byte[] body, CommandFields fields) =>
+        [.. body.AsSpan(..^1), (byte)',', .. Write(json => WriteCursor(json, fields)).AsSpan(1)];
 
     /// <summary>Writes a string field.</summary>
     /// <exception cref="ArgumentException">
@@ -160,6 +150,18 @@ internal static class ClientFrames
     {
         ThrowIfUnpairedSurrogate(text);
         json.WriteString(name, text);
+    }
+
+    private static void WriteCursor(Utf8JsonWriter json, in CommandFields fields)
+    {
+        WriteNumber(json, "seenSeq"u8, fields.SeenSeq);
+        WriteNumber(json, "seenAt"u8, fields.SeenAt);
+        if (fields.AsOf is not { } asOf)
+            return;
+        json.WriteStartObject("asOf"u8);
+        json.WriteNumber("seq"u8, asOf.Seq);
+        json.WriteNumber("at"u8, asOf.At);
+        json.WriteEndObject();
     }
 
     private static void WriteOptional(Utf8JsonWriter json, ReadOnlySpan<byte> name, string? text)

@@ -98,4 +98,6 @@ internal readonly record struct CommandFields
     public long? SeenSeq { get; init; }
 
     public long? SeenAt { get; init; }
+
+    public SeenPosition? AsOf { get; init; }
 }

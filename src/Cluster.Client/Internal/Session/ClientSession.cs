@@ -78,7 +78,7 @@ internal sealed class ClientSession
     /// <summary>Whether all nodes knew the field <c>outboxKey</c> at the last welcome.</summary>
     public bool TakesOutboxKeys { get; private set; }
 
-    public DateTimeOffset? LastItemTimeOf(string room) => _rooms.LastItemTimeOf(room);
+    public SeenPosition? SeenIn(string room) => _rooms.SeenIn(room);
 
     /// <summary>The id that the server assigned to this client. Empty before the first <c>welcome</c> frame.</summary>
     public string ClientId { get; private set; } = "";
@@ -166,7 +166,7 @@ internal sealed class ClientSession
     /// <inheritdoc cref="CommandWindow.Submit" />
     public void Submit(PendingCommand command, List<ClientEffect> effects)
     {
-        _rooms.AddCursorTo(command, FrameBytesMax - ClientFrames.HeaderBytesMax);
+        _rooms.AddCursorTo(command, FrameBytesMax - ClientFrames.HeaderBytesMax, checksSuccessors: TakesOutboxKeys);
         _commands.Submit(command, effects);
     }
 

@@ -100,6 +100,9 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     /// <summary>Whether the command names an item by its sequence number.</summary>
     public bool HasTarget { get; init; }
 
+    /// <summary>Whether the command would do harm in a later room of the same name.</summary>
+    public bool MustSpareSuccessor { get; init; }
+
     /// <summary>
     /// The command's id. It is 0 until the command enters the <see cref="CommandWindow"/>'s unanswered list.
     /// </summary>
@@ -131,7 +134,14 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     public static PendingCommand Of(CommandKind kind, string room, CommandFields fields) =>
         new(kind, room, ClientFrames.Body(kind, room, fields))
         {
-            HasTarget = fields.Seq > 0 || fields.Reply > 0,
+            HasTarget = fields is { AsOf: null } and ({ Seq: > 0 } or { Reply: > 0 }),
+            MustSpareSuccessor = kind switch
+            {
+                CommandKind.Say => fields.OutboxKey is null && RoomAddress.KindOf(room) == RoomKind.Private,
+                CommandKind.Do or CommandKind.SetData or CommandKind.Leave or CommandKind.DeleteRoom =>
+                    RoomAddress.KindOf(room) != RoomKind.Conference,
+                _ => false,
+            },
             Entity = kind is CommandKind.EntityCommand or CommandKind.EntityState
                 ? $"{fields.Kind?.ToLowerInvariant()}/{fields.Entity}"
                 : null,

@@ -12,21 +12,23 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// <summary>The active subscriptions, which the <c>hello</c> frame resumes.</summary>
     public IEnumerable<RoomSubscription> Active => _rooms.Values.Where(r => r.IsActive);
 
-    /// <summary>Returns the time of the last item that was delivered of a room; null for none.</summary>
-    public DateTimeOffset? LastItemTimeOf(string room) =>
-        _rooms.GetValueOrDefault(room) is { CursorAt: > 0 and var at }
-            ? DateTimeOffset.FromUnixTimeMilliseconds(at)
+    /// <summary>Returns null unless the room is streamed, and no join may lead into its successor.</summary>
+    public SeenPosition? SeenIn(string room) =>
+        _rooms.GetValueOrDefault(room) is { IsActive: true } stream && !commands.IsOpening(room)
+            ? new(stream.Cursor, stream.CursorAt)
             : null;
 
     /// <summary>
-    /// Adds the room's cursor to a command with a target, if it fits. The server can then tell whether a rollback has
-    /// given the target's sequence number to another item.
+    /// Adds the room's cursor to a command, if it fits. The server can then tell whether a rollback has given the
+    /// target's sequence number to another item, and whether the room's name has passed to another room.
     /// </summary>
-    public void AddCursorTo(PendingCommand command, int bodyBytesMax)
+    public void AddCursorTo(PendingCommand command, int bodyBytesMax, bool checksSuccessors)
     {
-        if (!command.HasTarget || _rooms.GetValueOrDefault(command.Room) is not { CursorAt: > 0 } room)
-            return;
-        var body = ClientFrames.WithAsOf(command.Body, room.Cursor, room.CursorAt);
+        var body = command.Body;
+        if (command.HasTarget && _rooms.GetValueOrDefault(command.Room) is { CursorAt: > 0 } room)
+            body = ClientFrames.WithCursor(body, new() { AsOf = new(room.Cursor, room.CursorAt) });
+        if (checksSuccessors && command.MustSpareSuccessor && SeenIn(command.Room) is { } seen)
+            body = ClientFrames.WithCursor(body, new() { SeenSeq = seen.SeqInRoom, SeenAt = seen.At });
         if (body.Length <= bodyBytesMax)
             command.Body = body;
     }

@@ -34,14 +34,6 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <inheritdoc cref="EntityCall.Claim" />
     public EffectClaim? Claim { get; init; }
 
-    /// <summary>An event of the room for which the text was written; 0 for any room of this name.</summary>
-    public long Seen { get; init; }
-
-    /// <summary>
-    /// A time at which that room existed; 0 for any. A restore leaves no tombstone, so only this shows a lost room.
-    /// </summary>
-    public long SeenAt { get; init; }
-
     public bool IsSystem => User.Length == 0;
 
     /// <summary>It omits <see cref="Answers"/>, so that a retry through a node of 0.3.0 is recognized.</summary>
@@ -191,8 +183,6 @@ internal sealed class SayCodec : IRoomCodec
                 {
                     Text = say.Text,
                     TargetSeq = say.Reply,
-                    Version = say.Seen,
-                    SeenAt = say.SeenAt,
                     Answers = say.Answers,
                     Files = { say.Files },
                     Type = say.Type,
@@ -206,8 +196,6 @@ internal sealed class SayCodec : IRoomCodec
                     Reply = wire.TargetSeq,
                     Answers = wire.Answers,
                     IsStreamed = wire.Stream != 0,
-                    Seen = wire.Version,
-                    SeenAt = wire.SeenAt,
                     Claim = JsonWire.From(wire.Claim),
                     Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
                     Type = wire.Type,

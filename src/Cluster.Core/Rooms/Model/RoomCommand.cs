@@ -29,6 +29,14 @@ internal abstract record RoomCommand(string User)
     /// </summary>
     public bool HasIdempotencyKey { get; init; }
 
+    /// <summary>An event of the room for which the command is meant; 0 for any room of this name.</summary>
+    public long Seen { get; init; }
+
+    /// <summary>
+    /// A time at which that room existed; 0 for any. A restore leaves no tombstone, so only this shows a lost room.
+    /// </summary>
+    public long SeenAt { get; init; }
+
     /// <summary>The fingerprint that the room stores for the command.</summary>
     public uint Fingerprint => FingerprintAsSent == 0 ? ContentFingerprint : FingerprintAsSent;
 

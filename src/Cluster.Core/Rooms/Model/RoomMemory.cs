@@ -104,7 +104,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var decision = command switch
         {
             FilteredCommand => RoomRefusal.Filtered,
-            SayCommand { SeenAt: > 0 } late when late.SeenAt < _createdAt => RoomRefusal.NotInRoom,
+            _ when IsForEarlierRoom(command) => RoomRefusal.NotInRoom,
             _ => _room.Decide(command, nowUnixMs),
         };
         // The reply to a join opens a stream, so it must describe the current membership.
@@ -126,6 +126,13 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             return new RoomTurn(Record(roomEvent, default, 0, nowUnixMs), WithoutEffect(decision));
         }
         return RecordAccepted(decision, roomEvent, id, command.Fingerprint, nowUnixMs);
+    }
+
+    private bool IsForEarlierRoom(RoomCommand command)
+    {
+        var wasDeleted = command.Seen > 0 && command.Seen <= _room.DeletedSeq;
+        var wasLost = command.SeenAt > 0 && command.SeenAt < _createdAt;
+        return (wasDeleted || wasLost) && Head > _room.DeletedSeq;
     }
 
     private RoomTurn ReplyToRetry(RoomCommand command, ExecutedCommand executed)

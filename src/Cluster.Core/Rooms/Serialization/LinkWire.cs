@@ -241,6 +241,8 @@ internal static class LinkWire
         wire.After = call.After;
         wire.Trace = call.Trace;
         wire.Fingerprint = call.Command.FingerprintAsSent;
+        wire.SeenSeq = call.Command.Seen;
+        wire.SeenAt = call.Command.SeenAt;
         wire.HasKey = call.Command.HasIdempotencyKey;
         return wire;
     }
@@ -256,6 +258,8 @@ internal static class LinkWire
                 FingerprintAsSent = wire.Fingerprint,
                 HasIdempotencyKey = wire.HasKey,
             };
+        if (wire.SeenSeq != 0 || wire.SeenAt != 0)
+            command = command with { Seen = wire.SeenSeq, SeenAt = wire.SeenAt };
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 

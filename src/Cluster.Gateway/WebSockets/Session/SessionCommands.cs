@@ -177,6 +177,8 @@ internal sealed class SessionCommands(GatewaySession session)
 
     private async Task ExecuteRoomCommandAsync(ClientFrame.Command command, string key, RoomCommand roomCommand)
     {
+        if (command.Fields is { SeenSeq: > 0 } or { SeenAt: > 0 })
+            roomCommand = roomCommand with { Seen = command.Fields.SeenSeq, SeenAt = command.Fields.SeenAt };
         var membershipChange = roomCommand is CreateCommand or JoinCommand or LeaveCommand
             ? new MembershipChange(session, command, key, isLeave: roomCommand is LeaveCommand)
             : null;

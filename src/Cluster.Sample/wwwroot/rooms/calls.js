@@ -39,6 +39,15 @@ export function reportDeclines(room, items) {
   }
 }
 
+/** @param {Window} tab It is blank while it loads. */
+function isAtConference(tab) {
+  try {
+    return !tab.closed && /^blank$|\/conference\.html$/.test(tab.location.pathname);
+  } catch {
+    return false; // It shows another site.
+  }
+}
+
 /**
  * @param {ClusterClient} client
  * @param {Outgoing} call
@@ -48,7 +57,7 @@ async function watchForHangUp(client, call) {
   let hasLeft = false;
   const signal = AbortSignal.timeout(RING_MS);
   addEventListener('message', ({ source, data }) => { hasLeft ||= source === tab && data === 'left'; }, { signal });
-  while (!signal.aborted && !tab.closed && !hasLeft) await new Promise(resolve => setTimeout(resolve, LOOK_EVERY_MS));
+  while (!signal.aborted && isAtConference(tab) && !hasLeft) await new Promise(resolve => setTimeout(resolve, LOOK_EVERY_MS));
   if (!signal.aborted) await client.react(room, seq, HUNG_UP);
 }
 

@@ -8,14 +8,15 @@ import { named } from '../shell/names.js';
 import { ANSWERED, DECLINED_TYPE, HUNG_UP, RING_MS, conferenceOf } from './calls.js';
 
 /** @import { ClusterClient, Item } from '../actor-cluster-client.js' */
+/** @typedef {{key: string, call: Item, line: HTMLElement}} Call */
 
 const CALLS_MAX = 5;
 const TONE_EVERY_MS = 3000;
 
 export class Ringing {
   #client;
-  /** By the room's key. @type {Map<string, {call: Item, line: HTMLElement}>} */
-  #calls = new Map();
+  /** @type {Set<Call>} */
+  #calls = new Set();
   #timer = 0;
 
   /** @param {ClusterClient} client */
@@ -27,28 +28,31 @@ export class Ringing {
    */
   async offer({ key, kind, label }, call) {
     const name = conferenceOf(call);
-    if (name === null || this.#calls.size >= CALLS_MAX) return;
+    if (name === null) return;
     if (call.reactions?.[HUNG_UP]?.includes(call.user)) return;
     const caller = named(call.user, 'who');
     const text = kind === 'direct'
       ? tNodes('{name} is calling.', { name: caller })
       : tNodes('{name} is calling in {room}.', { name: caller, room: isolated(label) });
+    const end = () => this.#end(other => other.call === call);
     const line = element('p', {}, element('span', {}, ...text),
       button(t('Answer'), () => {
-        this.stop(key);
+        end();
         open(addressOfPage('conference.html', { name }));
         return this.#client.react(key, call.seq, ANSWERED);
       }, 'primary'),
       button(t('Decline'), () => {
-        this.stop(key);
+        end();
         return this.#client.say(key, t('I cannot take the call.'), { reply: call.seq, answers: call.seq, type: DECLINED_TYPE });
       }));
-    this.stop(key);
-    this.#calls.set(key, { call, line });
+    const ringing = { key, call, line };
+    const [oldest] = this.#calls;
+    this.#end(other => other.key === key && other.call.user === call.user);
+    if (this.#calls.size >= CALLS_MAX) this.#end(other => other === oldest);
+    this.#calls.add(ringing);
     const remainingMs = Math.min(RING_MS, call.at + RING_MS - await serverTime());
-    const isCurrent = () => this.#calls.get(key)?.call === call;
-    setTimeout(() => isCurrent() && this.stop(key), Math.max(0, remainingMs));
-    if (remainingMs <= 0 || !isCurrent()) return;
+    setTimeout(end, Math.max(0, remainingMs));
+    if (remainingMs <= 0 || !this.#calls.has(ringing)) return;
     $('ringing').append(line);
     if (!this.#timer) playTone();
     this.#timer ||= setInterval(playTone, TONE_EVERY_MS);
@@ -59,16 +63,19 @@ export class Ringing {
    * @param {Item[]} items
    */
   take(key, items) {
-    const call = this.#calls.get(key)?.call;
-    const ends = (/** @type {Item} */ { kind, user, text, of, reply }) => (of ?? reply) === call?.seq
-      && (kind === 'deleted' || user === this.#client.user || (user === call?.user && text === HUNG_UP));
-    if (call && items.some(ends)) this.stop(key);
+    this.#end(({ key: room, call }) => room === key && items.some(({ kind, user, text, of, reply }) => (of ?? reply) === call.seq
+      && (kind === 'deleted' || user === this.#client.user || (user === call.user && text === HUNG_UP))));
   }
 
   /** @param {string} key */
-  stop(key) {
-    this.#calls.get(key)?.line.remove();
-    this.#calls.delete(key);
+  stop(key) { this.#end(ringing => ringing.key === key); }
+
+  /** @param {(ringing: Call) => boolean} isOver */
+  #end(isOver) {
+    for (const ringing of [...this.#calls].filter(isOver)) {
+      ringing.line.remove();
+      this.#calls.delete(ringing);
+    }
     if (this.#calls.size > 0) return;
     clearInterval(this.#timer);
     this.#timer = 0;
