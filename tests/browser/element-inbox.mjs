@@ -3,6 +3,33 @@
 import assert from 'node:assert/strict';
 
 export const inboxCases = {
+  async 'an edit outlasts a change of rooms, and its failure is shown'({ gateway, open, part, say, room, page }) {
+    gateway.store({ user: 'ann', text: 'mine' });
+    gateway.store({ text: 'in the yard' }, 'yard');
+    gateway.handlers.edit = () => ({ code: 'Unavailable', retry: true });
+    await open();
+    await part('message').waitFor();
+    await part('input').press('ArrowUp');
+    await say('changed');
+    await room.evaluate(element => element.setAttribute('room', 'yard'));
+    await part('message', 'in the yard').waitFor();
+    assert.ok(await page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))));
+    gateway.handlers.edit = () => ({ code: 'Filtered', message: 'No links.' });
+    await part('error', 'was not confirmed').waitFor();
+  },
+
+  async 'a list that keeps failing says so, and a room opens without it'({ gateway, open, part, page }) {
+    gateway.fill(2);
+    gateway.handlers.rooms = () => ({ code: 'Unavailable', retry: true, afterMs: 200 });
+    await open('<actor-cluster-room-list></actor-cluster-room-list><actor-cluster-room room="lobby"></actor-cluster-room>');
+    await page.addScriptTag({ type: 'module', url: '/actor-cluster-room-list.js' });
+    await part('message', 'm2.').waitFor({ timeout: 20000 });
+    const warning = page.locator('actor-cluster-room-list').getByText('may be out of date');
+    await warning.waitFor();
+    delete gateway.handlers.rooms;
+    await warning.waitFor({ state: 'detached' });
+  },
+
   async 'a window without focus reads nothing'({ gateway, open, part, page, room }) {
     gateway.fill(2);
     gateway.read = 1;

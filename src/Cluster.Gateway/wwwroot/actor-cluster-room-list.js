@@ -64,6 +64,7 @@ export class ActorClusterRoomList extends ClientElement {
         if (!link.dispatch('select', { room, ...addressOf(room) }, true)) return;
         this.selected = room;
         Object(this.#target).reopen?.();
+        this.#target?.scrollIntoView({ block: 'nearest' });
       },
     });
     const failed = (/** @type {import('./room/conversation.js').Failure} */ failure) => link.dispatch('error', failure);

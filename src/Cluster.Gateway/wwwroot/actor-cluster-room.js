@@ -130,6 +130,11 @@ export class ActorClusterRoom extends ClientElement {
       items: items => this[LINK].dispatch('items', { room, items: structuredClone(items) }),
       connection: change => this[LINK].report(change),
       failed: failure => this[LINK].dispatch('error', failure),
+      failedAfterClose: failure => {
+        const reason = failure.code === 'Disposed' ? '' : words.explain(failure);
+        this.#view?.notify(`${words.t('A change in another conversation was not confirmed. Check it there.')} ${reason}`);
+        this[LINK].dispatch('error', failure);
+      },
     });
   }
 }

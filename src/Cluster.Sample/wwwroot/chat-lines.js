@@ -2,7 +2,7 @@
 
 import { t } from './language.js';
 import { element } from './room/dom.js';
-import { conferenceOf } from './rooms/calls.js';
+import { JOINED_EVENT, conferenceOf } from './rooms/calls.js';
 import { addressOfPage } from './shell/header.js';
 
 /**
@@ -13,5 +13,6 @@ export function callOf(item) {
   const name = conferenceOf(item);
   if (name === null) return null;
   const join = element('a', { part: 'call-link', href: addressOfPage('conference.html', { name }), target: '_blank' }, t('Join'));
+  join.addEventListener('click', () => dispatchEvent(new CustomEvent(JOINED_EVENT, { detail: name })));
   return element('span', { part: 'call' }, t('A call has been started.'), join);
 }

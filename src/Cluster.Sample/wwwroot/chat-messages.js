@@ -8,6 +8,7 @@ import { $ } from './page.js';
 import { Conversation } from './room/conversation.js';
 import { Drafts } from './room/drafts.js';
 import { needsPage } from './room/outbox.js';
+import { changesOf } from './room/waits.js';
 import { RoomNotices } from './rooms/notices.js';
 import { knownProfiles, words } from './shell/names.js';
 import { roomViewIn } from './shell/room-view.js';
@@ -63,7 +64,9 @@ export class Messages {
     this.#view.renderMessage = callOf;
     offerDrop($('log'), files => this.#view.addFiles(files));
     addEventListener('popstate', () => history.state?.isPanel || this.#view.closePanel());
-    addEventListener('beforeunload', event => (drafts.hasUnstored || needsPage(this.outbox)) && event.preventDefault());
+    addEventListener('beforeunload', event => {
+      if (drafts.hasUnstored || needsPage(this.outbox) || changesOf(client).length > 0) event.preventDefault();
+    });
   }
 
   get hasPanel() { return this.#view.hasPanel; }

@@ -31,7 +31,7 @@ export function stopOf({ seq, user, reply, answers }, { conversation, words: { t
   const { client, room, kind, mayModerate, isReadOnly } = conversation;
   const isConcerned = [user, reply && conversation.find(answers ?? reply)?.user].includes(client.user ?? '');
   if (isReadOnly || !(isConcerned || mayModerate || kind === 'direct')) return null;
-  const stop = () => conversation.attempt(client.stopMessage(room, seq));
+  const stop = () => conversation.change(client.stopMessage(room, seq));
   const node = button(t('Stop'), stop, { part: 'stop', class: 'replies', 'data-key': 'stop' });
   node.addEventListener('pointerdown', event => event.button === 0 && stop());
   return node;
@@ -49,7 +49,7 @@ export function actionsOf(item, context) {
   const reactions = (isChatRoom ? EMOJIS : []).map(emoji =>
     button(emoji, () => toggleReaction(item, emoji, context), { 'aria-label': t('React with {emoji}', { emoji }), 'data-key': emoji }));
   const isOwnBots = conversation.kind === 'direct' && conversation.profiles.cached(item.user).bot;
-  const remove = () => conversation.attempt(client.delete(room, item.seq));
+  const remove = () => conversation.change(client.delete(room, item.seq));
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
     isChatRoom && place !== 'pins' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
@@ -68,8 +68,8 @@ function moreActionsOf(item, context) {
   const { conversation, place, link, words: { t } } = context;
   const { client, room, kind, mayModerate, pins, profiles } = conversation;
   const isPinned = pins.items.some(pinned => pinned.seq === seq);
-  const pin = () => conversation.attempt(isPinned ? client.unpinMessage(room, seq) : client.pinMessage(room, seq));
-  const moderate = (/** @type {'remove' | 'ban'} */ act) => () => conversation.attempt(client.do(room, act, { whom: user }));
+  const pin = () => conversation.change(isPinned ? client.unpinMessage(room, seq) : client.pinMessage(room, seq));
+  const moderate = (/** @type {'remove' | 'ban'} */ act) => () => conversation.change(client.do(room, act, { whom: user }));
   const isRemovable = mayModerate && user !== '' && user !== client.user;
   const name = profiles.nameOf(user);
   return [
@@ -121,5 +121,5 @@ function confirmed(label, question, action) {
  */
 function toggleReaction({ seq, reactions }, emoji, { conversation }) {
   const { client, room } = conversation;
-  return conversation.attempt(client.react(room, seq, emoji, { off: reactions?.[emoji]?.includes(client.user ?? '') }));
+  return conversation.change(client.react(room, seq, emoji, { off: reactions?.[emoji]?.includes(client.user ?? '') }));
 }

@@ -271,7 +271,7 @@ export class Composer {
     if (text === '') return;
     this.#saving.add(key);
     this.draw();
-    const isSaved = await conversation?.attempt(conversation.client.edit(conversation.room, seq, text, { asOf }));
+    const isSaved = await conversation?.change(conversation.client.edit(conversation.room, seq, text, { asOf }));
     this.#saving.delete(key);
     if (isSaved && drafts.get(key).edit?.seq === seq) drafts.set(key, { ...drafts.get(key), edit: null });
     this.#reload(key);

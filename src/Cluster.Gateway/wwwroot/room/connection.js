@@ -4,6 +4,7 @@ import { Conversation, failureOf } from './conversation.js';
 import { Profiles } from './profiles.js';
 import { lacksPosition } from './read-position.js';
 import { followConnection } from './status.js';
+import { SLOW_MS, changesOf } from './waits.js';
 
 /** @import { ClusterClient, ConnectionChange, Item } from '../actor-cluster-client.js' */
 /** @import { Failure } from './conversation.js' */
@@ -12,6 +13,7 @@ import { followConnection } from './status.js';
  * @property {(items: Item[]) => void} items
  * @property {(change: ConnectionChange) => void} connection
  * @property {(failure: Failure) => void} failed
+ * @property {(failure: Failure) => void} failedAfterClose
  * @property {(room: string) => void} resolved The other user was not named by their id. This is the conversation with that id.
  */
 
@@ -31,7 +33,8 @@ export class Connection {
    */
   constructor({ client, outbox }, room, words, listener) {
     const profiles = new Profiles(client, () => this.conversation.changed(), words);
-    const conversation = new Conversation(client, room, profiles, { outbox, failed: listener.failed });
+    const { failed, failedAfterClose } = listener;
+    const conversation = new Conversation(client, room, profiles, { outbox, failed, failedAfterClose });
     outbox.onChange = () => conversation.changed();
     this.client = client;
     this.conversation = conversation;
@@ -60,15 +63,17 @@ export class Connection {
     this.#join().catch(error => this.#end(failureOf(error)));
   }
 
-  /** Messages that are still being sent get some time to finish. */
+  /** Messages and changes that are still being sent get some time to finish. */
   async close() {
     const { conversation } = this;
     conversation.position.flush();
     conversation.state = 'ended';
     conversation.isClosed = true;
     const { all, entries } = conversation.outbox;
-    if (entries.length > 0) {
-      await Promise.race([all.settled(conversation.room), new Promise(resolve => setTimeout(resolve, SEND_AFTER_CLOSE_MS))]);
+    const changes = changesOf(this.client);
+    if (entries.length > 0 || changes.length > 0) {
+      const settled = Promise.allSettled([all.settled(conversation.room), ...changes]);
+      await Promise.race([settled, new Promise(resolve => setTimeout(resolve, SEND_AFTER_CLOSE_MS))]);
     }
     all.close();
     this.client.close();
@@ -76,16 +81,21 @@ export class Connection {
 
   async #join() {
     const { client, conversation } = this;
-    const { after, stored } = await client.join(conversation.room, { newest: 0 });
+    const { after, stored } = await conversation.waits.watch(client.join(conversation.room, { newest: 0 }));
     if (stored && conversation.kind === 'direct') {
       if (!conversation.isClosed) this.#listener.resolved(stored);
       return;
     }
     this.#stored = stored ?? conversation.room;
     // Without the room's entry in the user's room list, there are no moderator buttons, and the room opens at its end.
-    const entry = await this.#ownEntry().catch(() => undefined);
+    // The list may also fail for long because of another room. The read position is then unknown.
+    const timer = setTimeout(() => conversation.start(after, { isOutdated: true }), SLOW_MS);
+    const entry = await conversation.waits.watch(this.#ownEntry()).catch(() => undefined);
+    clearTimeout(timer);
     conversation.role = entry?.role ?? '';
-    conversation.start(after, entry);
+    if (conversation.isStarted) conversation.learnPosition(entry?.read ?? 0);
+    else conversation.start(after, entry);
+    conversation.changed();
   }
 
   /** Reads again what the stream does not bring after a reconnect or a gap. */

@@ -11,6 +11,7 @@ import { ReadPosition, lastSeqOf, unreadIn } from './read-position.js';
 import { Receipts } from './receipts.js';
 import { mayModerate, roleAfter } from './roles.js';
 import { Typing } from './typing.js';
+import { Waits, trackChange } from './waits.js';
 
 /** @import { ClusterClient, Item, RoomInfo } from '../actor-cluster-client.js' */
 /** @typedef {{code: string, message: string}} Failure */
@@ -18,6 +19,7 @@ import { Typing } from './typing.js';
  * @typedef {object} Owner
  * @property {(failure: Failure) => void} [failed]
  * @property {Outbox} [outbox] Its owner reports its changes. Without one, unsent messages last as long as the page.
+ * @property {(failure: Failure) => void} [failedAfterClose] A change has failed, and no view shows the conversation.
  * @property {() => void} [sent]
  * @property {() => boolean} [isOffline] For an owner that shows the connection itself, and leaves `state` at 'connected'.
  * @property {(info: RoomInfo) => void} [described]
@@ -77,6 +79,7 @@ export class Conversation {
     this.isChatRoom = this.kind !== 'conference';
     this.profiles = profiles;
     this.#owner = owner;
+    this.waits = new Waits(changed);
     const pages = this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
     this.pager = new Pager(client, room, { ...pages, attempt: query => this.attempt(query), changed });
     this.position = new ReadPosition(seq => client.read(room, seq));
@@ -204,7 +207,7 @@ export class Conversation {
   async send(draft) {
     this.typing.sent();
     try {
-      const result = await this.outbox.send({ ...draft, seenAt: this.pager.timeline?.items.at(-1)?.at ?? draft.seenAt });
+      const result = await this.outbox.send({ ...draft, seenAt: draft.seenAt ?? this.pager.timeline?.items.at(-1)?.at });
       this.changed();
       this.#owner.sent?.();
       return result;
@@ -223,12 +226,18 @@ export class Conversation {
    */
   async attempt(command) {
     try {
-      await command;
+      await this.waits.watch(command);
       return true;
     } catch (error) {
       this.#report(error, false);
       return false;
     }
+  }
+
+  /** @param {Promise<unknown>} command Like `attempt`, for a change. Its failure is also reported once the user has left the room. */
+  change(command) {
+    command.catch(error => this.isClosed && this.#owner.failedAfterClose?.(failureOf(error)));
+    return this.attempt(trackChange(this.client, command));
   }
 
   /** Queries the state that the timeline's window may lack. The stream then keeps that state up to date. */

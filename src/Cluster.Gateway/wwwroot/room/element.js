@@ -6,6 +6,7 @@ import { Shelf, defaultStorage, prefixOf } from '../outbox/shelf.js';
 import { Drafts } from './drafts.js';
 import { needsPage } from './outbox.js';
 import { clientOptionsOf } from './settings.js';
+import { changesOf } from './waits.js';
 
 /** @import { AccessTokenCallback, ConnectionChange } from '../actor-cluster-client.js' */
 /** @import { TextStorage } from '../actor-cluster-outbox.js' */
@@ -67,8 +68,10 @@ class Link {
   /** The newest client, and earlier ones that are still sending. @type {{client: ClusterClient, outbox: Outbox}[]} */
   #opened = [];
   #connected = () => {};
-  #warn = (/** @type {Event} */ event) =>
-    (this.drafts.hasUnstored || this.#opened.some(({ outbox }) => needsPage(outbox))) && event.preventDefault();
+  #warn = (/** @type {Event} */ event) => {
+    const isSending = this.#opened.some(({ client, outbox }) => needsPage(outbox) || changesOf(client).length > 0);
+    if (this.drafts.hasUnstored || isSending) event.preventDefault();
+  };
 
   /** @param {ClientElement} host */
   constructor(host) { this.#host = host; }

@@ -36,7 +36,7 @@ export class RoomOutbox {
 
   /** @param {Draft} draft Sending a rejected draft again replaces its entry. */
   async send(draft) {
-    const sent = this.all.send(this.#room, { ...draft, seenSeq: this.#head || draft.seenSeq });
+    const sent = this.all.send(this.#room, { ...draft, seenSeq: draft.seenSeq || this.#head });
     const entry = this.#unsent.find(({ draft: { key } }) => key === draft.key);
     const result = await sent;
     if (entry && result.seq > this.#head) this.#acknowledged.push({ ...entry, seq: result.seq });

@@ -4,7 +4,7 @@ import { button, element, setText } from './dom.js';
 import { tokenUrlFaultIn } from './settings.js';
 
 /** @import { Words } from './words.js' */
-/** @typedef {Pick<import('./conversation.js').Conversation, 'state' | 'ending' | 'tokenUrlFault'>} Status */
+/** @typedef {Pick<import('./conversation.js').Conversation, 'state' | 'ending' | 'tokenUrlFault' | 'waits'>} Status */
 
 export class StatusBanner {
   #words;
@@ -45,10 +45,11 @@ export function followConnection(status, change) {
  * @param {Status} status
  * @param {Words} words
  */
-function statusOf({ state, ending, tokenUrlFault }, { t, explain }) {
+function statusOf({ state, ending, tokenUrlFault, waits }, { t, explain }) {
   if (tokenUrlFault) return t('Signing in to the chat failed: {reason}', { reason: tokenUrlFault });
   if (state === 'connecting') return t('Connecting…');
   if (state === 'reconnecting') return t('Connection lost. Reconnecting…');
+  if (state === 'connected' && waits.isSlow) return t('Waiting for the server. What you see may be out of date.');
   switch (ending?.code) {
     case 'Expired': return t('Your sign-in has expired.');
     case 'Unreachable': return t('The chat server cannot be reached.');

@@ -13,6 +13,8 @@ export const CALL_TYPE = 'call';
 export const DECLINED_TYPE = 'call-declined';
 /** The reactions to a call's message that end its ringing. */
 export const [ANSWERED, HUNG_UP] = ['📞', '📴'];
+/** The user has followed the link of a call's message. Its detail is the conference. */
+export const JOINED_EVENT = 'call-joined';
 export const RING_MS = 45000;
 
 const LOOK_EVERY_MS = 500;

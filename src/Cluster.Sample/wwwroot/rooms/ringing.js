@@ -1,11 +1,11 @@
 // An incoming call rings until it is answered on any device, the caller hangs up, or its time is over.
 
 import { t, tNodes } from '../language.js';
-import { $, button } from '../page.js';
+import { $, attempt, button } from '../page.js';
 import { element, isolated } from '../room/dom.js';
 import { addressOfPage } from '../shell/header.js';
 import { named } from '../shell/names.js';
-import { ANSWERED, DECLINED_TYPE, HUNG_UP, RING_MS, conferenceOf } from './calls.js';
+import { ANSWERED, DECLINED_TYPE, HUNG_UP, JOINED_EVENT, RING_MS, conferenceOf } from './calls.js';
 
 /** @import { ClusterClient, Item } from '../actor-cluster-client.js' */
 /** @typedef {{key: string, call: Item, line: HTMLElement}} Call */
@@ -20,7 +20,10 @@ export class Ringing {
   #timer = 0;
 
   /** @param {ClusterClient} client */
-  constructor(client) { this.#client = client; }
+  constructor(client) {
+    this.#client = client;
+    addEventListener(JOINED_EVENT, event => attempt(() => this.#answer(/** @type {CustomEvent} */ (event).detail)));
+  }
 
   /**
    * @param {{key: string, kind: string, label: string}} room
@@ -37,9 +40,8 @@ export class Ringing {
     const end = () => this.#end(other => other.call === call);
     const line = element('p', {}, element('span', {}, ...text),
       button(t('Answer'), () => {
-        end();
         open(addressOfPage('conference.html', { name }));
-        return this.#client.react(key, call.seq, ANSWERED);
+        return this.#answer(name);
       }, 'primary'),
       button(t('Decline'), () => {
         end();
@@ -69,6 +71,13 @@ export class Ringing {
 
   /** @param {string} key */
   stop(key) { this.#end(ringing => ringing.key === key); }
+
+  /** @param {string} conference */
+  async #answer(conference) {
+    const answered = [...this.#calls].find(({ call }) => conferenceOf(call) === conference);
+    this.#end(ringing => ringing === answered);
+    if (answered) await this.#client.react(answered.key, answered.call.seq, ANSWERED);
+  }
 
   /** @param {(ringing: Call) => boolean} isOver */
   #end(isOver) {

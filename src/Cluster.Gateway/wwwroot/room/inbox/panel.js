@@ -5,6 +5,7 @@ import { element, setText } from '../dom.js';
 import { UnsentBar } from '../outgoing.js';
 import { StatusBanner } from '../status.js';
 import { unformatted } from '../text.js';
+import { trackChange } from '../waits.js';
 import { ListView } from './list-view.js';
 import { NotifyChoice } from './notify-choice.js';
 import { labelOf } from './own-rooms.js';
@@ -39,7 +40,10 @@ export class InboxPanel {
     this.#empty = element('p', { part: 'empty', class: 'empty', hidden: '' }, t('You have no conversations yet.'));
     this.#choice = new NotifyChoice(words, async (room, change) => {
       this.notify('');
-      await this.#feed?.client.notify(room, change).catch(error => this.notify(words.explain(failureOf(error))));
+      if (!this.#feed) return;
+      const { client, status } = this.#feed;
+      await status.waits.watch(trackChange(client, client.notify(room, change)))
+        .catch(error => this.notify(words.explain(failureOf(error))));
       this.#feed?.refresh();
     });
     this.#choice.draw(undefined);
@@ -58,6 +62,7 @@ export class InboxPanel {
     const words = this.#words;
     const { rooms, outbox, profiles, failure } = this.#feed = feed;
     const rejected = new Set(outbox.entries.filter(entry => entry.rejection).map(entry => entry.room));
+    const waiting = new Set(outbox.entries.filter(entry => !entry.rejection && entry.room !== selected).map(entry => entry.room));
     const timeOf = (/** @type {NonNullable<typeof rooms>[0]} */ entry) => entry.last?.at ?? entry.at;
     const sorted = rooms?.toSorted((one, other) => +other.invited - +one.invited || timeOf(other) - timeOf(one)) ?? [];
     this.#banner.draw(feed.status);
@@ -69,6 +74,7 @@ export class InboxPanel {
     this.#list.show(sorted.map(entry => ({
       ...entry,
       ...(entry.last && this.#previewOf(entry.last, feed)),
+      ...(waiting.has(entry.room) && { preview: words.t('Sending…') }),
       label: labelOf(entry, user => profiles.nameOf(user), words),
       hasRejected: rejected.has(entry.room),
     })), selected);

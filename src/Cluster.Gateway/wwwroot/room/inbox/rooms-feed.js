@@ -4,6 +4,7 @@ import { addressOf } from '../../actor-cluster-client.js';
 import { failureOf } from '../conversation.js';
 import { Profiles } from '../profiles.js';
 import { followConnection } from '../status.js';
+import { Waits } from '../waits.js';
 import { STREAMS_MAX, readOwnRooms } from './own-rooms.js';
 
 /** @import { ClusterClient, ConnectionChange, OwnRoom } from '../../actor-cluster-client.js' */
@@ -26,7 +27,7 @@ export class RoomsFeed {
   /** Null until the first reply. @type {OwnRoom[] | null} */
   rooms = null;
   /** @type {import('../status.js').Status} */
-  status = { state: 'connecting', ending: null, tokenUrlFault: '' };
+  status = { state: 'connecting', ending: null, tokenUrlFault: '', waits: new Waits(() => this.#listener.changed()) };
   /** Why the last query failed. @type {Failure | null} */
   failure = null;
   #listener;
@@ -69,7 +70,7 @@ export class RoomsFeed {
     clearTimeout(this.#timer);
     while (this.#isStale && !this.client.hasEnded) {
       this.#isStale = false;
-      await this.#read().catch(error => this.#fail(error));
+      await this.status.waits.watch(this.#read()).catch(error => this.#fail(error));
       await new Promise(resolve => setTimeout(resolve, PAUSE_MS + PAUSE_PER_ROOM_MS * (this.rooms?.length ?? 0)));
     }
     this.#isReading = false;
@@ -93,7 +94,7 @@ export class RoomsFeed {
   async #follow({ room, head }) {
     this.#followed.add(room);
     try {
-      if ((await this.client.subscribe(room)).head > head) this.refresh();
+      if ((await this.status.waits.watch(this.client.subscribe(room))).head > head) this.refresh();
     } catch (error) {
       if (failureOf(error).code === 'ClientReset') this.#followed.delete(room);
       else if (!this.client.hasEnded) console.warn(`The list updates ${addressOf(room).name} only once a minute.`, error);

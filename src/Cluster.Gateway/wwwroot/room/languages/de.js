@@ -106,6 +106,9 @@ export default {
   'error FilesLost': 'Die Seite wurde vor dem Hochladen geschlossen. Hängen Sie die Dateien erneut an.',
   'error FileUnreadable': 'Eine Datei ist nicht lesbar. Sie ist ein Ordner oder wurde inzwischen geändert.',
   'The room was deleted, or you are no longer in it.': 'Der Raum wurde gelöscht, oder Sie sind nicht mehr darin.',
+  'Waiting for the server. What you see may be out of date.': 'Warten auf den Server. Die Anzeige ist vielleicht veraltet.',
+  'A change in another conversation was not confirmed. Check it there.':
+    'Eine Änderung anderswo wurde nicht bestätigt. Bitte dort prüfen.',
   'error BadRoomName': 'Ein Name hat 1 bis 64 Zeichen und keine Steuerzeichen. „.“ und „..“ sind nicht möglich.',
   'error Blocked': 'Diese Person nimmt keine Nachrichten oder Einladungen von Ihnen an.',
   'error Closed': 'Der Raum ist geschlossen und kann nur gelesen werden.',

@@ -105,6 +105,8 @@ export default {
   'error FilesLost': 'La page a été fermée avant l’envoi des fichiers. Joignez-les à nouveau.',
   'error FileUnreadable': 'Un fichier est illisible. C’est un dossier, ou il a été modifié depuis.',
   'The room was deleted, or you are no longer in it.': 'Le salon a été supprimé, ou vous n’en faites plus partie.',
+  'Waiting for the server. What you see may be out of date.': 'En attente du serveur. L’affichage n’est peut-être pas à jour.',
+  'A change in another conversation was not confirmed. Check it there.': 'Une modification ailleurs n’a pas été confirmée. Vérifiez-la.',
   'error BadRoomName':
     'Un nom compte de 1 à 64 caractères, sans caractère de contrôle, et ne peut être ni « . » ni « .. ».',
   'error Blocked': 'Cette personne n’accepte ni vos messages ni vos invitations.',

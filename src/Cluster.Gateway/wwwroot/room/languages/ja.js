@@ -104,6 +104,8 @@ export default {
   'error FilesLost': 'アップロード前にページが閉じられました。もう一度添付してください。',
   'error FileUnreadable': 'ファイルを読み込めません。フォルダーか、選択後に変更されたファイルです。',
   'The room was deleted, or you are no longer in it.': 'ルームが削除されたか、メンバーではなくなりました。',
+  'Waiting for the server. What you see may be out of date.': 'サーバーの応答を待っています。表示は最新でない可能性があります。',
+  'A change in another conversation was not confirmed. Check it there.': '別の会話での変更を確認できませんでした。その会話で確認してください。',
   'error BadRoomName': '名前は制御文字を含まない1〜64文字にしてください。「.」と「..」は使えません。',
   'error Blocked': 'この人はあなたからのメッセージや招待を受け付けていません。',
   'error Closed': 'このルームは閉じられており、閲覧のみ可能です。',
