@@ -188,7 +188,9 @@ function showList() {
 }
 
 /** Oneself, those one talks to, and the members that are shown. */
-function watch(options) { return people.watch([client.user, ...rooms.list.filter(room => room.kind === 'direct').map(room => room.name), ...about.members], options); }
+function watch(options) {
+  return people.watch([client.user, ...rooms.list.filter(room => room.kind === 'direct').map(room => room.name), ...about.members], options);
+}
 
 function showPeople(changed) {
   list.show(entriesOf(rooms, people, messages.outbox), current?.key);
