@@ -13,6 +13,7 @@ internal sealed class LocalConnections
         StringComparer.Ordinal
     );
     private readonly HashSet<string> _changed = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _grownSinceLookup = new(StringComparer.Ordinal);
     private TimeSpan _nextRepeat;
     private long _version;
 
@@ -32,6 +33,22 @@ internal sealed class LocalConnections
             // Only a user's first and last connection change what is announced.
             if (delta > 0 ? count == 1 : count == 0)
                 _changed.Add(bucket);
+            if (delta > 0 && count == 1)
+                _grownSinceLookup.Add(bucket);
+        }
+    }
+
+    /// <summary>
+    /// Announces a bucket's users if one has connected since the last lookup. The regular announcement leaves later and
+    /// may take another route, so a lookup could overtake it.
+    /// </summary>
+    public void AnnounceBeforeLookup(string bucket, UniqueAddress self, Action<object> send)
+    {
+        // It is sent under the lock, or another thread's lookup could overtake it too.
+        lock (_lock)
+        {
+            if (_grownSinceLookup.Remove(bucket))
+                send(CreateAnnouncement(bucket, self));
         }
     }
 

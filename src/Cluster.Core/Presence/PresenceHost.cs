@@ -147,6 +147,8 @@ internal sealed class PresenceHost : IPresenceHost
 
     private Task<IReadOnlyList<PersonPresence>> AskAsync(string bucket, IEnumerable<string> users)
     {
+        if (_self is { } self)
+            _connections.AnnounceBeforeLookup(bucket, self, Tell);
         var number = _entities.Calls.NextNumber();
         return _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(
             Region,

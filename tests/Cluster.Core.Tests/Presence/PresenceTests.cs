@@ -25,6 +25,19 @@ public sealed class PresenceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_node_reports_its_own_new_connections_at_once()
+    {
+        await using var first = await RoomNode.StartAsync(_store.Address);
+        await using var second = await RoomNode.StartAsync(_store.Address, first);
+        var presence = new PresenceClient(second.Host);
+        foreach (var user in Enumerable.Range(0, 300).Select(i => $"user-{i}"))
+        {
+            using var connection = presence.Hold(user);
+            Assert.True(await presence.IsOnlineAsync(user), user);
+        }
+    }
+
+    [Fact]
     public async Task Who_is_connected_elsewhere_stays_online_when_a_node_goes()
     {
         await using var first = await RoomNode.StartAsync(_store.Address);
