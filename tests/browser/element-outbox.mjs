@@ -75,6 +75,34 @@ export const outboxCases = {
     assert.deepEqual(await page.evaluate('[localStorage.length, JSON.stringify(sessionStorage).includes("early")]'), [0, true]);
   },
 
+  async 'messages outlast a first connection that gives up, and a change of rooms'({ gateway, open, say, part, page, room }) {
+    gateway.bye = 'NotServing';
+    await page.clock.install();
+    await open();
+    await say('one');
+    await room.evaluate(element => element.setAttribute('room', 'yard'));
+    await say('two');
+    while (await part('status', 'cannot be reached').count() === 0) await page.clock.fastForward(1000);
+    assert.equal(await page.evaluate(async () => (await import('/actor-cluster-outbox.js')).countUnsent()), 2);
+    assert.ok(await warns(page));
+    gateway.bye = null;
+    await page.clock.fastForward(15000);
+    await gateway.frame({ cmd: 'say', room: 'lobby', text: 'one' });
+    await part('message', 'two').waitFor();
+    assert.deepEqual([gateway.commands('say').length, await part('input').inputValue()], [2, '']);
+  },
+
+  async 'a room stores its first message for the user whom the list knows'({ gateway, open, say, part, page, room }) {
+    await open('<actor-cluster-room-list></actor-cluster-room-list><actor-cluster-room></actor-cluster-room>');
+    await page.addScriptTag({ type: 'module', url: '/actor-cluster-room-list.js' });
+    await gateway.frame({ cmd: 'rooms' });
+    gateway.bye = 'NotServing';
+    await room.evaluate(element => element.setAttribute('room', 'lobby'));
+    await say('early');
+    await part('pending').waitFor();
+    assert.match(await page.evaluate('JSON.stringify(localStorage)'), /early/);
+  },
+
   async 'a rejected message outlasts another text'({ gateway, open, part, say }) {
     gateway.handlers.say = () => ({ code: 'FilterFailed', message: 'Later.' });
     await open();

@@ -31,6 +31,7 @@ public sealed class ClientOutbox
     }
 
     /// <summary>Raised on any thread when <see cref="Entries"/> has changed.</summary>
+    /// <remarks>A handler must not throw: the call that has made the change would throw too, but not undo it.</remarks>
     public event Action? Changed;
 
     /// <summary>The waiting and the rejected messages, the oldest first.</summary>

@@ -3,7 +3,7 @@
 
 import { ClusterClientError } from './actor-cluster-client.js';
 import { attempt } from './outbox/attempt.js';
-import { Queue, THIS_PAGE, queuesOf } from './outbox/queue.js';
+import { HELD, Queue, THIS_PAGE, queuesOf } from './outbox/queue.js';
 import { FORGOTTEN, Shelf, defaultStorage, newKey, prefixOf } from './outbox/shelf.js';
 
 /** @import { ClusterClient, Sequenced } from './actor-cluster-client.js' */
@@ -18,8 +18,8 @@ const LOOK_EVERY_MS = 300;
 export class Outbox {
   onChange = () => {};
   #client;
-  /** Until the user is known, the queue is this outbox's own, and is not stored. */
-  #queue = new Queue(null, '', '');
+  /** Until the user is known, the queue is not stored. */
+  #queue;
   #sender = { isOpen: true };
   #timer = 0;
   #watcher = () => {
@@ -29,13 +29,15 @@ export class Outbox {
 
   /**
    * @param {ClusterClient} client
-   * @param {OutboxOptions} [options]
+   * @param {OutboxOptions & {[HELD]?: Queue}} [options]
    */
-  constructor(client, { storage = defaultStorage(), scope = '', user } = {}) {
+  constructor(client, { storage = defaultStorage(), scope = '', user, [HELD]: early = new Queue(null, '', '') } = {}) {
     this.#client = client;
+    this.#queue = early;
     this.#use(user ? Queue.shared(storage, user, scope) : this.#queue);
     client.connect().then(() => this.#sender.isOpen && this.#use(Queue.shared(storage, client.user ?? '', scope)), error => {
-      if (this.user === '') for (const entry of this.#queue.entries) this.#queue.reject(entry, error);
+      if (this.user !== '' || (early.isHeld && ['Unreachable', 'Disposed'].includes(error.code))) return;
+      for (const entry of early.entries) if (!entry.rejection) early.reject(entry, error);
     });
   }
 
@@ -104,13 +106,14 @@ export class Outbox {
   /** @param {Queue} queue */
   #use(queue) {
     const former = this.#queue;
-    const early = former === queue ? [] : former.entries.filter(entry => entry.sender === this.#sender);
+    const early = former === queue ? [] : former.entries.filter(entry => former.user === '' || entry.sender === this.#sender);
+    if (former !== queue && former.user === '') former.entries = [];
     former.watchers.delete(this.#watcher);
     this.#queue = queue;
     queue.watchers.add(this.#watcher);
     queue.load();
     for (const entry of early) {
-      if (former.user === '') queue.add(entry);
+      if (former.user === '') queue.add(Object.assign(entry, { sender: this.#sender }));
       else former.reject(entry, new ClusterClientError('OtherUser', 'Another user has signed in.'));
     }
     queue.changed();

@@ -17,6 +17,8 @@ export class ActorClusterRoomList extends ClientElement {
   #panel = null;
   /** @type {string | null} */
   #selected = null;
+  /** The selected room, if the last list lacked it. @type {string | null} */
+  #lost = null;
   #observer = new MutationObserver(() => this.#draw());
 
   constructor() {
@@ -72,7 +74,10 @@ export class ActorClusterRoomList extends ClientElement {
       this.#feed = new RoomsFeed(link.open(), words, {
         failed,
         changed: () => queueMicrotask(() => this.#draw()),
-        listed: () => link.dispatch('rooms', { rooms: this.rooms }),
+        listed: () => {
+          this.#reopenIfReturned();
+          link.dispatch('rooms', { rooms: this.rooms });
+        },
         connection: change => link.report(change),
       });
       this.#draw();
@@ -80,6 +85,13 @@ export class ActorClusterRoomList extends ClientElement {
       panel.notify(Object(error).message);
       failed({ code: 'BadAttribute', message: Object(error).message });
     }
+  }
+
+  #reopenIfReturned() {
+    const { selected } = this;
+    const isMember = this.#feed?.rooms?.some(entry => entry.room === selected && !entry.invited);
+    if (isMember && this.#lost === selected) Object(this.#target).reopen?.();
+    this.#lost = isMember ? null : selected;
   }
 
   #draw() {

@@ -19,6 +19,8 @@ import { Shelf, newKey, prefixOf } from './shelf.js';
 /** @typedef {OutboxEntry & Delivery} Entry */
 
 export const THIS_PAGE = newKey();
+/** The key of an outbox's option for a queue from `Queue.hold`. It is not public. */
+export const HELD = Symbol('held');
 
 /** After this silence, another page takes a message over. If both then send it, its key still prevents a duplicate. */
 const SILENCE_MS = 5000;
@@ -40,7 +42,8 @@ function queuesIn(storage) {
  * @param {TextStorage | null} storage
  * @param {string} [user] Absent for all.
  */
-export const queuesOf = (storage, user) => [...queuesIn(storage).values()].filter(queue => (user ?? queue.user) === queue.user);
+export const queuesOf = (storage, user) =>
+  [...queuesIn(storage).values()].filter(queue => queue.isHeld || (user ?? queue.user) === queue.user);
 
 /** @param {OutboxEntry} entry */
 export const needsUpload = entry => entry.fileNames.length > 0 && !entry.uploaded;
@@ -55,6 +58,8 @@ export class Queue {
   watchers = new Set();
   /** The last item that this page has seen of each room. @type {Map<string, {seq: number, at?: number}>} */
   seen = new Map();
+  /** Whether its owner will bring another client if one cannot connect. */
+  isHeld = false;
   #messages;
   #pages;
 
@@ -80,6 +85,23 @@ export class Queue {
     globalThis.addEventListener?.('storage', ({ key }) => (key ?? prefix).startsWith(prefix) && queue.load());
     globalThis.addEventListener?.('pagehide', () => queue.#pages.remove(THIS_PAGE));
     return queue;
+  }
+
+  /**
+   * Returns an unstored queue for a user who is not yet known, which passes from client to client until it is released.
+   * @param {TextStorage | null} storage The messages count as unsent ones of this storage.
+   */
+  static hold(storage) {
+    const queue = Object.assign(new Queue(null, '', ''), { isHeld: true });
+    const key = newKey();
+    queuesIn(storage).set(key, queue);
+    const release = () => {
+      queue.isHeld = false;
+      queuesIn(storage).delete(key);
+      const error = new ClusterClientError('Unreachable', 'The element was removed or changed before it could connect.');
+      for (const entry of queue.entries) if (!entry.rejection && !entry.sender?.isOpen) queue.reject(entry, error);
+    };
+    return { queue, release };
   }
 
   /** @param {string} key */

@@ -2,6 +2,7 @@
 
 import { ClusterClient } from '../actor-cluster-client.js';
 import { Outbox } from '../actor-cluster-outbox.js';
+import { HELD, Queue } from '../outbox/queue.js';
 import { Shelf, defaultStorage, prefixOf } from '../outbox/shelf.js';
 import { Drafts } from './drafts.js';
 import { needsPage } from './outbox.js';
@@ -67,6 +68,8 @@ class Link {
   #identity = [];
   /** The newest client, and earlier ones that are still sending. @type {{client: ClusterClient, outbox: Outbox}[]} */
   #opened = [];
+  /** Has the messages that were written before the user was known. @type {ReturnType<typeof Queue.hold> | null} */
+  #held = null;
   #connected = () => {};
   #warn = (/** @type {Event} */ event) => {
     const isSending = this.#opened.some(({ client, outbox }) => needsPage(outbox) || changesOf(client).length > 0);
@@ -103,6 +106,7 @@ class Link {
       addEventListener('beforeunload', this.#warn);
     } else {
       links.delete(this);
+      this.#release();
       removeEventListener('beforeunload', this.#warn);
     }
     this.restart();
@@ -123,14 +127,27 @@ class Link {
     const alike = [this, ...links].filter(link => isSame(identity, link.#identity) && link.accessToken === this.accessToken);
     const predecessor = alike.map(link => link.#opened.at(-1)?.client).find(Boolean);
     // Connecting may take long, and the last user's texts must not show meanwhile.
-    if (!isSame(identity, this.#identity)) drafts.forget();
+    if (!isSame(identity, this.#identity)) {
+      drafts.forget();
+      this.#release();
+    }
     this.#identity = identity;
+    this.#held ??= Queue.hold(storage);
+    const assign = (/** @type {string} */ user) => drafts.assign(user, new Shelf(storage, prefixOf('draft', user, scope)));
+    const known = alike.find(link => link.#host.isConnected && link.drafts.user && !link.#opened.at(-1)?.client.hasEnded);
+    if (known && drafts.user === '') assign(known.drafts.user);
     // For a user who has been connected, a change of rooms is only a reconnect, which never gives up.
     const client = new ClusterClient({ ...options, predecessor, ...(drafts.user && { connectRoundsMax: Infinity }) });
-    const outbox = new Outbox(client, { storage, scope, user: drafts.user });
-    this.#connected = () => drafts.assign(client.user ?? '', new Shelf(storage, prefixOf('draft', client.user ?? '', scope)));
+    const outboxOptions = { storage, scope, user: drafts.user, [HELD]: this.#held.queue };
+    const outbox = new Outbox(client, outboxOptions);
+    this.#connected = () => assign(client.user ?? '');
     this.#opened = [...this.#opened.filter(earlier => !earlier.client.hasEnded), { client, outbox }];
     return { client, outbox };
+  }
+
+  #release() {
+    this.#held?.release();
+    this.#held = null;
   }
 
   /** @param {ConnectionChange} change A change of the newest client. */
