@@ -210,3 +210,15 @@ resumed.withChoices(() => told.push('revised'));
 await new Promise(setImmediate);
 assert.deepEqual(told, ['bob all', 'revised']);
 console.log('ok what was missed is judged by the choices that were made meanwhile');
+
+for (const [authors, expected] of [[['ann', 'ann'], 11], [['ann', 'bob'], 10], [['bob', 'ann'], 9]]) {
+  const left = Object.assign(speller(), { leave: async (_, { upTo }) => assert.equal(upTo, expected) });
+  const hiding = new Rooms(left);
+  const room = await hiding.open(directRoom('bob'));
+  const items = authors.map((user, i) => ({ seq: 10 + i, kind: 'message', user, text: 'hi' }));
+  await hiding.leave(room, new Promise(setImmediate).then(() => {
+    left.onItems(room.key, items);
+    return items.filter(({ user }) => user === 'ann');
+  }));
+}
+console.log('ok hiding a conversation covers the waiting messages of its user, and nothing that another writes meanwhile');

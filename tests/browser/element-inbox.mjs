@@ -18,6 +18,18 @@ export const inboxCases = {
     await part('error', 'was not confirmed').waitFor();
   },
 
+  async 'a reply does not drop a correction'({ gateway, open, part }) {
+    gateway.store({ user: 'ann', text: 'mine' });
+    await open();
+    await part('message').waitFor();
+    await part('input').press('ArrowUp');
+    await part('input').fill('corrected');
+    await part('message').hover();
+    await part('actions').getByRole('button', { name: 'Reply' }).click();
+    await part('error', 'Save or cancel').waitFor();
+    assert.equal(await part('input').inputValue(), 'corrected');
+  },
+
   async 'a list that keeps failing says so, and a room opens without it'({ gateway, open, part, page }) {
     gateway.fill(2);
     gateway.handlers.rooms = () => ({ code: 'Unavailable', retry: true, afterMs: 200 });

@@ -57,8 +57,8 @@ export class Outbox {
   see(room: Room, seq: number, at?: number): void;
   /** Removes a message, and cancels its uploads. One that the server has already received still arrives. */
   discard(key: string): void;
-  /** Resolves when the messages that this page has given for a room so far are sent or rejected. */
-  settled(room: Room): Promise<void>;
+  /** Waits until a room's waiting messages are sent or rejected, and returns those that this page has sent. */
+  settled(room: Room): Promise<Sequenced[]>;
   /** Stops sending. The entries stay for the user's next outbox. */
   close(): void;
 }

@@ -94,7 +94,10 @@ export class Outbox {
   }
 
   /** @param {string} room */
-  async settled(room) { await Promise.allSettled(this.entries.filter(entry => entry.room === room).map(entry => entry.outcome)); }
+  async settled(room) {
+    const results = await Promise.allSettled(this.entries.filter(entry => entry.room === room && !entry.rejection).map(outcomeOf));
+    return results.flatMap(result => (result.status === 'fulfilled' ? [result.value] : []));
+  }
 
   close() {
     this.#sender.isOpen = false;

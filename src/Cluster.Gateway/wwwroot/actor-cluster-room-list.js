@@ -17,8 +17,8 @@ export class ActorClusterRoomList extends ClientElement {
   #panel = null;
   /** @type {string | null} */
   #selected = null;
-  /** The selected room, if the last list lacked it. @type {string | null} */
-  #lost = null;
+  /** The join with which each membership of the last list began. @type {Map<string, number>} */
+  #joins = new Map();
   #observer = new MutationObserver(() => this.#draw());
 
   constructor() {
@@ -89,9 +89,9 @@ export class ActorClusterRoomList extends ClientElement {
 
   #reopenIfReturned() {
     const { selected } = this;
-    const isMember = this.#feed?.rooms?.some(entry => entry.room === selected && !entry.invited);
-    if (isMember && this.#lost === selected) Object(this.#target).reopen?.();
-    this.#lost = isMember ? null : selected;
+    const joins = new Map(this.#feed?.rooms?.filter(entry => !entry.invited).map(({ room, since }) => [room, since]));
+    if (selected && joins.has(selected) && joins.get(selected) !== this.#joins.get(selected)) Object(this.#target).reopen?.();
+    this.#joins = joins;
   }
 
   #draw() {

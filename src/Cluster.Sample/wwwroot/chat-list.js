@@ -33,6 +33,6 @@ export const entriesOf = ({ invitations, list }, people, outbox) => [
     label,
     invited: isInvited,
     presence: kind === 'direct' ? people.of(name) : undefined,
-    hasRejected: outbox.entries.some(({ room, rejection }) => room === entry.room && rejection),
+    rejected: outbox.entries.findLast(({ room, rejection }) => room === entry.room && rejection),
   })),
 ];

@@ -176,10 +176,14 @@ export class Rooms {
     return room;
   }
 
-  async leave(room) {
+  /** sending: resolves to the user's waiting messages once they are stored. What others write meanwhile must not be hidden. */
+  async leave(room, sending = []) {
+    let seen = room.head;
+    for (const { seq } of await sending) if (seq === seen + 1) seen = seq;
+    if (this.all.get(room.key) !== room) return; // It has ended meanwhile, and a later membership is not meant.
     room.isLeaving = true;
     try {
-      await this.#client.leave(room.key, { upTo: room.kind === 'direct' ? room.head : undefined });
+      await this.#client.leave(room.key, { upTo: room.kind === 'direct' ? seen : undefined });
       await this.#running?.catch(() => {}); // A list that was read before the leave would show the room again.
     } finally {
       room.isLeaving = false;

@@ -143,8 +143,7 @@ async function leave(room) {
   const question = t('Leave {room}? You can come back only when somebody invites you.', { room: room.label });
   if (room.kind === 'private' && !room.isInvited && !await sure(question, t('Leave'))) return;
   if (room === current) show(null); // Messages that arrive before the reply must stay unread.
-  await messages.outbox.settled(room.key);
-  await rooms.leave(room);
+  await rooms.leave(room, messages.outbox.settled(room.key));
 }
 
 function showItems(room, items) {

@@ -91,13 +91,15 @@ export class Composer {
 
   /** @param {Item} message A reply to a reply joins the thread of the first message. */
   startReply({ seq, at, reply, user }) {
+    if (this.#keepsEdit()) return;
     this.#change({ reply: { seq: reply || seq, answers: seq, user, asOf: { seq, at } }, edit: null });
     this.focus();
   }
 
   /** @param {Item} message */
   startEdit({ seq, at, text }) {
-    this.#change({ edit: { seq, text: text ?? '', asOf: { seq, at } } });
+    if (this.#keepsEdit()) return;
+    this.#change({ edit: { seq, text: text ?? '', original: text ?? '', asOf: { seq, at } } });
     this.focus();
   }
 
@@ -281,6 +283,16 @@ export class Composer {
   #reload(key) {
     if (key === this.#key) this.#unsent = this.#options.drafts.get(key);
     this.draw();
+  }
+
+  /** Tells the user if the box has a correction that another action would drop. */
+  #keepsEdit() {
+    const { edit } = this.#unsent;
+    const { notify, words: { t } } = this.#options;
+    if (!edit || edit.text === edit.original || this.#saving.has(this.#key)) return false;
+    notify(t('Save or cancel your edit first.'));
+    this.focus();
+    return true;
   }
 
   #cancel() {

@@ -6,7 +6,7 @@
  * @typedef {object} Unsent
  * @property {string} text
  * @property {Targeted & {seq: number, answers?: number, user: string} | null} reply The thread, the answered message and its author.
- * @property {Targeted & {seq: number, text: string} | null} edit While there is one, the text box shows it in place of `text`.
+ * @property {Targeted & {seq: number, text: string, original?: string} | null} edit The text box shows it in place of `text`.
  * @property {File[]} files
  * @property {number} [rootAt] In a thread: the time of its first message, whose number a rollback may give to another.
  * @property {string | null} rejected The key of the rejected message that the user is revising.

@@ -4,6 +4,7 @@ import { addressOf } from '../../actor-cluster-client.js';
 import { button, element, isTouchScreen, isolated, setText } from '../dom.js';
 import { byArrows } from '../keys.js';
 import { folded } from '../mentions.js';
+import { mayHaveArrived } from '../outbox.js';
 import { styleSheet } from '../styles.js';
 import { levelOf } from './notify-choice.js';
 import { LIST_CSS } from './styles.js';
@@ -13,7 +14,7 @@ import { LIST_CSS } from './styles.js';
  * @property {string} label
  * @property {string} [preview]
  * @property {string} [time]
- * @property {boolean} [hasRejected]
+ * @property {import('../outbox.js').Outgoing} [rejected]
  * @property {{show: string, words: string}} [presence]
  */
 /** @typedef {Looks & import('./notify-choice.js').Choice & {invited: boolean, unread: number, mentions?: number}} Listed */
@@ -132,16 +133,17 @@ class Line {
    * @param {import('../words.js').Words} words
    */
   fill(entry, isSelected, { t }) {
-    const { room, label, preview = '', time, invited, unread, mentions = 0, presence, hasRejected } = entry;
+    const { room, label, preview = '', time, invited, unread, mentions = 0, presence, rejected } = entry;
     const joined = (/** @type {unknown[]} */ parts, separator = ' ') => parts.filter(Boolean).join(separator);
+    const failure = rejected && (mayHaveArrived(rejected) ? t('Possibly not sent') : t('Not sent'));
     setText(this.#label, label);
     setText(this.#preview, preview);
-    setText(this.#note, hasRejected ? t('Not sent') : joined([levelOf(entry, Date.now()) === 'none' && t('Muted'), time], ' · '));
+    setText(this.#note, failure ?? joined([levelOf(entry, Date.now()) === 'none' && t('Muted'), time], ' · '));
     setText(this.#mentions, mentions > 0 ? `@${mentions}` : '');
     setText(this.#mark, invited ? t('invited') : unread > COUNT_MAX ? `${COUNT_MAX}+` : `${unread || ''}`);
     this.#mentions.title = mentions > 0 ? t('{count} mention|{count} mentions', { count: mentions }) : '';
     this.button.title = joined([label, presence?.words], ': ');
-    this.button.className = joined([addressOf(room).kind, presence?.show, unread > 0 && 'unread', hasRejected && 'failed']);
+    this.button.className = joined([addressOf(room).kind, presence?.show, unread > 0 && 'unread', rejected && 'failed']);
     this.button.setAttribute('part', joined(['room', isSelected && 'selected', unread > 0 && 'unread']));
     this.button.ariaCurrent = `${isSelected}`;
   }

@@ -61,8 +61,7 @@ export class InboxPanel {
   draw(feed, selected) {
     const words = this.#words;
     const { rooms, outbox, profiles, failure } = this.#feed = feed;
-    const rejected = new Map(outbox.entries.filter(entry => entry.rejection)
-      .map(({ room, draft, fileNames }) => [room, draft.text || fileNames.join(', ')]));
+    const rejected = new Map(outbox.entries.filter(entry => entry.rejection).map(entry => [entry.room, entry]));
     const waiting = new Set(outbox.entries.filter(entry => !entry.rejection && entry.room !== selected).map(entry => entry.room));
     const timeOf = (/** @type {NonNullable<typeof rooms>[0]} */ entry) => entry.last?.at ?? entry.at;
     const sorted = rooms?.toSorted((one, other) => +other.invited - +one.invited || timeOf(other) - timeOf(one)) ?? [];
@@ -76,9 +75,9 @@ export class InboxPanel {
       ...entry,
       ...(entry.last && this.#previewOf(entry.last, feed)),
       ...(waiting.has(entry.room) && { preview: words.t('Sending…') }),
-      ...(rejected.has(entry.room) && { preview: rejected.get(entry.room) }),
+      ...(rejected.has(entry.room) && { preview: rejected.get(entry.room)?.draft.text }),
       label: labelOf(entry, user => profiles.nameOf(user), words),
-      hasRejected: rejected.has(entry.room),
+      rejected: rejected.get(entry.room),
     })), selected);
   }
 

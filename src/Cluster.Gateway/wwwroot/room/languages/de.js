@@ -97,6 +97,8 @@ export default {
   'Mute for {count} hour|Mute for {count} hours': '{count} Stunde stumm|{count} Stunden stumm',
   'Muted until {time}': 'Stumm bis {time}',
   'Your rooms': 'Ihre Räume',
+  'Possibly not sent': 'Möglicherweise nicht gesendet',
+  'Save or cancel your edit first.': 'Speichern oder verwerfen Sie zuerst Ihre Änderung.',
   'Not sent': 'Nicht gesendet',
   'invited': 'eingeladen',
   '{count} mention|{count} mentions': '{count} Erwähnung|{count} Erwähnungen',

@@ -96,6 +96,8 @@ export default {
   'Mute for {count} hour|Mute for {count} hours': 'Sourdine pendant {count} heure|Sourdine pendant {count} heures',
   'Muted until {time}': 'En sourdine jusqu’au {time}',
   'Your rooms': 'Vos salons',
+  'Possibly not sent': 'Peut-être non envoyé',
+  'Save or cancel your edit first.': 'Enregistrez ou annulez d’abord votre modification.',
   'Not sent': 'Non envoyé',
   'invited': 'invité',
   '{count} mention|{count} mentions': '{count} mention|{count} mentions',

@@ -95,6 +95,8 @@ export default {
   'Mute for {count} hour|Mute for {count} hours': '{count}時間ミュート',
   'Muted until {time}': '{time}までミュート',
   'Your rooms': '自分のルーム',
+  'Possibly not sent': '未送信の可能性',
+  'Save or cancel your edit first.': '先に編集を保存するか、キャンセルしてください。',
   'Not sent': '未送信',
   'invited': '招待',
   '{count} mention|{count} mentions': 'メンション{count}件',
