@@ -154,7 +154,7 @@ internal static class InboxPages
         );
         await fay.ClickAsync("#more");
         await fay.GetByLabel("Notifications").SelectOptionAsync("none");
-        await fay.ReadsAsync("[part=rooms]", "Muted");
+        await fay.ReadsAsync("[part=rooms]", "Silent");
         await eve.SayAsync("outbox", "@fay muted");
         await eve.SayAsync(RoomAddress.Direct("fay"), "First words");
         await fay.WaitForFunctionAsync("() => shown.length > 0");

@@ -31,6 +31,7 @@ internal sealed class RoomsFeature(
         new("unread", 1, store => new UncountedTable(store).Statements),
         new("unread", 2, store => new StreamEnds(store).Statements),
         new("inbox", 1, store => [.. RoomStarts.Statements(store), .. NotifyChoices.Statements(store)]),
+        new("inbox", 2, NotifyCommands.Statements),
         new("names", 1, DirectoryNames.Statements),
     ];
 

@@ -130,6 +130,7 @@ internal sealed class Eraser(
             RoomSchema.Blocks,
             DirectoryNames.Name,
             NotifyChoices.Name,
+            NotifyCommands.Name,
         ];
         await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.MarkDone(erasure, remains)], stop)
             .ConfigureAwait(false);

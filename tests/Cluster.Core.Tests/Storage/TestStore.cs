@@ -83,6 +83,7 @@ internal sealed class TestStore : IDisposable
                     .. new StreamEnds(Address).Statements,
                     .. RoomStarts.Statements(Address),
                     .. NotifyChoices.Statements(Address),
+                    .. NotifyCommands.Statements(Address),
                     .. DirectoryNames.Statements(Address),
                     .. RoomSchema.ForConversations(Address),
                     .. FileTables.Statements(Address),

@@ -50,8 +50,13 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) => throw new NotSupportedException();
 
-    public Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs) =>
-        throw new NotSupportedException();
+    public Task<bool> SetNotifyAsync(
+        string room,
+        string user,
+        NotifyLevel? level,
+        long? mutedUntilUnixMs,
+        CommandId id
+    ) => throw new NotSupportedException();
 
     public Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names) => Task.FromResult(true);
 

@@ -137,8 +137,13 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) =>
         ReadAsync(() => journal.Inbox.ReceiptsAsync(room));
 
-    public Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs) =>
-        WriteAsync(journal.Choices.Set(room, user, level, mutedUntilUnixMs));
+    public Task<bool> SetNotifyAsync(
+        string room,
+        string user,
+        NotifyLevel? level,
+        long? mutedUntilUnixMs,
+        CommandId id
+    ) => WriteAsync([.. journal.Choices.Set(room, user, level, mutedUntilUnixMs, id)], rows: 1);
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 

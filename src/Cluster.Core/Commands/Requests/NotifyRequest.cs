@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
@@ -6,6 +7,9 @@ namespace ActorCluster.Commands;
 /// <summary>Changes of which messages in a room the caller is notified. A null value stays as it is.</summary>
 internal sealed record NotifyRequest(string Room, NotifyLevel? Level, long? MutedUntilUnixMs) : Request<Nothing>(Room)
 {
+    /// <summary>The id of a WebSocket's command; the default for other callers.</summary>
+    public CommandId Id { get; init; }
+
     /// <summary>A member whom the policy keeps from reading must still be able to stop the notices.</summary>
     public override RoomEffects Effects => RoomEffects.None;
 
@@ -25,7 +29,7 @@ internal sealed record NotifyRequest(string Room, NotifyLevel? Level, long? Mute
         var user = context.Caller.User;
         if ((await context.Host.MembershipAsync(Room!, user).ConfigureAwait(false)).JoinedSeq == 0)
             return Rejections.Of(RoomRefusal.NotInRoom, Room!);
-        if (!await context.Host.Store.SetNotifyAsync(Room!, user, Level, MutedUntilUnixMs).ConfigureAwait(false))
+        if (!await context.Host.Store.SetNotifyAsync(Room!, user, Level, MutedUntilUnixMs, Id).ConfigureAwait(false))
             return Rejections.DatabaseUnavailable();
         context.Host.NotifyRoomsChanged(user);
         return default;

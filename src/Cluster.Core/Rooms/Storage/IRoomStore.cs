@@ -104,5 +104,5 @@ internal interface IRoomStore
     Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room);
 
     /// <summary>See <see cref="NotifyChoices.Set"/>.</summary>
-    Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs);
+    Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs, CommandId id);
 }

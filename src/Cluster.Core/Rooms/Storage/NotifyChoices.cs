@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
@@ -21,22 +22,38 @@ internal sealed class NotifyChoices(StoreAddress store, StoreReader reader)
     public static string OfMember(StoreAddress store) =>
         $"LEFT JOIN {store.Table(Name)} c ON c.room = m.room AND c.user_name = m.user_name";
 
-    /// <summary>Returns the statement that changes a member's choice. A null value stays as it is.</summary>
-    public StoreStatement Set(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs) =>
-        new(
+    /// <summary>
+    /// Returns the statements that change a member's choice. A null value stays as it is, and so does one that this
+    /// command or a later one of its client has set.
+    /// </summary>
+    public IEnumerable<StoreStatement> Set(
+        string room,
+        string user,
+        NotifyLevel? level,
+        long? mutedUntilUnixMs,
+        CommandId id
+    )
+    {
+        (string, object)[] member = [("room", RoomJournal.IdOf(room)), ("user", user)];
+
+        // The update that changes nothing locks the row, so that the commands of several nodes take turns.
+        yield return new(
             $"""
             INSERT INTO {store.Table(Name)} AS c
-            SELECT room, user_name, @level, @until FROM {store.Table(RoomSchema.Members)}
+            SELECT room, user_name, 0, 0 FROM {store.Table(RoomSchema.Members)}
             WHERE room = @room AND user_name = @user
-            ON CONFLICT (room, user_name) DO UPDATE
-            SET level = {(level is null ? "c.level" : "@level")},
-                muted_until = {(mutedUntilUnixMs is null ? "c.muted_until" : "@until")}
+            ON CONFLICT (room, user_name) DO UPDATE SET level = c.level
             """,
-            ("room", RoomJournal.IdOf(room)),
-            ("user", user),
-            ("level", (int)(level ?? NotifyLevel.Default)),
-            ("until", mutedUntilUnixMs ?? 0)
+            member
         );
+        (string Column, long? Value)[] fields = [("level", (long?)level), ("muted_until", mutedUntilUnixMs)];
+        foreach (var (column, value) in fields.Where(field => field.Value is not null))
+        {
+            var update = $"UPDATE {store.Table(Name)} SET {column} = @value WHERE room = @room AND user_name = @user";
+            foreach (var statement in NotifyCommands.Guard(store, id, column, update, [.. member, ("value", value!)]))
+                yield return statement;
+        }
+    }
 
     /// <summary>Returns the members who have not read a message and want to be notified of it.</summary>
     /// <param name="room">The room's key.</param>

@@ -47,7 +47,14 @@ internal sealed class RoomStarts(StoreAddress store, StoreReader reader)
     {
         var id = RoomJournal.IdOf(room);
         var snapshots = new SnapshotRows(store);
-        string[] tables = [RoomSchema.Titles, RoomSchema.Data, DraftTable.Name, NotifyChoices.Name];
+        string[] tables =
+        [
+            RoomSchema.Titles,
+            RoomSchema.Data,
+            DraftTable.Name,
+            NotifyChoices.Name,
+            NotifyCommands.Name,
+        ];
         var record = $"""
             INSERT INTO {_table} VALUES(@room, @from, @seq, @now)
             ON CONFLICT (room) DO UPDATE SET reads_from = @from, deleted_seq = @seq, deleted_at = @now

@@ -59,6 +59,8 @@ internal static class SessionQueries
             session.Notifications.WantsReceipts = true;
         if (request is StatusRequest status)
             request = status with { Id = new(session.SignIn.Client, command.Id) };
+        if (request is NotifyRequest notify)
+            request = notify with { Id = new(session.SignIn.Client, command.Id) };
         if (request is UsersRequest usersRequest && usersRequest.Validate(session.Caller) is null)
             session.Notifications.TrackProfiles(usersRequest.Ids);
         return query.ExecuteToFrameAsync(

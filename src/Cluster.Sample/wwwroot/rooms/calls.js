@@ -1,7 +1,7 @@
 // A call from a room: a new conference, and a message that leads to it.
 
 import { Conference } from '../actor-cluster-conference.js';
-import { explain } from '../language.js';
+import { explain, t } from '../language.js';
 import { notice } from '../page.js';
 import { addressOfPage } from '../shell/header.js';
 import { nameOf } from '../shell/names.js';
@@ -71,9 +71,11 @@ async function watchForHangUp(client, call) {
  */
 export async function startCall(client, room, title) {
   const tab = open('', '_blank');
+  tab?.document.body?.append(t('Connecting…'));
   const name = unguessable(title);
   try {
     await new Conference(client, name).schedule();
+    if (tab?.closed) return; // The user has given up waiting.
     // Clients that do not know the type show the link.
     const link = new URL(`conference.html?${new URLSearchParams({ name })}`, location.href).href;
     const { seq } = await client.say(room, link, { type: CALL_TYPE, data: { conference: name } });

@@ -135,10 +135,11 @@ class Line {
   fill(entry, isSelected, { t }) {
     const { room, label, preview = '', time, invited, unread, mentions = 0, presence, rejected } = entry;
     const joined = (/** @type {unknown[]} */ parts, separator = ' ') => parts.filter(Boolean).join(separator);
+    const silence = entry.notify === 'none' ? t('Silent') : levelOf(entry, Date.now()) === 'none' && t('Muted');
     const failure = rejected && (mayHaveArrived(rejected) ? t('Possibly not sent') : t('Not sent'));
     setText(this.#label, label);
     setText(this.#preview, preview);
-    setText(this.#note, failure ?? joined([levelOf(entry, Date.now()) === 'none' && t('Muted'), time], ' · '));
+    setText(this.#note, failure ?? joined([silence, time], ' · '));
     setText(this.#mentions, mentions > 0 ? `@${mentions}` : '');
     setText(this.#mark, invited ? t('invited') : unread > COUNT_MAX ? `${COUNT_MAX}+` : `${unread || ''}`);
     this.#mentions.title = mentions > 0 ? t('{count} mention|{count} mentions', { count: mentions }) : '';

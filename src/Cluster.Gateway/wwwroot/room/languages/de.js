@@ -99,6 +99,7 @@ export default {
   'Your rooms': 'Ihre Räume',
   'Possibly not sent': 'Möglicherweise nicht gesendet',
   'Save or cancel your edit first.': 'Speichern oder verwerfen Sie zuerst Ihre Änderung.',
+  'Silent': 'Lautlos',
   'Not sent': 'Nicht gesendet',
   'invited': 'eingeladen',
   '{count} mention|{count} mentions': '{count} Erwähnung|{count} Erwähnungen',

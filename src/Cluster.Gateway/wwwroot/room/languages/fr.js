@@ -98,6 +98,7 @@ export default {
   'Your rooms': 'Vos salons',
   'Possibly not sent': 'Peut-être non envoyé',
   'Save or cancel your edit first.': 'Enregistrez ou annulez d’abord votre modification.',
+  'Silent': 'Silencieux',
   'Not sent': 'Non envoyé',
   'invited': 'invité',
   '{count} mention|{count} mentions': '{count} mention|{count} mentions',

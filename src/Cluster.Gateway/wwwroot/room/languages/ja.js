@@ -97,6 +97,7 @@ export default {
   'Your rooms': '自分のルーム',
   'Possibly not sent': '未送信の可能性',
   'Save or cancel your edit first.': '先に編集を保存するか、キャンセルしてください。',
+  'Silent': '通知なし',
   'Not sent': '未送信',
   'invited': '招待',
   '{count} mention|{count} mentions': 'メンション{count}件',
