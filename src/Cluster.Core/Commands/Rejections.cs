@@ -60,13 +60,14 @@ internal static class Rejections
             RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
             RoomRefusal.RoomExists when ConferenceKey.Is(room) => $"Conference {ConferenceKey.NameOf(room)} exists. "
                 + "Join it, or choose another name; once it has ended, a host can schedule it again.",
-            RoomRefusal.RoomExists => $"Room {room} exists; join it.",
+            RoomRefusal.RoomExists => $"{RoomKey.Describe(room, capitalize: true)} exists; join it.",
             RoomRefusal.TextTooLong => $"A message has at most {ChatRoom.TextCharactersMax} characters, "
                 + $"a title {ChatRoom.TitleCharactersMax}, "
                 + $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; "
                 + "split or shorten it.",
             RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, capitalize: true)} is full.",
-            RoomRefusal.RoomFull => $"Room {room} has reached a limit: it may have {ChatRoom.MembersMax} members, "
+            RoomRefusal.RoomFull => $"{RoomKey.Describe(room, capitalize: true)} has reached a limit: "
+                + $"it may have {ChatRoom.MembersMax} members, "
                 + $"{ChatRoom.ListedMax} invitations and {ChatRoom.ListedMax} bans.",
             RoomRefusal.Waiting =>
                 "You must wait until a host lets you in, or until the conference opens; join again to check.",
