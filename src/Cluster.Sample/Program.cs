@@ -68,7 +68,10 @@ static WebApplication Build(string[] args)
             {
                 defaults.Data = data;
                 defaults.Node.Name = "node1";
-                defaults.Node.Clients = ClientUrl(builder.Configuration["urls"]);
+                defaults.Node.Clients =
+                    builder.Configuration["Cluster:PublicUrl"]?.Trim() is { } url && NodeOptions.IsWebUrl(url)
+                        ? url
+                        : ClientUrl(builder.Configuration["urls"]);
                 if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Store:Postgres"))
                     defaults.Store.Sqlite = Path.Combine(data, "cluster.db");
             })

@@ -21,7 +21,8 @@ internal sealed class RawClient : IAsyncDisposable
         string? user,
         string? origin = null,
         string proxied = "",
-        string[]? protocols = null
+        string[]? protocols = null,
+        string? cookie = null
     )
     {
         var client = new RawClient();
@@ -29,6 +30,8 @@ internal sealed class RawClient : IAsyncDisposable
             client._socket.Options.AddSubProtocol(protocol);
         if (origin is not null)
             client._socket.Options.SetRequestHeader("Origin", origin);
+        if (cookie is not null)
+            client._socket.Options.SetRequestHeader("Cookie", cookie);
         if (proxied.Length > 0)
             client._socket.Options.SetRequestHeader("Host", proxied);
         var query = user is null ? "" : $"?user={Uri.EscapeDataString(user)}";

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
@@ -38,11 +39,16 @@ internal sealed class UserDataClient(
         return TranslateErrorsAsync(ExportAsync(Application, ValidateId(user), target, cancel));
     }
 
-    public async Task<UserErasure> EraseAsync(string user, CancellationToken cancel = default)
+    /// <summary>Stores and audits the application's request for an erasure, without waiting for the erasure.</summary>
+    public Task<Outcome> RequestErasureAsync(string user)
     {
         var (description, run) = PrepareErasure(user);
-        await TranslateErrorsAsync(audit.RunAsync(Application, description, run, outcome => outcome))
-            .ConfigureAwait(false);
+        return audit.RunAsync(Application, description, run, outcome => outcome);
+    }
+
+    public async Task<UserErasure> EraseAsync(string user, CancellationToken cancel = default)
+    {
+        await TranslateErrorsAsync(RequestErasureAsync(user)).ConfigureAwait(false);
         while (true)
         {
             await Task.Delay(s_pollInterval, cancel).ConfigureAwait(false);
@@ -67,10 +73,20 @@ internal sealed class UserDataClient(
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     /// <exception cref="CallFailedException">The database became unavailable while the data was read.</exception>
     public Task<Outcome> ExportAsync(string caller, string user, Stream target, CancellationToken cancel) =>
+        ExportAsync(caller, user, account: null, target, cancel);
+
+    /// <summary>Exports a user's data with that of their account. A user who has one is never unknown.</summary>
+    public Task<Outcome> ExportAsync(
+        string caller,
+        string user,
+        JsonElement? account,
+        Stream target,
+        CancellationToken cancel
+    ) =>
         audit.RunAsync(
             caller,
             $"export user {ValidateId(user)}",
-            () => WriteAsync(user, target, cancel),
+            () => WriteAsync(user, account, target, cancel),
             outcome => outcome
         );
 
@@ -131,12 +147,13 @@ internal sealed class UserDataClient(
         }
     }
 
-    private async Task<Outcome> WriteAsync(string user, Stream target, CancellationToken cancel)
+    private async Task<Outcome> WriteAsync(string user, JsonElement? account, Stream target, CancellationToken cancel)
     {
-        await RequireKnownAsync(user, cancel).ConfigureAwait(false);
+        if (account is null)
+            await RequireKnownAsync(user, cancel).ConfigureAwait(false);
         try
         {
-            await new UserExport(user, rooms.Journal, kinds).WriteAsync(target, cancel).ConfigureAwait(false);
+            await new UserExport(user, rooms.Journal, kinds).WriteAsync(target, account, cancel).ConfigureAwait(false);
             return new Outcome(true, "");
         }
         catch (DbException cause)

@@ -57,6 +57,8 @@ public static class ClusterNodeExtensions
             options.Node.Name = imported.Settings["Cluster:Node:Name"]; // Use the imported host list's spelling.
         complete?.Invoke(options);
         options.Node.Name = ReplicaName.Expand(options.Node.Name);
+        if (options.Node.LinkHost.Length > 0)
+            options.Node.Link = NodeLink.Format(options.Node.LinkHost, options.Node.LinkPort);
 
         // IsListed records that the node's client URL came from an imported host list, not from the Cluster section.
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
@@ -164,6 +166,27 @@ public static class ClusterNodeExtensions
     public static AkkaConfigurationBuilder WithClusterPersistence(this AkkaConfigurationBuilder akka)
     {
         CoreFeatures.Of(akka);
+        return akka;
+    }
+
+    /// <summary>
+    /// Runs code that creates or migrates your own tables in the <see cref="ClusterDatabase"/>, at each start before
+    /// the node joins. On PostgreSQL, nodes run it one at a time.
+    /// </summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
+    /// <param name="setUp">
+    /// Gets the services of a new scope. It is retried while the database is unavailable. Any other exception rejects
+    /// the start, with its message.
+    /// </param>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithDatabaseSetup(
+        this AkkaConfigurationBuilder akka,
+        Func<IServiceProvider, CancellationToken, Task> setUp
+    )
+    {
+        ArgumentNullException.ThrowIfNull(setUp);
+        var node = CoreFeatures.Of(akka);
+        node.Add(new DatabaseSetupFeature(node.State.Store, setUp));
         return akka;
     }
 

@@ -38,6 +38,12 @@ public sealed class ClusterOptions : ISettingsRoot
     /// </summary>
     public string Origins { get; set; } = "";
 
+    /// <summary>
+    /// The URL at which users reach the application through a reverse proxy, such as <c>https://example.com/chat</c>.
+    /// With <c>AddClusterGateway</c>, every request then has this scheme, host and path base. Empty by default.
+    /// </summary>
+    public string PublicUrl { get; set; } = "";
+
     /// <summary>The cluster's database.</summary>
     public StoreOptions Store { get; set; } = new();
 
@@ -122,6 +128,14 @@ public sealed class ClusterOptions : ISettingsRoot
     internal ImmutableArray<string> HostList => CommaList.Split(Hosts);
 
     internal ImmutableArray<string> OriginList => CommaList.Split(Origins);
+
+    /// <summary>Null if <see cref="PublicUrl"/> is empty or invalid.</summary>
+    internal Uri? PublicUri =>
+        NodeOptions.IsWebUrl(PublicUrl)
+        && new Uri(PublicUrl) is { UserInfo: "", Query: "", Fragment: "" } url
+        && !url.AbsolutePath.Contains("//", StringComparison.Ordinal)
+            ? url
+            : null;
 
     internal ImmutableArray<string> Secrets => CommaList.Split(Secret);
 

@@ -64,14 +64,18 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> ValidateLink(NodeOptions node)
     {
+        var (form, example) =
+            node.LinkHost.Length > 0
+                ? ("the host and the port separately", "10.0.0.1 and 8091")
+                : ("host:port", "10.0.0.1:8091");
         if (!NodeLink.TryParse(node.Link, out var link))
-            yield return $"Cluster:Node:Link is '{node.Link}'; give host:port, for example 10.0.0.1:8091.";
+            yield return $"Cluster:Node:{node.LinkKey} is '{node.Link}'; give {form}, for example {example}.";
         else if (
             IPAddress.TryParse(link.Host, out var bound)
             && (bound.Equals(IPAddress.Any) || bound.Equals(IPAddress.IPv6Any))
         )
-            yield return $"Cluster:Node:Link is '{node.Link}'; other nodes dial this address, "
-                + "so give one that reaches this machine, for example 10.0.0.1:8091.";
+            yield return $"Cluster:Node:{node.LinkKey} is '{node.Link}'; other nodes dial this address, "
+                + $"so give one that reaches this machine, for example {example}.";
         if (
             node.Bind.Length > 0
             && (!NodeLink.TryParse(node.Bind, out var listening) || (listening.Port == 0 && link.Port > 0))
@@ -85,6 +89,9 @@ internal static class ClusterOptionsValidator
         foreach (var origin in options.OriginList.Where(o => !NodeOptions.IsWebUrl(o)))
             yield return $"Cluster:Origins has '{origin}'; "
                 + "give http or https origins, for example https://chat.example.com.";
+        if (options.PublicUrl.Length > 0 && options.PublicUri is null)
+            yield return $"Cluster:PublicUrl is '{options.PublicUrl.Split('@')[^1]}'; "
+                + "give one http or https URL without a user or a query, for example https://example.com/chat.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
         foreach (var error in options.Backup.Validate(TimeProvider.System.GetUtcNow()))
@@ -100,7 +107,9 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> ValidateSecret(ClusterOptions options)
     {
-        if (options.Secrets.Length is < 1 or > 2)
+        if (options.Secrets.IsEmpty)
+            yield return "Cluster:Secret is not set; give the same long random text on every node.";
+        else if (options.Secrets.Length > 2)
             yield return $"Cluster:Secret has {options.Secrets.Length} values; "
                 + "give one, or two separated by a comma while rotating. Any long random text, the same on every node.";
         else if (options.Secrets.Any(s => s.Length < 8))

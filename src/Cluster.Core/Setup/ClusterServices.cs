@@ -58,6 +58,7 @@ public static class ClusterServices
         services.AddSingleton<IEffects, TransactionOutbox>();
         services.AddSingleton(typeof(IEntities<,,>), typeof(EntityClient<,,>));
         services.AddSingleton(provider => provider.GetRequiredService<NodeState>().Meters);
+        services.AddSingleton(provider => new ClusterDatabase(provider.Node().Store));
         AddRooms(services);
         AddMedia(services);
         AddOperations(services);

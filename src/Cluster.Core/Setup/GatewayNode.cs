@@ -32,6 +32,8 @@ internal sealed class GatewayNode(
 
     public ImmutableArray<string> Origins { get; } = options.OriginList;
 
+    public Uri? PublicUrl { get; } = options.PublicUri;
+
     public ImmutableArray<string> PageUrls =>
         [
             .. Incarnations

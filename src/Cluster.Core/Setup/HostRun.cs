@@ -124,7 +124,7 @@ internal sealed class HostRun
         var (key, address) =
             nodeOptions.Bind.Length > 0
                 ? (nameof(nodeOptions.Bind), nodeOptions.Bind)
-                : (nameof(nodeOptions.Link), nodeOptions.Link);
+                : (nodeOptions.LinkKey, nodeOptions.Link);
         if (_node.State.OwnsCluster && NodeLink.FindListenError(key, address) is { } addressError)
             throw new ClusterStartException(addressError);
     }

@@ -56,7 +56,8 @@ public static class PlatformExtensions
                     : new() { Sqlite = connection };
             else if (options.Store.IsEmpty)
                 throw new ClusterStartException(
-                    $"There is no database. Set ConnectionStrings:{Name}, for example to 'Data Source=data/chat.db'."
+                    $"There is no database. Set ConnectionStrings:{Name}, for example to 'Data Source=data/chat.db', "
+                        + "or Cluster:Store:Postgres."
                 );
         }
     }

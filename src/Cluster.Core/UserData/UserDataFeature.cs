@@ -32,6 +32,7 @@ internal sealed class UserDataFeature(
     [
         new("erasures", 1, store => new ErasureTable(store).Statements),
         new("erased", 1, store => new ErasureTable(store).CompletionStatements),
+        new("account-events", 1, AccountEventTable.Statements),
     ];
 
     /// <summary>The capability of nodes that host at least one kind of room.</summary>

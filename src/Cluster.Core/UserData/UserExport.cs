@@ -36,7 +36,7 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
     /// <summary>The entry suffix of each file that is left out, by file id.</summary>
     private readonly Dictionary<string, string> _missingSuffixes = [];
 
-    public async Task WriteAsync(Stream target, CancellationToken cancel)
+    public async Task WriteAsync(Stream target, JsonElement? account, CancellationToken cancel)
     {
         // Probe the stores first: until the first byte is sent, an HTTP caller can still get a proper error response.
         await new FileInventory(journal.Files.Contents).ProbeStoresOfAsync(user).ConfigureAwait(false);
@@ -46,6 +46,13 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
         // The archive is not disposed after a failure. That would finish the file, and a partial export would look
         // complete.
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
+        if (account is not null)
+            await AddAsync(zip, "account.json", (json, _) =>
+                {
+                    account.Value.WriteTo(json);
+                    return Task.CompletedTask;
+                })
+                .ConfigureAwait(false);
         await AddAsync(zip, "profile.json", (json, _) => WriteProfileAsync(json)).ConfigureAwait(false);
 
         // The files come first, because the messages refer to each file by its final path.

@@ -21,6 +21,7 @@ public static class ClusterEndpoints
     {
         services.AddClusterServices();
         services.TryAddSingleton<ClusterGateway>();
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, PublicUrlFilter>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, SdkCacheFilter>());
         services.TryAddSingleton<ApiLimits>();

@@ -54,7 +54,9 @@ public static class TemporaryCluster
         {
             ["Data"] = folder,
             ["Node:Link"] = "127.0.0.1:0",
+            ["Node:LinkHost"] = "",
             ["Node:Bind"] = "",
+            ["PublicUrl"] = "",
             ["Secret"] = RandomNumberGenerator.GetHexString(64),
             ["SecretFile"] = "",
             ["Secret_File"] = "",

@@ -169,7 +169,11 @@ internal static class CommandBindings
             AddressRequirement.None,
             (_, frame) =>
                 new UsersRequest(frame.Users, frame.Text, frame.Limit) { UnknownCount = frame.UnknownUsers.Length },
-            (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)
+            (json, profiles, context) =>
+            {
+                UserFrames.WriteProfiles(json, profiles);
+                UserFrames.WriteUnknown(json, context.Frame.UnknownUsers);
+            }
         ),
         ["renew"] = new(AddressRequirement.None),
         ["status"] = new UnorderedBinding<Nothing>(

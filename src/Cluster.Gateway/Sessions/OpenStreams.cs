@@ -19,6 +19,8 @@ internal sealed class OpenStreams
 {
     private readonly ConcurrentDictionary<CancellationTokenSource, OpenStream> _open = new();
 
+    public IEnumerable<Credentials> Credentials => _open.Select(stream => stream.Value.Credentials);
+
     /// <summary>Runs a stream, which must end when its token is cancelled.</summary>
     public async Task RunAsync(OpenStream stream, Func<CancellationToken, Task> serve, CancellationToken aborted)
     {

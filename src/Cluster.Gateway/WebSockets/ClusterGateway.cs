@@ -271,15 +271,19 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
                 ),
         ];
 
-    public int Disconnect(string user, string? session)
+    /// <summary>Returns the credentials of all connections, of every transport.</summary>
+    public IEnumerable<Credentials> OpenCredentials() =>
+        _sessions.Select(open => open.Key.SignIn.Credentials).Concat(Streams.Credentials);
+
+    public int Disconnect(string user, string? session) =>
+        SignOut(user, open => session is null || open.Session == session);
+
+    /// <summary>Closes those connections of a user whose credentials match, and returns their number.</summary>
+    public int SignOut(string user, Func<Credentials, bool> matches)
     {
-        var found = _byUser
-            .Find(user)
-            .Where(open => session is null || open.SignIn.Credentials.Session == session)
-            .ToList();
+        var found = _byUser.Find(user).Where(open => matches(open.SignIn.Credentials)).ToList();
         found.ForEach(open => open.SignOut());
-        return found.Count
-            + Streams.End(open => open.User == user && (session is null || open.Session == session), isSignOut: true);
+        return found.Count + Streams.End(open => open.User == user && matches(open), isSignOut: true);
     }
 
     public async Task<int> RecheckAsync(string user)

@@ -344,7 +344,7 @@ export class ClusterClient {
   pinnedMessages(room: Room, options?: { before?: number }): Promise<SearchPage>;
 
   /** Describes 1 to 500 users. Unknown users are left out. */
-  users(users: readonly string[]): Promise<{ profiles: UserProfile[] }>;
+  users(users: readonly string[]): Promise<{ profiles: UserProfile[]; unknown?: string[] }>;
   /** Searches the application's user directory. `limit` is 1 to 50, and 20 by default. */
   searchUsers(text: string, options?: { limit?: number }): Promise<{ profiles: UserProfile[] }>;
   /** `unknown` has the names that the application's user directory does not know. */

@@ -272,7 +272,7 @@ export function answerOf({ kind, room }, frame) {
     case 'rooms': return { rooms: (frame.rooms ?? []).map(ownRoomOf), ...(frame.after && { after: frame.after }), ...(frame.same && { same: frame.same }) };
     case 'presence': return { online: new Set(frame.online ?? []), unknown: frame.unknown ?? [] };
     case 'watch': return { seq, unknown: frame.unknown ?? [] };
-    case 'users': return { profiles: frame.profiles ?? [] };
+    case 'users': return { profiles: frame.profiles ?? [], ...(frame.unknown && { unknown: frame.unknown }) };
     case 'renew': return { expiresInMs: expiryOf(frame) };
     case 'info': return {
       title: frame.title ?? '', topic: frame.topic ?? '', type: frame.type ?? '', members: frame.members ?? 0, head: frame.head ?? 0,

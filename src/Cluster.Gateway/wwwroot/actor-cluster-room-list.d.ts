@@ -13,6 +13,8 @@ export interface ActorClusterRoomListAttributes extends Omit<ActorClusterRoomAtt
 export interface ActorClusterRoomListEvents {
   /** The user has chosen a room. `preventDefault()` keeps the former one. */
   'actor-cluster-select': CustomEvent<{ room: Room; kind: RoomKind; name: string }>;
+  /** `selectedLabel` has changed. */
+  'actor-cluster-label': CustomEvent<{ label: string }>;
   'actor-cluster-rooms': CustomEvent<{ rooms: OwnRoom[] }>;
 }
 
@@ -22,6 +24,8 @@ export class ActorClusterRoomList extends HTMLElement {
   storage: TextStorage | null;
   /** The highlighted room. With `for`, it is the room of that element. */
   selected: Room | null;
+  /** The title of the selected room, or the name of the conversation's other user. */
+  readonly selectedLabel: string;
   readonly rooms: OwnRoom[];
   /** Leave its handlers to the element. Null outside a document. */
   readonly client: ClusterClient | null;

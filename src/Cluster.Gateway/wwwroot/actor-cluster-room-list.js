@@ -17,6 +17,7 @@ export class ActorClusterRoomList extends ClientElement {
   #panel = null;
   /** @type {string | null} */
   #selected = null;
+  #label = '';
   /** The join with which each membership of the last list began. @type {Map<string, number>} */
   #joins = new Map();
   #observer = new MutationObserver(() => this.#draw());
@@ -37,6 +38,8 @@ export class ActorClusterRoomList extends ClientElement {
     }
     this.#draw();
   }
+
+  get selectedLabel() { return this.#label; }
 
   get rooms() { return structuredClone(this.#feed?.rooms ?? []); }
 
@@ -98,6 +101,8 @@ export class ActorClusterRoomList extends ClientElement {
     if (!this.#feed) return;
     if (this.#target) this.#observer.observe(this.#target, { attributeFilter: ROOM_ATTRIBUTES });
     this.#panel?.draw(this.#feed, this.selected);
+    const label = this.#panel?.labelOf(this.#feed, this.selected) ?? '';
+    if (label !== this.#label) this[LINK].dispatch('label', { label: this.#label = label });
   }
 }
 

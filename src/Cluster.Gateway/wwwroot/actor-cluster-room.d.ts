@@ -13,7 +13,7 @@ export interface ActorClusterRoomAttributes {
   room?: string;
   private?: string;
   direct?: string;
-  /** Space-separated URLs. The page's origin by default. */
+  /** Space-separated URLs. The page's origin and path base by default. */
   server?: string;
   path?: string;
   'token-url'?: string;

@@ -134,7 +134,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
         context.WhileAlive.Start(RelayedLinks.RunAsync, context.Log);
     }
 
-    private IEnumerable<string> CheckSettings()
+    private IEnumerable<string?> CheckSettings()
     {
         if (Node is not { Membership: { } membership, System: { } system })
             return [];
@@ -143,6 +143,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
         [
             .. SettingsChecks.CheckAkka(system.Settings.Config, members.Count),
             .. SettingsChecks.CheckDowning(Downing, Rules.Resolver, members),
+            SettingsChecks.CheckLink(membership.Self, members),
         ];
     }
 }

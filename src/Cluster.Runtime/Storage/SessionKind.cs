@@ -74,6 +74,11 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     /// </summary>
     public static readonly SessionKind Pooled = new("", 0, 0, "");
 
+    /// <summary>A second pool, so that the application's own queries cannot hold up the node's.</summary>
+    public static readonly SessionKind Application = Pooled with { Name = "actorcluster application" };
+
+    public bool IsPooled => this == Pooled || this == Application;
+
     /// <summary>Whether the client sends TCP keep-alives.</summary>
     public bool UsesKeepAlive { get; private init; } = true;
 

@@ -23,6 +23,9 @@ internal abstract class StoreEngine
     /// <inheritdoc cref="StoreAddress.OpenAsync" />
     public abstract Task<StoreSession> OpenAsync(StoreAddress store, SessionKind kind, SqliteOpenMode mode);
 
+    /// <summary>Returns an unopened, pooled connection for the application's own tables.</summary>
+    public abstract DbConnection CreateForApplication(StoreAddress store);
+
     /// <summary>How many statements of one <see cref="StoreReader"/> run at a time.</summary>
     /// <param name="connectionsMax">The reader's share of a connection pool; null for all of it.</param>
     public abstract int ReadersMax(int? connectionsMax);

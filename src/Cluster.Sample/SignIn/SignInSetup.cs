@@ -78,7 +78,7 @@ internal static class SignInSetup
                 // the scripts of the other pages navigate to the sign-in page themselves.
                 cookie.Events.OnRedirectToLogin = context =>
                     context.Request.Path.Value is "/cluster" or "/cluster/"
-                        ? Results.Redirect("/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)
+                        ? Results.Redirect("~/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)
                         : Reject(context, StatusCodes.Status401Unauthorized);
                 cookie.Events.OnRedirectToAccessDenied = context => Reject(context, StatusCodes.Status403Forbidden);
             });

@@ -119,6 +119,36 @@ public sealed class JoinStepTests
             Next(Rows.Of("ann:up me:starting") with { SecretFingerprint = mark }, new PeerMonitor())
         );
 
+    [Theory]
+    [InlineData("deaf", "127.0.0.1:1", "10.0.0.2:2", "of deaf:", false)]
+    [InlineData("deaf", "10.0.0.1:1", "[::1]:2", "of me:", true)]
+    [InlineData("ann", "localhost:1", "localhost:1", "of ann and me:", false)]
+    public void A_loopback_link_is_named_with_its_setting(
+        string member,
+        string its,
+        string own,
+        string named,
+        bool warns
+    )
+    {
+        var rows = Rows.Of($"{member}:up me:starting");
+        rows = rows with
+        {
+            Incarnations =
+            [
+                .. rows.Incarnations.Zip([its, own], (row, link) =>
+                    row with
+                    {
+                        Address = $"akka.ssl.tcp://collab@{link}",
+                    }
+                ),
+            ],
+        };
+
+        Assert.Contains($"{named} on several machines, set Cluster:Node:LinkHost", Next(rows));
+        Assert.Equal(warns, SettingsChecks.CheckLink(rows.Incarnations[1], rows.Members) is not null);
+    }
+
     private static PeerMonitor Beating(MembershipSnapshot rows)
     {
         var monitor = new PeerMonitor();

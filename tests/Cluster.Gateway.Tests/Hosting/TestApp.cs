@@ -10,7 +10,14 @@ namespace ActorCluster.Gateway.Tests;
 internal static class TestApp
 {
     /// <summary>A server on a free port, whose node has not been started.</summary>
-    public static WebApplicationBuilder Builder(TempFolder folder, params string[] settings)
+    public static WebApplicationBuilder Builder(TempFolder folder, params string[] settings) =>
+        Builder(folder, _ => { }, settings);
+
+    public static WebApplicationBuilder Builder(
+        TempFolder folder,
+        Action<AkkaConfigurationBuilder> add,
+        params string[] settings
+    )
     {
         var builder = WebApplication.CreateSlimBuilder([
             "--urls=http://127.0.0.1:0",
@@ -24,7 +31,7 @@ internal static class TestApp
         builder.Logging.ClearProviders();
         builder.Services.AddClusterGateway();
         builder.Services.AddAkka("collab", akka =>
-            akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithChatRooms()
+            add(akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithChatRooms())
         );
         return builder;
     }

@@ -67,17 +67,24 @@ export class Completion {
     event.stopImmediatePropagation();
   }
 
+  /**
+   * Two people may have the same display name; they never have the same id.
+   * @param {UserProfile} person
+   */
+  #isUnique({ displayName, ambiguous }) {
+    return !ambiguous && this.#found.filter(other => other.displayName === displayName).length === 1;
+  }
+
   /** @param {UserProfile} person */
-  #take({ user, displayName, ambiguous }) {
+  #take(person) {
+    const { user, displayName } = person;
     const end = this.#input.selectionStart ?? 0;
-    // Two people may have the same display name; they never have the same id.
-    const isUnique = !ambiguous && this.#found.filter(other => other.displayName === displayName).length === 1;
     if (this.#input instanceof HTMLInputElement) {
       this.#input.value = user;
       this.#input.dispatchEvent(new Event('input'));
     } else {
       this.#input.setSelectionRange(end - (this.#typed ?? '').length, end);
-      typeInto(this.#input, `${(isUnique ? displayName : user).replace(/^@/, '')} `);
+      typeInto(this.#input, `${(this.#isUnique(person) ? displayName : user).replace(/^@/, '')} `);
     }
     this.#show([]);
   }
@@ -93,7 +100,8 @@ export class Completion {
     this.#list.hidden = found.length === 0;
     this.#list.replaceChildren(...found.map((person, i) => {
       const option = element('li', { id: `${this.#list.id}-${i}`, role: 'option', 'aria-selected': `${i === chosen}` });
-      option.append(isolated(person.displayName), ' ', person.displayName === person.user ? '' : isolated(person.user, { class: 'note' }));
+      const showsId = person.displayName !== person.user && (this.#input instanceof HTMLInputElement || !this.#isUnique(person));
+      option.append(isolated(person.displayName), ' ', showsId ? isolated(person.user, { class: 'note' }) : '');
       option.addEventListener('click', () => this.#take(person));
       return option;
     }));

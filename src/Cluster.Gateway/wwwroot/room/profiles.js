@@ -8,6 +8,8 @@ import { wordsFor } from './words.js';
 
 const CACHED_MAX = 2000;
 const BATCH = 100;
+/** An id that tells a reader nothing. */
+const GUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 export class Profiles {
   /** Increases whenever a profile changes. */
@@ -15,7 +17,7 @@ export class Profiles {
   #client;
   #changed;
   #words;
-  /** @type {Map<string, UserProfile>} */
+  /** @type {Map<string, UserProfile & {isUnknown?: boolean}>} */
   #cache = new Map();
   /** The users whose profiles need not be requested. @type {Set<string>} */
   #fresh = new Set();
@@ -49,6 +51,8 @@ export class Profiles {
     const guest = guestNameOf(user);
     if (guest !== null) return t('{name} (guest)', { name: guest });
     this.#want(user);
+    if (GUID.test(user) && !this.#cache.has(user)) return '…';
+    if (GUID.test(user) && this.#cache.get(user)?.isUnknown) return t('Unknown user');
     const { displayName, ambiguous, locked } = this.cached(user);
     const plain = displayName || user;
     const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${user})` : plain;
@@ -84,8 +88,10 @@ export class Profiles {
       const users = [...this.#wanted].slice(0, BATCH);
       for (const user of users) this.#wanted.delete(user);
       // An older server does not know the query; the ids are shown then.
-      const { profiles } = await this.#client.users(users).catch(() => ({ profiles: users.map(user => this.cached(user)) }));
-      this.#keep(users.map(user => profiles.find(profile => profile.user === user) ?? { user, displayName: user }));
+      const { profiles, unknown = [] } = await this.#client.users(users)
+        .catch(() => ({ profiles: users.map(user => this.cached(user)), unknown: undefined }));
+      this.#keep(users.map(user =>
+        profiles.find(profile => profile.user === user) ?? { user, displayName: user, isUnknown: unknown.includes(user) }));
     }
     this.#isAsking = false;
   }

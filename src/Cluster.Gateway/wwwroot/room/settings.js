@@ -27,7 +27,7 @@ export function roomOf(element) {
  * @returns {ClusterClientOptions}
  */
 export function clientOptionsOf(element, accessToken) {
-  const servers = element.getAttribute('server')?.trim() || location.origin;
+  const servers = element.getAttribute('server')?.trim() || (element.getAttribute('path') ? location.origin : applicationUrl());
   const tokenUrl = element.getAttribute('token-url');
   return {
     hosts: servers.split(/\s+/).map(server => (server.startsWith('/') ? new URL(server, location.href).href : server)),
@@ -37,6 +37,12 @@ export function clientOptionsOf(element, accessToken) {
     newestMax: MISSED_ITEMS_MAX,
     reads: true,
   };
+}
+
+/** The page's origin, with the path base if the page and this module belong to one ASP.NET Core application. */
+function applicationUrl() {
+  const [base] = import.meta.url.split('/_content/ActorCluster.Gateway/');
+  return `${location.origin}${location.pathname}/`.toLowerCase().startsWith(`${base.toLowerCase()}/`) ? base : location.origin;
 }
 
 /**

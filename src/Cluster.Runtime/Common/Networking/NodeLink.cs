@@ -7,6 +7,22 @@ namespace ActorCluster.Common;
 /// <summary>The host and port at which other nodes connect to a node.</summary>
 internal readonly record struct NodeLink(string Host, int Port)
 {
+    /// <summary>Returns <c>host:port</c>, with an IPv6 address in brackets.</summary>
+    public static string Format(string host, int port) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{(host.Count(':') > 1 && !host.StartsWith('[') ? $"[{host}]" : host)}:{port}"
+        );
+
+    /// <summary>Whether only its own machine can reach the actor system at this address.</summary>
+    public static bool IsLoopback(string address) =>
+        TryParse(address[(address.LastIndexOf('@') + 1)..], out var link)
+        && (
+            IPAddress.TryParse(link.Host, out var literal)
+                ? IPAddress.IsLoopback(literal)
+                : link.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        );
+
     /// <summary>Parses <c>host:port</c>. An IPv6 address must be in brackets.</summary>
     public static bool TryParse(string text, out NodeLink link)
     {

@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
 using Akka.Configuration;
@@ -39,6 +40,20 @@ internal static class SettingsChecks
             ? null
             : $"akka.cluster.failure-detector.monitored-by-nr-of-members is {monitored} with {members} members, "
                 + $"so no node sees a whole network partition. Set it to {members} or more.";
+
+    /// <summary>Returns a warning if this node's link is loopback and another member's is not; else null.</summary>
+    public static string? CheckLink(Incarnation self, IEnumerable<Incarnation> members) =>
+        NodeLink.IsLoopback(self.Address)
+        && members.FirstOrDefault(member => !NodeLink.IsLoopback(member.Address)) is { } other
+            ? $"{other.Name} runs at {other.Address}. {DescribeLoopback([self])}."
+            : null;
+
+    /// <summary>Names the nodes whose link is loopback, and the fix; null if there are none.</summary>
+    public static string? DescribeLoopback(IEnumerable<Incarnation> nodes) =>
+        nodes.Where(node => NodeLink.IsLoopback(node.Address)).Select(node => node.Name).ToList() is [_, ..] names
+            ? $"Other machines cannot reach the loopback link of {string.Join(" and ", names)}: on several machines, "
+                + "set Cluster:Node:LinkHost or Cluster:Node:Link to each machine's own address"
+            : null;
 
     public static IEnumerable<string> CheckDowning(
         DowningOptions options,

@@ -84,9 +84,11 @@ internal abstract record JoinStep
         // A node that joins while a member cannot reach it would be downed at once. FindAll probes all members in
         // parallel. A reply is valid only for a few seconds, so with one probe after the other, the first reply would
         // expire before the last one arrives.
-        return members.FindAll(m => !isReachable(m)) is [var unreachable, ..]
+        // At a member's address that is also its own, as on two machines with one loopback link, it would probe itself.
+        return members.FindAll(m => m.Address == self.Address || !isReachable(m)) is [var unreachable, ..]
             ? new Wait(
                 $"{unreachable.Name} does not answer at {unreachable.Address}; a node joins when it reaches all members"
+                    + (SettingsChecks.DescribeLoopback([unreachable, self]) is { } advice ? $". {advice}" : "")
             )
             : new Join(members[0]);
     }

@@ -17,6 +17,15 @@ public sealed class NodeOptions
     public string Link { get; set; } = "127.0.0.1:0";
 
     /// <summary>
+    /// The host name, IPv4 or IPv6 address at which other nodes reach this one, such as a pod's address. If it is set,
+    /// it and <see cref="LinkPort"/> replace <see cref="Link"/>. Empty by default.
+    /// </summary>
+    public string LinkHost { get; set; } = "";
+
+    /// <summary>The port that goes with <see cref="LinkHost"/>: 8091 by default, or 0 for a free one.</summary>
+    public int LinkPort { get; set; } = 8091;
+
+    /// <summary>
     /// The <c>host:port</c> on which this node listens, if that differs from <see cref="Link"/>, such as
     /// <c>0.0.0.0:8091</c> in a container whose port is mapped. Empty by default.
     /// </summary>
@@ -72,6 +81,9 @@ public sealed class NodeOptions
     /// indefinitely.
     /// </summary>
     public TimeSpan FrozenMax { get; set; } = TimeSpan.Zero;
+
+    /// <summary>The settings that <see cref="Link"/> came from, for error messages.</summary>
+    internal string LinkKey => LinkHost.Length > 0 ? $"{nameof(LinkHost)} with {nameof(LinkPort)}" : nameof(Link);
 
     internal IEnumerable<string> Validate()
     {

@@ -86,13 +86,13 @@ internal sealed class PostgresConnections : IDisposable
     }
 
     /// <summary>
-    /// Returns an unopened connection of the pool, for Akka's journal. It normally does not block, because a node has
-    /// found its host before the journal starts.
+    /// Returns an unopened connection of a pool, by default the node's own. It blocks only until the node has found its
+    /// host.
     /// </summary>
-    public NpgsqlConnection FromPool()
+    public NpgsqlConnection FromPool(SessionKind? pool = null)
     {
         var host = Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult();
-        return _sources.GetSource(host.Host, SessionKind.Pooled).CreateConnection();
+        return _sources.GetSource(host.Host, pool ?? SessionKind.Pooled).CreateConnection();
     }
 
     /// <summary>Closes the pool's connections. It opens new ones if it is used again.</summary>
@@ -159,7 +159,7 @@ internal sealed class PostgresConnections : IDisposable
             throw new NpgsqlException(PostgresHosts.ReadOnlyMessage);
         var (replaced, hasChanged) = host.RecordServer(server);
         if (hasChanged)
-            _sources.GetSource(host.Host, SessionKind.Pooled).Clear();
+            _sources.ClearPools(host.Host);
         return replaced;
     }
 

@@ -34,6 +34,9 @@ internal sealed class PostgresEngine : StoreEngine
     public override Task<StoreSession> OpenAsync(StoreAddress store, SessionKind kind, SqliteOpenMode mode) =>
         store.Postgres.OpenAsync(kind);
 
+    public override DbConnection CreateForApplication(StoreAddress store) =>
+        store.Postgres.FromPool(SessionKind.Application);
+
     public override int ReadersMax(int? connectionsMax) => connectionsMax ?? int.MaxValue;
 
     public override async Task<T> ReadAsync<T>(

@@ -5,8 +5,7 @@ using Npgsql;
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// Npgsql's data sources, one for each host and kind of session. Only <see cref="SessionKind.Pooled"/> has a pool.
-/// Thread-safe.
+/// Npgsql's data sources, one for each host and kind of session. Thread-safe.
 /// </summary>
 /// <remarks>
 /// This class builds the data sources itself. If connections were created from a connection string, Npgsql would keep a
@@ -78,6 +77,15 @@ internal sealed class PostgresSources(
         }
     }
 
+    /// <summary>Discards the pooled connections to a host.</summary>
+    public void ClearPools(string host)
+    {
+        List<NpgsqlDataSource> pools;
+        lock (_lock)
+            pools = [.. _sources.Where(s => s.Key.Host == host && s.Key.Kind.IsPooled).Select(s => s.Value.Source)];
+        pools.ForEach(pool => pool.Clear());
+    }
+
     public void Dispose()
     {
         lock (_lock)
@@ -117,7 +125,7 @@ internal sealed class PostgresSources(
         else if (kind.UsesKeepAlive)
             EnableKeepAlive(settings);
 
-        settings.Pooling = kind == SessionKind.Pooled;
+        settings.Pooling = kind.IsPooled;
         if (settings.Pooling)
         {
             settings.NoResetOnClose = true; // A reset would undo the session's settings.

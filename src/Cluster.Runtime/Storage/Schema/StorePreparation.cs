@@ -70,11 +70,12 @@ internal static class StorePreparation
         return null;
     }
 
+    /// <summary>Runs work on a new session until it is done, or the database rejects it.</summary>
     /// <param name="store">The database.</param>
     /// <param name="prepare">Returns null when it is done, and otherwise the reason to wait.</param>
     /// <param name="onWait">Called with the reason before each retry.</param>
     /// <param name="cancel">Stops the wait.</param>
-    private static async Task RetryAsync(
+    public static async Task RetryAsync(
         StoreAddress store,
         Func<StoreSession, Task<string?>> prepare,
         Action<string> onWait,

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 
@@ -7,6 +8,9 @@ namespace ActorCluster.Storage;
 internal sealed class SqliteEngine : StoreEngine
 {
     public static readonly SqliteEngine Instance = new();
+
+    /// <summary>Deleted user data must not remain in the file's free space.</summary>
+    private const string SecureDelete = "PRAGMA secure_delete = ON";
 
     public override SqlDialect Sql => SqliteDialect.Instance;
 
@@ -32,8 +36,7 @@ internal sealed class SqliteEngine : StoreEngine
             SqliteDurability.Apply((SqliteConnection)db.Connection);
             await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}")
                 .ConfigureAwait(false);
-            // Deleted user data must not remain in the file's free space.
-            await db.RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
+            await db.RunAsync(SecureDelete).ConfigureAwait(false);
             return db;
         }
         catch
@@ -41,6 +44,20 @@ internal sealed class SqliteEngine : StoreEngine
             await db.DisposeAsync().ConfigureAwait(false);
             throw;
         }
+    }
+
+    public override DbConnection CreateForApplication(StoreAddress store)
+    {
+        var connection = new SqliteConnection(store.ConnectionString);
+        connection.StateChange += (_, change) =>
+        {
+            if (change.CurrentState != ConnectionState.Open)
+                return;
+            SqliteDurability.Apply(connection);
+            using var command = new SqliteCommand(SecureDelete, connection);
+            command.ExecuteNonQuery();
+        };
+        return connection;
     }
 
     public override int ReadersMax(int? connectionsMax) => 2; // The driver blocks a thread for each running query.

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Admin;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -16,6 +17,7 @@ internal static class FirstAdmin
     private static async Task AnnounceAsync(WebApplication app)
     {
         var accounts = app.Services.GetRequiredService<Accounts>();
+        var site = app.Services.GetRequiredService<IGatewayNode>().PublicUrl?.AbsoluteUri.TrimEnd('/');
         var stop = app.Lifetime.ApplicationStopping;
         var log = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(FirstAdmin));
         while (!stop.IsCancellationRequested)
@@ -23,7 +25,7 @@ internal static class FirstAdmin
             try
             {
                 if (accounts.GetFirstAdminCode() is { } code)
-                    log.NoAdmin("/sign-in.html", code);
+                    log.NoAdmin($"{site}/sign-in.html", code);
                 return;
             }
             catch (Exception cause) when (cause is DbException or IOException)

@@ -73,14 +73,14 @@ internal static class OidcSignIn
 
                 void Reject(string problem)
                 {
-                    context.Response.Redirect(SignInPage.WithProblem(problem));
+                    context.Response.Redirect(SignInPage.WithProblem(context.Request, problem));
                     context.HandleResponse();
                 }
             };
             options.Events.OnRemoteFailure = context =>
             {
                 Log(context.HttpContext).ProviderFailed(settings.Name, context.Failure?.Message ?? "it gave no reason");
-                context.Response.Redirect(SignInPage.WithProblem("provider"));
+                context.Response.Redirect(SignInPage.WithProblem(context.Request, "provider"));
                 context.HandleResponse();
                 return Task.CompletedTask;
             };
@@ -91,20 +91,20 @@ internal static class OidcSignIn
     {
         if (!settings.IsOn || SafeOrigin.WouldDiscardCookies(context.Request))
         {
-            context.Response.Redirect(SignInPage.WithProblem(settings.IsOn ? "https" : "provider"));
+            context.Response.Redirect(SignInPage.WithProblem(context.Request, settings.IsOn ? "https" : "provider"));
             return;
         }
         try
         {
             await context.ChallengeAsync(
                 Scheme,
-                new AuthenticationProperties { RedirectUri = ReturnPath.Sanitize(context.Request.Query["return"]) }
+                new AuthenticationProperties { RedirectUri = ReturnPath.Of(context.Request) }
             );
         }
         catch (Exception cause) when (!context.RequestAborted.IsCancellationRequested && !context.Response.HasStarted)
         {
             Log(context).ProviderFailed(settings.Name, cause.Message);
-            context.Response.Redirect(SignInPage.WithProblem("provider"));
+            context.Response.Redirect(SignInPage.WithProblem(context.Request, "provider"));
         }
     }
 

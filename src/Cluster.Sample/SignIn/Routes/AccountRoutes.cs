@@ -139,7 +139,7 @@ internal sealed class AccountRoutes(
             [.. principal.FindAll(ClaimTypes.Role).Select(role => role.Value)],
             [.. GetSignInMethods(context, isCodeValid)],
             options.Oidc.IsOn ? options.Oidc.Name : null,
-            ReturnPath.Sanitize(context.Request.Query["return"])
+            ReturnPath.Of(context.Request)
         );
         await Results.Json(caller, AccountJson.Default.CallerInfo).ExecuteAsync(context);
     }

@@ -5,6 +5,14 @@ internal static class ReturnPath
 {
     public const string Home = "/";
 
+    /// <summary>Returns the request's sanitized parameter <c>return</c>, below the path base.</summary>
+    public static string Of(HttpRequest request)
+    {
+        var path = Sanitize(request.Query["return"]);
+        var pathBase = request.PathBase.ToUriComponent();
+        return path.StartsWith($"{pathBase}/", StringComparison.Ordinal) ? path : pathBase + path;
+    }
+
     /// <summary>
     /// Returns the path with a leading '/', or <see cref="Home"/> if it could lead to another site. Browsers treat
     /// <c>//</c> and <c>/\</c> as the start of a host, and ignore control characters.

@@ -82,6 +82,15 @@ export class InboxPanel {
   }
 
   /**
+   * @param {RoomsFeed} feed
+   * @param {string | null} room It need not be in the list yet.
+   */
+  labelOf({ rooms, profiles }, room) {
+    if (!room) return '';
+    return labelOf(rooms?.find(entry => entry.room === room) ?? { room, title: '' }, user => profiles.nameOf(user), this.#words);
+  }
+
+  /**
    * @param {Message} last
    * @param {RoomsFeed} feed
    */

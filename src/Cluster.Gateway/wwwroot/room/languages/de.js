@@ -59,6 +59,7 @@ export default {
   'Several people are typing…': 'Mehrere Personen schreiben…',
   'Show in the room': 'Im Raum zeigen',
   'Signing in to the chat failed: {reason}': 'Die Anmeldung am Chat ist fehlgeschlagen: {reason}',
+  'Unknown user': 'Unbekannte Person',
   'System': 'System',
   'The chat server cannot be reached.': 'Der Chatserver ist nicht erreichbar.',
   'The data of {user} was erased': 'Die Daten von {user} wurden gelöscht',

@@ -59,6 +59,7 @@ export default {
   'Several people are typing…': 'Plusieurs personnes écrivent…',
   'Show in the room': 'Afficher dans le salon',
   'Signing in to the chat failed: {reason}': 'La connexion au chat a échoué : {reason}',
+  'Unknown user': 'Personne inconnue',
   'System': 'Système',
   'The chat server cannot be reached.': 'Le serveur de chat est injoignable.',
   'The data of {user} was erased': 'Les données de {user} ont été effacées',

@@ -59,6 +59,7 @@ export default {
   'Several people are typing…': '複数の人が入力中…',
   'Show in the room': 'ルームで表示',
   'Signing in to the chat failed: {reason}': 'チャットへのサインインに失敗しました: {reason}',
+  'Unknown user': '不明なユーザー',
   'System': 'システム',
   'The chat server cannot be reached.': 'チャットサーバーに接続できません。',
   'The data of {user} was erased': '{user}のデータが消去されました',

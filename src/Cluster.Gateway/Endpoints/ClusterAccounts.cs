@@ -1,0 +1,94 @@
+using System.Security.Claims;
+using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
+using ActorCluster.UserData;
+using Akka.Hosting;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Connects ASP.NET Core Identity to the cluster. See docs/identity.md.</summary>
+public static class ClusterAccounts
+{
+    /// <summary>
+    /// Makes the chat follow the accounts. Signing out closes that browser's connections on all nodes, and a new
+    /// password or a lock closes all of the user's. Deleting an account erases the user's chat data, and the download
+    /// of personal data includes it.
+    /// </summary>
+    /// <remarks>
+    /// Each signed-in request of the application is then checked in the database. The start is rejected unless
+    /// <see cref="ClusterGatewayOptions.UserIdClaim"/> names the account's id, and the user manager is a
+    /// <see cref="ClusterUserManager{TUser}"/>.
+    /// </remarks>
+    public static IdentityBuilder AddClusterAccounts(this IdentityBuilder identity)
+    {
+        ArgumentNullException.ThrowIfNull(identity);
+        var services = identity.Services;
+        if (services.Any(service => service.ServiceType == typeof(IAccounts)))
+            return identity;
+
+        services.AddClusterGateway().AddAuthentication();
+        services
+            .AddSingleton(typeof(IAccounts), identity.Close(typeof(IdentityAccounts<>)))
+            .AddSingleton<AccountEventTable>()
+            .AddSingleton<SignInCheck>()
+            .AddSingleton<SignInWatch>()
+            .AddSingleton<ChangedAccounts>()
+            .AddSingleton<AccountDeletions>()
+            .AddSingleton<PersonalDataDownload>()
+            .AddSingleton<AccountsFeature>()
+            .AddSingleton<IStartupFilter, AccountsFilter>()
+            .AddHostedService(provider => new Start(identity, provider));
+        if (ManagerOf(identity)?.Namespace == typeof(UserManager<>).Namespace)
+            services.AddScoped(identity.Close(typeof(UserManager<>)), identity.Close(typeof(ClusterUserManager<>)));
+
+        var inner = services.Last(service => service.ServiceType == typeof(IAuthenticationService));
+        services.AddScoped<IAuthenticationService>(provider =>
+            ActivatorUtilities.CreateInstance<CheckedAuthentication>(
+                provider,
+                inner.ImplementationInstance
+                    ?? inner.ImplementationFactory?.Invoke(provider)
+                    ?? ActivatorUtilities.CreateInstance(provider, inner.ImplementationType!)
+            )
+        );
+        return identity;
+    }
+
+    private static Type Close(this IdentityBuilder identity, Type generic) =>
+        generic.MakeGenericType(identity.UserType);
+
+    private static Type? ManagerOf(IdentityBuilder identity)
+    {
+        var manager = identity.Close(typeof(UserManager<>));
+        return identity.Services.LastOrDefault(service => service.ServiceType == manager)?.ImplementationType;
+    }
+
+    /// <summary>Checks the application's final registrations, and adds the background tasks to the node.</summary>
+    private sealed class Start(IdentityBuilder identity, IServiceProvider services) : HostLifecycle
+    {
+        public override Task StartingAsync(CancellationToken cancellationToken)
+        {
+            var claim = services.GetRequiredService<IOptions<ClusterGatewayOptions>>().Value.UserIdClaim;
+            var idClaim = services.GetRequiredService<IOptions<IdentityOptions>>().Value.ClaimsIdentity.UserIdClaimType;
+            var shortName = idClaim == ClaimTypes.NameIdentifier ? "sub" : idClaim;
+            if (claim != idClaim && claim != shortName)
+                throw new ClusterStartException(
+                    "AddClusterAccounts needs the account's id as the user id: "
+                        + $"set UserIdClaim to \"{shortName}\" in AddClusterGateway."
+                );
+            if (ManagerOf(identity)?.IsAssignableTo(identity.Close(typeof(ClusterUserManager<>))) != true)
+                throw new ClusterStartException(
+                    "AddClusterAccounts would not learn of changed accounts: derive your user manager from "
+                        + "ClusterUserManager, and register it with AddUserManager."
+                );
+            CoreFeatures
+                .Of(services.GetRequiredService<AkkaConfigurationBuilder>())
+                .Add(services.GetRequiredService<AccountsFeature>());
+            return Task.CompletedTask;
+        }
+    }
+}

@@ -1,0 +1,53 @@
+using ActorCluster.Admin;
+using ActorCluster.Background;
+using ActorCluster.UserData;
+using ActorCluster.Users;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Erases the users whose accounts were deleted.</summary>
+/// <remarks>
+/// The accounts may be in another database, so there is no common transaction. The intent is stored first, and acted
+/// on once the account is gone. A crash then leaves no messages behind, and a failed deletion erases none.
+/// </remarks>
+internal sealed class AccountDeletions(IAccounts accounts, AccountEventTable events, UserDataClient data)
+{
+    /// <summary>The time in which all nodes close the user's connections. A later message would be kept.</summary>
+    private static readonly TimeSpan s_closingTime = TimeSpan.FromSeconds(2);
+
+    public Task BeginAsync(string user) => events.AddAsync(AccountEventTable.Deleting, [user], TimeSpan.FromHours(1));
+
+    public async Task<NextStep> ContinueAsync(CancellationToken stop)
+    {
+        var begun = await events.SampleAsync(AccountEventTable.Deleting).ConfigureAwait(false);
+        var deleted = await events.SampleAsync(AccountEventTable.Deleted).ConfigureAwait(false);
+        await Task.WhenAll(
+                EachItem.RunAsync(begun, intent => ConfirmAsync(intent.User, intent.IsOver), stop),
+                EachItem.RunAsync(deleted.Where(one => one.IsOver), one => EraseAsync(one.User), stop)
+            )
+            .ConfigureAwait(false);
+        return NextStep.AfterPeriod;
+    }
+
+    private async Task ConfirmAsync(string user, bool isOver)
+    {
+        var isGone = await accounts.FindAsync(user).ConfigureAwait(false) is null;
+        if (isGone)
+            await events.AddAsync(AccountEventTable.Deleted, [user], s_closingTime).ConfigureAwait(false);
+        if (isGone || isOver)
+            await events.RemoveAsync(AccountEventTable.Deleting, user).ConfigureAwait(false);
+    }
+
+    private async Task EraseAsync(string user)
+    {
+        try
+        {
+            await data.RequestErasureAsync(user).ConfigureAwait(false);
+        }
+        catch (UnknownUserException)
+        {
+            // The user has never used the chat.
+        }
+        await events.RemoveAsync(AccountEventTable.Deleted, user).ConfigureAwait(false);
+    }
+}

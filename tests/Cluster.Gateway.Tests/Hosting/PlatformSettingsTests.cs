@@ -1,0 +1,43 @@
+using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorCluster.Gateway.Tests;
+
+public sealed class PlatformSettingsTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_request_has_the_public_URL_whether_or_not_the_proxy_removes_the_path_base()
+    {
+        var app = TestApp.Builder(_folder, "--Cluster:PublicUrl= HTTPS://Example.com:443/our/chat/ ").Build();
+        app.MapFallback((HttpRequest request) => $"{request.Scheme} {request.Host} {request.PathBase} {request.Path}");
+        await TestApp.RunAsync(app, async () =>
+        {
+            using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false });
+            http.BaseAddress = new(app.Urls.Single());
+
+            Assert.Equal("https example.com /our/chat /page", await http.GetStringAsync("/our/chat/page"));
+            Assert.Equal("https example.com /our/chat /page", await http.GetStringAsync("/page"));
+            Assert.Equal("/our/chat/?a=1", $"{(await http.GetAsync("/our/chat?a=1")).Headers.Location}");
+            Assert.Equal("/our/chat/page", $"{(await http.GetAsync("/our/Chat/page")).Headers.Location}");
+        });
+    }
+
+    [Theory]
+    [InlineData("PublicUrl", "example.com/chat")]
+    [InlineData("PublicUrl", "https://example.com/a,https://example.org/b")]
+    [InlineData("Node:LinkHost", "127.0.0.1:8091")]
+    [InlineData("Node:LinkHost", "::")]
+    public async Task A_mistake_names_its_setting(string key, string value)
+    {
+        await using var app = TestApp.Builder(_folder, $"--Cluster:{key}={value}").Build();
+
+        var rejection = await Assert.ThrowsAsync<ClusterStartException>(() => app.StartAsync());
+
+        Assert.StartsWith($"Cluster:{key} ", rejection.Message);
+    }
+}

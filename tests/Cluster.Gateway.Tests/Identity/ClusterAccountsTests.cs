@@ -1,0 +1,129 @@
+using System.IO.Compression;
+using System.Net;
+using ActorCluster.ChatRooms;
+using ActorCluster.Hosting;
+using ActorCluster.Users;
+using Microsoft.AspNetCore.Identity;
+
+namespace ActorCluster.Gateway.Tests;
+
+public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<IdentityApp>
+{
+    [Theory]
+    [InlineData("leaves")]
+    [InlineData("is-replaced")]
+    public async Task A_sign_out_ends_that_browsers_tabs_and_copies_of_its_cookie_but_no_other_browser(string user)
+    {
+        var (laptop, phone, copy) = (await app.SignInAsync(user), await app.SignInAsync(user), new CookieContainer());
+        copy.Add(laptop.GetAllCookies());
+        await using var tab = await app.OpenAsync(laptop);
+        await using var other = await app.OpenAsync(phone);
+        await app.PostAsync(laptop, "/who"); // Renews the cookie.
+
+        await (user == "leaves" ? app.PostAsync(laptop, "/out") : (Task)app.SignInAsync("next", laptop));
+
+        await AssertEndedAsync(tab, copy);
+        Assert.Equal("ok", (string?)(await other.AskAsync(1, "\"cmd\":\"rooms\""))["op"]);
+    }
+
+    [Theory]
+    [InlineData("password")]
+    [InlineData("lock")]
+    [InlineData("deletion")]
+    public async Task A_change_of_the_account_ends_its_tabs_on_another_node(string change)
+    {
+        var browser = await app.SignInAsync(change);
+        await using var tab = await app.OpenAsync(browser);
+
+        await app.ChangeAsync(change, (users, user) => change switch
+            {
+                "password" => users.AddPasswordAsync(user, "Only-4-this-test"),
+                "lock" => users.SetLockoutEndDateAsync(user, DateTimeOffset.UtcNow.AddMinutes(1)),
+                _ => users.DeleteAsync(user),
+            });
+
+        await AssertEndedAsync(tab, browser);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task A_lock_by_SQL_is_found_by_the_sweep()
+    {
+        await using var tab = await app.OpenAsync(await app.SignInAsync("sql"));
+
+        app.Execute("UPDATE AspNetUsers SET LockoutEnd = '9999-01-01' WHERE Id = 'sql'");
+
+        Assert.Equal("SignedOut", (string?)(await tab.RestAsync())[^1]["code"]);
+    }
+
+    [Fact]
+    public async Task Neither_a_strangers_wrong_passwords_nor_the_own_new_authenticator_signs_a_browser_out()
+    {
+        var browser = await app.SignInAsync("stays");
+
+        for (var attempt = 0; attempt < 5; attempt++)
+            await app.ChangeAsync("stays", (users, user) => users.AccessFailedAsync(user));
+        await app.PostAsync(browser, "/authenticator");
+
+        await using var tab = await app.OpenAsync(browser);
+        Assert.Equal("stays", (string?)tab.Welcome!["user"]);
+    }
+
+    [Fact]
+    public async Task A_deleted_account_is_erased_and_one_whose_deletion_has_failed_is_not()
+    {
+        var rooms = app.Get<IChatRooms>();
+        foreach (var id in (string[])["kept", "gone"])
+        {
+            await rooms.JoinAsync("lobby", id);
+            await rooms.SayAsync("lobby", id, $"by {id}");
+            await app.ChangeAsync(id, async (users, user) =>
+            {
+                app.Execute("UPDATE AspNetUsers SET ConcurrencyStamp = 'changed meanwhile' WHERE Id = 'kept'");
+                Assert.Equal(id == "gone", (await users.DeleteAsync(user)).Succeeded);
+            });
+        }
+
+        await Eventually.IsAsync(
+            "the erasure",
+            async () => await app.Get<IUserData>().FindErasureAsync("gone") is { IsDone: true },
+            () => "none"
+        );
+        Assert.Equal("by kept", string.Concat((await rooms.MessagesAsync("lobby")).Select(message => message.Text)));
+    }
+
+    [Fact]
+    public async Task The_download_of_a_user_who_has_never_chatted_has_their_account()
+    {
+        var download = await app.PostAsync(
+            await app.SignInAsync("new"),
+            "/Identity/Account/Manage/DownloadPersonalData"
+        );
+
+        using var zip = new ZipArchive(await download.ReadAsStreamAsync());
+        Assert.Equal(["account.json", "profile.json", "messages.json"], zip.Entries.Select(entry => entry.Name));
+        Assert.Contains("555", await new StreamReader(zip.Entries[0].Open()).ReadToEndAsync());
+    }
+
+    [Theory]
+    [InlineData(null, "UserIdClaim")]
+    [InlineData("sub", "ClusterUserManager")]
+    public async Task A_setup_in_which_changes_would_not_reach_the_chat_is_rejected(string? claim, string advice)
+    {
+        using var folder = new TempFolder();
+        var builder = TestApp.Builder(folder);
+        builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = claim);
+        IdentityApp.AddIdentity(builder.Services).AddUserManager<AspNetUserManager<IdentityUser>>();
+        await using var host = builder.Build();
+
+        Assert.Contains(advice, (await Assert.ThrowsAsync<ClusterStartException>(() => host.StartAsync())).Message);
+    }
+
+    private async Task AssertEndedAsync(RawClient tab, CookieContainer browser)
+    {
+        Assert.Equal("SignedOut", (string?)(await tab.RestAsync().WaitAsync(TimeSpan.FromSeconds(5)))[^1]["code"]);
+        await using var again = await app.OpenAsync(browser, "bye");
+        Assert.Equal("NoUser", (string?)again.Welcome!["code"]);
+        Assert.Equal("", await (await app.PostAsync(browser, "/who")).ReadAsStringAsync());
+    }
+}

@@ -1,0 +1,125 @@
+using System.Net;
+using System.Security.Claims;
+using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using SignIns = Microsoft.AspNetCore.Identity.SignInManager<Microsoft.AspNetCore.Identity.IdentityUser>;
+using UserManager = Microsoft.AspNetCore.Identity.UserManager<Microsoft.AspNetCore.Identity.IdentityUser>;
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>Two nodes with ASP.NET Core Identity. Accounts change on the first, and tabs connect to the second.</summary>
+public sealed class IdentityApp : IAsyncLifetime
+{
+    private readonly TempFolder _folder = new();
+    private readonly List<WebApplication> _nodes = [];
+
+    public async ValueTask InitializeAsync()
+    {
+        foreach (var name in (string[])["one", "two"])
+        {
+            var builder = TestApp.Builder(
+                _folder,
+                akka => akka.WithDatabaseSetup(SetUpAsync),
+                $"--Cluster:Node:Name={name}",
+                "--environment=Development"
+            );
+            builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = "sub");
+            builder.Services.AddDataProtection().PersistKeysToCluster();
+            AddIdentity(builder.Services);
+
+            // Identity's own validator then replaces the principal, or signs out, in each request to this node.
+            if (name == "one")
+                builder.Services.Configure<SecurityStampValidatorOptions>(stamp => stamp.ValidationInterval = default);
+            var app = builder.Build();
+            app.MapClusterGateway("/ws");
+            app.MapPost("/in/{id}", async (string id, SignIns signIns) =>
+                await signIns.SignInAsync((await signIns.UserManager.FindByIdAsync(id))!, isPersistent: false)
+            );
+            app.MapPost("/out", (SignIns signIns) => signIns.SignOutAsync());
+            app.MapPost("/who", (ClaimsPrincipal user) => user.Identity?.Name ?? "");
+            app.MapPost("/authenticator", async (ClaimsPrincipal user, UserManager users) =>
+                $"{await users.ResetAuthenticatorKeyAsync((await users.GetUserAsync(user))!)}"
+            );
+            app.MapPost("/Identity/Account/Manage/DownloadPersonalData", () =>
+                Results.Text("""{"Phone":"555"}""", "application/json")
+            );
+            _nodes.Add(app);
+            await app.StartAsync();
+        }
+
+        Task SetUpAsync(IServiceProvider services, CancellationToken cancel)
+        {
+            var database = services.GetRequiredService<IdentityDbContext>().Database;
+            return _nodes.Count == 1
+                ? database.ExecuteSqlRawAsync(database.GenerateCreateScript(), cancel)
+                : Task.CompletedTask;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var node in _nodes)
+        {
+            await node.StopAsync();
+            await node.DisposeAsync();
+        }
+        _folder.Dispose();
+    }
+
+    internal static IdentityBuilder AddIdentity(IServiceCollection services) =>
+        services
+            .AddDbContext<IdentityDbContext>(
+                (provider, options) =>
+                    options.UseSqlite(
+                        provider.GetRequiredService<ClusterDatabase>().CreateConnection(),
+                        contextOwnsConnection: true
+                    )
+            )
+            .AddIdentity<IdentityUser, IdentityRole>()
+            .AddEntityFrameworkStores<IdentityDbContext>()
+            .AddClusterAccounts();
+
+    internal T Get<T>()
+        where T : notnull => _nodes[0].Services.GetRequiredService<T>();
+
+    internal void Execute(string sql) => _folder.Execute(sql);
+
+    /// <summary>Runs an action on an account, which is created if it is missing.</summary>
+    internal async Task ChangeAsync(string id, Func<UserManager, IdentityUser, Task> change)
+    {
+        await using var scope = _nodes[0].Services.CreateAsyncScope();
+        var users = scope.ServiceProvider.GetRequiredService<UserManager>();
+        if (await users.FindByIdAsync(id) is not { } user)
+            await users.CreateAsync(user = new IdentityUser(id) { Id = id });
+        await change(users, user);
+    }
+
+    internal async Task<CookieContainer> SignInAsync(string id, CookieContainer? browser = null)
+    {
+        await ChangeAsync(id, (_, _) => Task.CompletedTask);
+        await PostAsync(browser ??= new(), $"/in/{id}");
+        return browser;
+    }
+
+    internal async Task<HttpContent> PostAsync(CookieContainer browser, string path)
+    {
+        using var http = new HttpClient(new HttpClientHandler { CookieContainer = browser });
+        var response = await http.PostAsync(_nodes[0].Urls.Single() + path, null);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        return response.Content;
+    }
+
+    internal async Task<RawClient> OpenAsync(CookieContainer browser, string expected = "welcome")
+    {
+        var url = new Uri(_nodes[1].Urls.Single());
+        var tab = await RawClient.OpenAsync(url, user: null, cookie: browser.GetCookieHeader(url));
+        await tab.SendAsync("""{"op":"hello","v":1}""");
+        tab.Welcome = await tab.NextAsync(expected);
+        return tab;
+    }
+}
