@@ -2,32 +2,15 @@
 //   node pages.mjs readme <first node's URL> <its process id>
 //   node pages.mjs shop <URL>
 //   node pages.mjs auction <URL>
-//   node pages.mjs template <URL> [<a replica's process id>]
 //   node pages.mjs blazor <first node's URL> <its process id>
 //   node pages.mjs online <first node's URL> <second node's process id> <its URL>
 
 import assert from 'node:assert/strict';
-import { execSync } from 'node:child_process';
-import { chromium } from 'playwright-core';
+import { browser, client, connected, newPage, say, sees } from './browser.mjs';
 
 const [, , scenario, url, node, secondUrl] = process.argv;
-const browser = await chromium.launch({ executablePath: execSync('command -v chromium').toString().trim() });
 
-async function open(query, signIn = () => {}) {
-  const page = await browser.newPage();
-  page.on('pageerror', error => assert.fail(error));
-  await page.goto(`${url}/${query}`);
-  await signIn(page);
-  await page.waitForFunction(() => document.querySelector('actor-cluster-room')?.client?.node);
-  return page;
-}
-
-const register = name => open('', async page => {
-  await page.getByRole('link', { name: 'Register as a new user' }).click();
-  await page.getByLabel('Email').fill(`${name}@example.org`);
-  for (const label of ['Password', 'Confirm Password']) await page.getByLabel(label, { exact: true }).fill('Only-4-this-test');
-  await page.getByRole('button', { name: 'Register' }).click();
-});
+const open = async query => connected(await newPage(`${url}/${query}`));
 
 /** Returns a function that sends a request for the lobby as that user. */
 async function apiOf(user) {
@@ -35,14 +18,6 @@ async function apiOf(user) {
   const headers = { Authorization: `Bearer ${accessToken}`, 'Content-Type': 'application/json' };
   return (method, path, body = {}) => fetch(`${url}/api/chat/rooms/lobby/${path}`, { method, headers, body: JSON.stringify(body) });
 }
-
-async function say(page, text) {
-  await page.locator('[part~=input]').fill(text);
-  await page.locator('[part~=input]').press('Enter');
-}
-
-const sees = (page, text, part = 'message') => page.locator(`[part~=${part}]`, { hasText: text }).first().waitFor();
-const client = (page, use) => page.evaluate(`(${use})(document.querySelector('actor-cluster-room').client)`);
 
 const scenarios = {
   async readme() {
@@ -66,24 +41,6 @@ const scenarios = {
     await sees(bob, '<b>So far</b> (stopped)');
     assert.equal(await client(ann, own => own.node), 'two');
     assert.equal(await ann.locator('[part~=message]').count(), 3);
-  },
-
-  async template() {
-    const pages = [await register('ann'), await register('bob')];
-    const nodes = () => Promise.all(pages.map(page => client(page, own => own.node)));
-    while (node && new Set(await nodes()).size < 2) pages.push(await register(`user${pages.length}`));
-    await say(pages[0], 'hello');
-    await sees(pages[1], 'ann@example.org', 'author');
-
-    for (let number = 0; number < 10; number++) {
-      if (node && number === 3) process.kill(Number(node), 'SIGTERM');
-      await say(pages[number % pages.length], `number ${number}`);
-    }
-
-    for (const page of pages) {
-      for (let number = 0; number < 10; number++) await sees(page, `number ${number}`);
-      assert.equal(await page.locator('[part~=message]').count(), 11);
-    }
   },
 
   async blazor() {

@@ -2,7 +2,7 @@
 # Runs the server of docs/getting-started.md as its reader would: from the packages built here, and from the projects of this clone.
 # Then, from the packages: the template, the manual's examples, a program with the runtime alone, and the folders of examples/.
 # ./run.sh --without-browser: leaves out the chats in Chromium.
-# ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, Aspire, and Blazor WebAssembly.
+# ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, production, Aspire, and Blazor WebAssembly.
 # Needs a Release build of the solution. Ends with "N passed, N failed".
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
@@ -68,11 +68,11 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
   $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
-    Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization})
+    Microsoft.{AspNetCore.{Identity,Mvc.Testing,SignalR},EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
+  "$root"/docs/{controllers,users,identity,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
   "$root"/docs/{effects,entity-keys,streaming,assistants,inbox,aspire,akka,dotnet-client}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
 for example in auction existing-cluster moderation orders shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
@@ -138,14 +138,38 @@ from_template() { # options
   dotnet new install "$work"/feed/ActorCluster.Templates.*.nupkg --debug:custom-hive "$PWD/hive" &&
     dotnet new actorcluster -o My.Chat --feed "$work/feed" "$@" --debug:custom-hive "$PWD/hive" && reserve_ports
 }
+on_template() { [ -z "$browser" ] || timeout 240 node "$here/template.mjs" "$@"; }
 await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
 
 template() {
   from_template && [ ! -e My.Chat/AppHost ] && dotnet build My.Chat -p:WarningsAsErrors=nullable -v quiet --nologo || return
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
-  answers Healthy "$one/health" && in_browser template "$one" && stop $server || return
-  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +1, ]] || { echo "$said"; return 1; }
+  answers Healthy "$one/health" && on_template "$one" && stop $server || return
+  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +5, ]] || { echo "$said"; return 1; }
+}
+
+# The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.
+production() {
+  from_template && dotnet publish My.Chat/Server -o app -v quiet --nologo && mkdir postgres && chmod a+x "$work" || return
+  local programs=(/usr/lib/postgresql/*/bin) as_owner=() site=https://127.0.0.1:$seed/chat
+  PATH=$PATH:/usr/sbin:${programs[-1]}
+  [ "$(id -u)" != 0 ] || { chown postgres postgres && as_owner=(setpriv --reuid=postgres --regid=postgres --clear-groups); }
+  "${as_owner[@]}" initdb -D postgres -U chat -A trust -E UTF8 --no-sync >log.postgres || return
+  "${as_owner[@]}" postgres -D postgres -h 127.0.0.1 -p "$link" -k '' >log.postgres 2>&1 &
+  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=127.0.0.1 -keyout site.pem -out site.pem 2>/dev/null || return
+  { echo "daemon off; pid nginx.pid; events {} http { access_log off; $(printf '%s_temp_path temp; ' client_body proxy fastcgi uwsgi scgi)"
+    sed "s#node1:8080#${one#http://}#; s#node2:8080#${two#http://}#; /node3/d; s#listen 443#listen 127.0.0.1:$seed#; s#/etc/actorcluster#$PWD#" \
+      "$root/deploy/nginx.conf"
+    echo "}"; } >nginx.conf
+  nginx -p "$PWD" -c nginx.conf -e log.nginx &
+
+  dotnet app/Server.dll >log.unset 2>&1
+  [ $? = 64 ] && [ "$(wc -l <log.unset)" = 1 ] || return
+  export Cluster__Secret=a-long-random-text Cluster__PublicUrl=$site Cluster__Store__Postgres=postgres://chat@127.0.0.1:$link/postgres
+  out=app && serve Server one "$one" --Cluster:Data one && first=$! && serve Server two "$two" --Cluster:Data two && second=$! || return
+  answers Healthy "$one/health" && answers Healthy "$two/health" && answers 403 -k "$site/health/ready" || return
+  on_template "$site" $first SIGKILL && stop $second
 }
 
 aspire() {
@@ -157,7 +181,7 @@ aspire() {
   await_start Healthy "$one/health" || return
   replicas=($(pgrep -f "^$PWD/My.Chat/Server/bin/.*/Server( |$)"))
   [ ${#replicas[@]} = 2 ] || { echo "${#replicas[@]} replicas run."; return 1; }
-  in_browser template "$one" "${replicas[0]}" && ! kill -0 "${replicas[0]}" && stop $host
+  on_template "$one" "${replicas[0]}" SIGTERM && ! kill -0 "${replicas[0]}" && stop $host
 }
 
 blazor() {
@@ -301,10 +325,13 @@ report() {
   exit
 }
 
-mkdir readers/{net8,blazor} template aspire mixed
+mkdir readers/{net8,blazor} template production aspire mixed
 check template template "the template's server or its test failed."
 if [ -n "$is_long" ]; then
   finish_checks
+  check production production "the published template failed on PostgreSQL behind nginx."
+  finish_checks
+  [ ! -e said.production ] || grep ' ms$' said.production
   check aspire aspire "the template's app host failed."
   finish_checks
   check blazor readers/blazor "examples/blazor failed."

@@ -1,5 +1,6 @@
+using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
-using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
 namespace Server;
@@ -7,37 +8,30 @@ namespace Server;
 /// <summary>The users' accounts, in the same database as the chat.</summary>
 public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbContext(options)
 {
-    /// <summary>Selects SQLite or PostgreSQL from the connection string.</summary>
-    public static void Use(DbContextOptionsBuilder options, string connection)
+    public static void UseClusterDatabase(IServiceProvider services, DbContextOptionsBuilder options)
     {
-        if (!connection.StartsWith("Data Source=", StringComparison.OrdinalIgnoreCase))
-        {
-            options.UseNpgsql(connection);
-            return;
-        }
-
-        Directory.CreateDirectory(
-            Path.GetDirectoryName(Path.GetFullPath(new SqliteConnectionStringBuilder(connection).DataSource))!
-        );
-        options.UseSqlite(connection);
+        var database = services.GetRequiredService<ClusterDatabase>();
+        if (database.IsPostgres)
+            options.UseNpgsql(database.CreateConnection(), contextOwnsConnection: true);
+        else
+            options.UseSqlite(database.CreateConnection(), contextOwnsConnection: true);
     }
 
-    /// <summary>
-    /// Creates the missing account tables. EnsureCreated would do nothing once the chat's tables exist. Replace this
-    /// with migrations when the model changes.
-    /// </summary>
-    public static void CreateTables(IServiceProvider services)
+    /// <summary>Creates the missing tables. EnsureCreated would do nothing, because the chat's tables exist.</summary>
+    public static async Task CreateTablesAsync(IServiceProvider services, CancellationToken cancel)
     {
-        using var scope = services.CreateScope();
-        var database = scope.ServiceProvider.GetRequiredService<Accounts>().Database;
-        using var transaction = database.BeginTransaction();
-        // Replicas start at the same time, so a lock makes them create the tables one after another.
-        if (database.IsNpgsql())
-            database.ExecuteSqlRaw("SELECT pg_advisory_xact_lock(1)");
-        var script = database.GenerateCreateScript();
-        database.ExecuteSqlRaw(
-            script.Replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ").Replace(" INDEX ", " INDEX IF NOT EXISTS ")
+        var accounts = services.GetRequiredService<Accounts>();
+        var script = accounts.Database.GenerateCreateScript();
+        await accounts.Database.ExecuteSqlRawAsync(
+            script.Replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ").Replace(" INDEX ", " INDEX IF NOT EXISTS "),
+            cancel
         );
-        transaction.Commit();
+        await accounts.Users.FindAsync([""], cancel); // Stops the start if the table lacks a column of the model.
+    }
+
+    protected override void OnModelCreating(ModelBuilder builder)
+    {
+        base.OnModelCreating(builder);
+        builder.Entity<IdentityUser>().HasIndex(user => user.NormalizedEmail).IsUnique();
     }
 }

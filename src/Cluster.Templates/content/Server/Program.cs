@@ -1,5 +1,6 @@
 using ActorCluster.Gateway;
 using ActorCluster.Hosting;
+using ActorCluster.Users;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Server;
@@ -7,26 +8,41 @@ using Server;
 // If the other nodes down this node, ClusterHost builds the application again and the node rejoins.
 return await ClusterHost.RunAsync(args, args =>
 {
-    var builder = WebApplication.CreateBuilder(args);
-    builder.Services.AddDbContext<Accounts>(options =>
-        Accounts.Use(options, builder.Configuration.GetConnectionString("actorcluster")!)
+    var builder = WebApplication.CreateBuilder(
+        new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory }
     );
-    builder.Services.AddDefaultIdentity<IdentityUser>().AddEntityFrameworkStores<Accounts>();
+    builder.Services.AddDbContext<Accounts>(Accounts.UseClusterDatabase);
+    builder
+        .Services.AddIdentity<IdentityUser, IdentityRole>(AccountRules.Configure)
+        .AddEntityFrameworkStores<Accounts>()
+        .AddUserValidator<AccountRules>()
+        .AddErrorDescriber<AccountRules>()
+        .AddClusterAccounts(); // Signing out, a new password, a lock and a deletion reach the chat.
     builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the other nodes' cookies.
-    builder.Services.AddRazorPages();
+    builder.Services.AddScoped<IUserDirectory, People>();
+    builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireRole("admin"));
+    builder.Services.AddRazorPages().AddMvcOptions(mvc => mvc.Filters.Add<OutdatedForms>());
     builder.Services.AddHealthChecks().AddClusterNode();
-    // Users are identified by their account id, because an email address can change.
-    builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = "sub");
+    builder.Services.AddClusterGateway(gateway =>
+    {
+        gateway.UserIdClaim = "sub"; // The account's id, which never changes.
+        gateway.DisplayNameClaim = ""; // Names come from People, because a cookie may hold an outdated one.
+        gateway.ListsPublicRooms = true;
+    });
     builder.Services.AddAkka("chat", akka =>
-        akka.WithClusterReplica(builder.Configuration).WithPresence().WithChatRooms()
+        akka.WithClusterReplica(builder.Configuration)
+            .WithDatabaseSetup(Accounts.CreateTablesAsync)
+            .WithPresence()
+            .WithChatRooms()
     );
 
     var app = builder.Build();
-    Accounts.CreateTables(app.Services);
-    app.MapStaticAssets();
+    app.MapStaticAssets().ShortCircuit();
     app.MapRazorPages();
     app.MapClusterGateway("/ws");
     app.MapClusterApi();
+    app.MapClusterCentre("operators"); // The page /cluster, and the routes of the command-line tool.
+    app.MapClusterHealth();
     app.MapHealthChecks("/health");
     return app;
 });

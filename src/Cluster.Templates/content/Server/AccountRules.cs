@@ -1,0 +1,75 @@
+using System.Globalization;
+using System.Text;
+using Microsoft.AspNetCore.Identity;
+
+namespace Server;
+
+/// <summary>Users log in with their email address. The user name is the unique name that others see.</summary>
+public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<IdentityUser>
+{
+    public const int PasswordLength = 10;
+
+    public static void Configure(IdentityOptions options)
+    {
+        options.User = new() { RequireUniqueEmail = true, AllowedUserNameCharacters = "" };
+        options.Password = new()
+        {
+            RequiredLength = PasswordLength,
+            RequireDigit = false,
+            RequireLowercase = false,
+            RequireUppercase = false,
+            RequireNonAlphanumeric = false,
+        };
+    }
+
+    /// <summary>Removes invisible characters and extra spaces, and gives equivalent characters one form.</summary>
+    public static string Clean(string? typed)
+    {
+        var visible = string.Concat((typed ?? "").EnumerateRunes().Where(IsVisible))
+            .Normalize(NormalizationForm.FormKC);
+        return string.Join(' ', visible.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    public Task<IdentityResult> ValidateAsync(UserManager<IdentityUser> manager, IdentityUser user)
+    {
+        var name = user.UserName ?? "";
+        var isName = name.Length <= 50 && name.EnumerateRunes().Any(Rune.IsLetter) && !name.Contains('@');
+        if (!isName || Guid.TryParse(name, out _))
+            return Task.FromResult(IdentityResult.Failed(InvalidUserName(name)));
+        var isAddress = user.Email is { Length: <= 254 } && !user.Email.Contains(' ');
+        return Task.FromResult(isAddress ? IdentityResult.Success : IdentityResult.Failed(InvalidEmail(user.Email)));
+    }
+
+    public override IdentityError InvalidUserName(string? userName) =>
+        new()
+        {
+            Code = nameof(InvalidUserName),
+            Description = "Give a name of up to 50 characters, with a letter and no @.",
+        };
+
+    public override IdentityError DuplicateUserName(string userName) =>
+        new()
+        {
+            Code = nameof(DuplicateUserName),
+            Description = "Somebody else has this name. Add an initial to yours.",
+        };
+
+    public override IdentityError InvalidEmail(string? email) =>
+        new() { Code = nameof(InvalidEmail), Description = "Give an email address such as ann@example.org." };
+
+    public override IdentityError ConcurrencyFailure() =>
+        new()
+        {
+            Code = nameof(ConcurrencyFailure),
+            Description = "Another change was saved just now. Check and try again.",
+        };
+
+    private static bool IsVisible(Rune rune) =>
+        Rune.IsWhiteSpace(rune)
+        || (
+            Rune.GetUnicodeCategory(rune)
+                is not (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.OtherNotAssigned)
+            // Fillers, the blank Braille pattern and variation selectors.
+            && rune.Value is not (0x34F or 0x115F or 0x1160 or 0x2800 or 0x3164 or 0xFFA0 or (>= 0xFE00 and <= 0xFE0F))
+        );
+}

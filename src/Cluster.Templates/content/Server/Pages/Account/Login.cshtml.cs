@@ -1,0 +1,23 @@
+using Microsoft.AspNetCore.Identity;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Server.Pages.Account;
+
+public sealed class LoginModel(SignInManager<IdentityUser> signIns) : AccountPage(signIns)
+{
+    private const string Wrong = "The email address or the password is wrong.";
+
+    [BindProperty]
+    public string? Email { get; set; }
+
+    public async Task<IActionResult> OnPostAsync(string? password, bool remember, string? returnUrl)
+    {
+        var user = await Users.FindByEmailAsync(AccountRules.Clean(Email));
+        if (user is null)
+            Problems.Add(Wrong);
+        if (user is null || !await CheckPasswordAsync(user, password, Wrong))
+            return Page();
+        await SignIns.SignInAsync(user, remember);
+        return LocalRedirect(Url.IsLocalUrl(returnUrl) ? returnUrl : "~/");
+    }
+}

@@ -1,0 +1,18 @@
+// What all pages do: discard drafts and unsent messages at a logout, and ignore a double click on a form's button.
+
+import { countUnsent, forgetUnsent } from './_content/ActorCluster.Gateway/actor-cluster-outbox.js';
+
+if (document.body.dataset.deleted) forgetUnsent();
+
+document.getElementById('log-out')?.addEventListener('submit', event => {
+  if (countUnsent() === 0 || confirm('Some messages have not been sent. Log out and discard them?')) forgetUnsent();
+  else event.preventDefault();
+});
+
+for (const form of document.querySelectorAll('form[method=post]')) {
+  let submittedAt = -Infinity;
+  form.addEventListener('submit', event => {
+    if (event.timeStamp - submittedAt < 3000) event.preventDefault();
+    else if (!event.defaultPrevented) submittedAt = event.timeStamp;
+  });
+}

@@ -1,0 +1,62 @@
+using System.IO.Compression;
+using System.Net.Http.Json;
+using Xunit;
+
+namespace Tests;
+
+public sealed class AccountTests(Site site) : IClassFixture<Site>
+{
+    [Fact]
+    public async Task Only_the_right_password_opens_the_chat()
+    {
+        Assert.True(await SeesChatAsync(await site.RegisterAsync("Ann Lee", "ann@example.org")));
+
+        Assert.False(await SeesChatAsync(await site.LogInAsync("ann@example.org", "a wrong password")));
+        Assert.True(await SeesChatAsync(await site.LogInAsync(" Ann@Example.org ")));
+    }
+
+    [Fact]
+    public async Task A_name_and_an_address_can_be_registered_only_once()
+    {
+        await site.RegisterAsync("Zoë Ray", "zoe@example.org");
+
+        Assert.False(await SeesChatAsync(await site.RegisterAsync(" ZOE\u0308  ray\u200B", "other@example.org")));
+        Assert.False(await SeesChatAsync(await site.RegisterAsync("Other", "ZOE@example.org")));
+    }
+
+    [Fact]
+    public async Task A_new_password_logs_out_the_other_browsers()
+    {
+        var (laptop, phone) = (
+            await site.RegisterAsync("Bob", "bob@example.org"),
+            await site.LogInAsync("bob@example.org")
+        );
+
+        var form = new
+        {
+            current = Site.Password,
+            password = "another password",
+            repeated = "another password",
+        };
+        await Site.SubmitAsync(laptop, "/Account/Manage?handler=Password", form);
+
+        Assert.True(await SeesChatAsync(laptop));
+        Assert.False(await SeesChatAsync(phone));
+    }
+
+    [Fact]
+    public async Task The_download_has_the_users_messages()
+    {
+        var browser = await site.RegisterAsync("Carla", "carla@example.org");
+        await browser.PutAsync("/api/chat/rooms/lobby/members/me", null);
+        await browser.PostAsJsonAsync("/api/chat/rooms/lobby/messages", new { text = "Hello" });
+
+        var download = await Site.SubmitAsync(browser, "/Account/Manage/DownloadPersonalData");
+
+        using var zip = new ZipArchive(await download.Content.ReadAsStreamAsync());
+        Assert.Contains("Hello", await new StreamReader(zip.GetEntry("messages.json")!.Open()).ReadToEndAsync());
+    }
+
+    private static async Task<bool> SeesChatAsync(HttpClient browser) =>
+        (await browser.GetStringAsync("/")).Contains("<actor-cluster-room");
+}

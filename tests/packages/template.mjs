@@ -1,0 +1,117 @@
+// Uses the template's pages. With a process id, it also fails over from that replica. PAGE_PHOTOS names a folder for screenshots.
+//   node template.mjs <URL> [<a replica's process id> <signal>]
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import axe from 'axe-core';
+import { browser, client, connected, newPage, say, sees } from './browser.mjs';
+
+const [, , url, replica, signal] = process.argv;
+const PASSWORD = 'only for this test';
+const press = (page, name) => page.getByRole('button', { name }).click();
+const emailOf = name => `${name.split(' ')[0]}@example.org`;
+
+async function submit(page, button, fields) {
+  for (const [label, value] of Object.entries(fields)) await page.getByLabel(label).fill(value);
+  await press(page, button);
+  return page;
+}
+
+async function register(name) {
+  const page = await newPage(url);
+  await page.getByRole('link', { name: 'Register as a new user' }).click();
+  return connected(await submit(page, 'Register', { 'Name': name, 'Email': emailOf(name), 'New password': PASSWORD, 'Repeat': PASSWORD }));
+}
+
+const logIn = async name => connected(await submit(await newPage(url), 'Log in', { Email: emailOf(name), Password: PASSWORD }));
+
+async function inspect(page, name) {
+  await page.evaluate(axe.source);
+  for (const [colorScheme, width] of [['dark', 375], ['light', 1100]]) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 700 });
+    const { violations } = await page.evaluate('axe.run()');
+    if (process.env.PAGE_PHOTOS) await page.screenshot({ path: `${process.env.PAGE_PHOTOS}/${name}-${width}.png` });
+    assert.deepEqual(violations.filter(({ impact }) => /serious|critical/.test(impact)).map(({ id, nodes }) => id + nodes[0].html), []);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than the screen`);
+  }
+}
+
+async function endsChat(name, tab, act) {
+  await act();
+  const began = Date.now();
+  await tab.waitForURL(/Login/, { waitUntil: 'commit' });
+  console.log(`${name}: the other tab left the chat after ${Date.now() - began} ms`);
+}
+
+async function chat(ann, bob) {
+  await ann.locator('input[type=file]').setInputFiles({ name: 'offer.txt', mimeType: 'text/plain', buffer: Buffer.from('249 €') });
+  await say(ann, 'Here is the **offer**.');
+  await sees(bob, 'Ann <i>Lee', 'author');
+  const [download] = await Promise.all([bob.waitForEvent('download'), bob.locator('[part~=file]').click()]);
+  assert.equal(await readFile(await download.path(), 'utf8'), '249 €');
+  await bob.locator('[part~=input]').pressSequentially('@An');
+  assert.equal((await bob.getByRole('option', { name: 'Ann' }).textContent()).trim(), 'Ann <i>Lee');
+
+  await press(ann, 'New chat');
+  await submit(ann, 'Start the public room # sales-team', { 'Find a person': ' #Sales Team' });
+  await ann.getByRole('heading', { name: 'sales-team' }).waitFor();
+  ann.once('dialog', dialog => dialog.accept());
+  await press(ann, 'Leave');
+  await press(ann, 'New chat');
+  await ann.getByLabel('Find a person').fill('BOB');
+  await inspect(ann, 'finder');
+  await press(ann, '@ Bob');
+  await ann.getByRole('heading', { name: 'Bob' }).waitFor();
+  await say(ann, 'Only for you');
+  await sees(bob, 'Only for you', 'preview');
+  await inspect(bob, 'chat');
+  await ann.goBack();
+  await ann.locator('[part~=room]', { hasText: 'sales-team' }).waitFor({ state: 'detached' });
+}
+
+async function endAccounts(witness) {
+  const [laptop, phone] = [await register('Carla'), await logIn('Carla')];
+  await endsChat('logout', await connected(await newPage(url, phone.context())), () => press(phone, 'Log out'));
+  await inspect(await newPage(url), 'login');
+  await say(laptop, 'My secret');
+  await sees(witness, 'My secret');
+
+  const account = await newPage(`${url}/Account/Manage`, laptop.context());
+  await inspect(account, 'account');
+  await submit(account, 'Change name', { Name: 'Carla Díaz' });
+  await sees(witness, 'Carla Díaz', 'author');
+  const passwords = { 'Current password': PASSWORD, 'New password': `${PASSWORD}!`, 'Repeat': `${PASSWORD}!` };
+  await endsChat('password', await logIn('Carla'), () => submit(account, 'Change password', passwords));
+  await say(laptop, 'Still here');
+  await sees(witness, 'Still here');
+
+  await account.getByText('Delete my account').click();
+  await endsChat('deletion', laptop, () => submit(account, 'Delete for good', { 'Your password': `${PASSWORD}!` }));
+  await witness.getByText(/My secret|Carla/).first().waitFor({ state: 'detached' });
+  await sees(witness, 'Unknown user', 'event');
+}
+
+async function failOver(pages) {
+  const nodes = () => Promise.all(pages.map(page => client(page, own => own.node)));
+  while (new Set(await nodes()).size < 2) pages.push(await register(`User${pages.length}`));
+  for (let number = 0; number < 10; number++) {
+    if (number === 3) process.kill(Number(replica), signal);
+    await say(pages[number % pages.length], `number ${number}`);
+  }
+  for (const page of pages) {
+    for (let number = 0; number < 10; number++) await sees(page, `number ${number}`);
+    assert.equal(await page.locator('[part~=message]', { hasText: 'number' }).count(), 10);
+  }
+}
+
+try {
+  const [ann, bob] = [await register('Ann <i>Lee'), await register('Bob')];
+  const cookie = (await ann.context().cookies()).find(({ name }) => name.includes('Identity'));
+  assert.deepEqual([cookie.secure, cookie.path], [url.startsWith('https'), new URL(url).pathname]);
+  await chat(ann, bob);
+  await endAccounts(bob);
+  if (replica) await failOver([ann, bob]);
+} finally {
+  await browser.close();
+}
