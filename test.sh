@@ -112,11 +112,13 @@ the packed examples, real time limits, and the linters."
     ;;
   long)
     minutes_max=90
-    prepare_system faults long s3 media
+    prepare_system faults system long s3 media kubernetes
     build
     for name in Gateway Core MultiNode Media; do run_tests $name Duration=long; done
     say "The README in a fresh clone, the template, Aspire and Blazor WebAssembly"
     run_script tests/packages/run.sh --long
+    say "The Helm chart, on a Kubernetes API server"
+    run_script tests/helm.sh
     rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
     run_benches $rows
     finish
@@ -132,7 +134,7 @@ the packed examples, real time limits, and the linters."
     finish
     ;;
   nemesis)
-    prepare_system faults >&2
+    prepare_system faults $([[ " $* " != *" replicas "* ]] || echo kubernetes) >&2
     dotnet build tests/Cluster.MultiNode.Tests -c Release -v quiet --nologo >&2 || fail "the build failed."
     dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
     ;;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs from Debian or Ubuntu what the system tests need and this machine lacks. It says what first, and starts and enables no service.
-# tests/install.sh GROUP...: "faults" for fault injection, "system", "s3" for SeaweedFS, "media" for Janus and Chromium, "long".
+# tests/install.sh GROUP...: "faults" for fault injection, "system", "s3" for SeaweedFS, "media" for Janus and Chromium,
+# "kubernetes" for Helm and an API server, "long".
 set -u
 PATH=$PATH:/usr/sbin
 
@@ -12,12 +13,12 @@ need() { # package, why, the programs of which one is enough
   missing+=("$1")
   reasons+=$(printf '\n  %-14s %s' "$1" "$2")
 }
-install_seaweedfs() { # Debian has no package of it.
-  local folder=$HOME/.cache/actorcluster/seaweedfs
-  { command -v weed >/dev/null 2>&1 || [ -x "$folder/bin/weed" ]; } && return
-  echo "SeaweedFS, the tests' S3 server, is missing. It will be installed from conda-forge into $folder."
-  micromamba create --yes --quiet --prefix "$folder" --channel conda-forge seaweedfs >/dev/null ||
-    { echo "install: Install micromamba, or put the program weed of SeaweedFS on the PATH, and run the tests again." >&2; exit 1; }
+from_conda() { # What Debian has no package of: a folder's name, the programs, their packages
+  local folder=$HOME/.cache/actorcluster/$1
+  (PATH=$PATH:$folder/bin && hash $2 2>/dev/null) && return
+  echo "The tests need $2. From conda-forge, ${*:3} will be installed into $folder."
+  micromamba create --yes --quiet --prefix "$folder" --channel conda-forge "${@:3}" >/dev/null ||
+    { echo "install: Install micromamba, or put $2 on the PATH, and run the tests again." >&2; exit 1; }
 }
 for group; do
   case $group in
@@ -52,8 +53,9 @@ for group; do
       need coturn "browsers reach a conference through it" turnserver
       need firefox-esr "it meets Chromium in a conference" firefox-esr
       ;;
-    s3) install_seaweedfs ;;
-    *) echo "install: '$group' is not known; there are faults, system, s3, media and long." >&2; exit 2 ;;
+    s3) from_conda seaweedfs weed seaweedfs ;;
+    kubernetes) from_conda kubernetes "helm kubectl kube-apiserver etcd" kubernetes-{helm,client,server} etcd ;;
+    *) echo "install: '$group' is not known; there are faults, system, s3, media, kubernetes and long." >&2; exit 2 ;;
   esac
 done
 [ ${#missing[@]} -gt 0 ] || exit 0

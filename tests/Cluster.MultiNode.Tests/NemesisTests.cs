@@ -47,6 +47,12 @@ public sealed class NemesisTests(ITestOutputHelper output)
         );
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
+    [Trait(Needs.Name, Needs.Root)]
+    public async Task The_charts_replicas_lose_nothing_in_an_update_scaling_a_kill_and_a_database_outage() =>
+        Assert.Equal(5, (await RunAsync("--scenario", "replicas")).GetProperty("faults").GetInt32());
+
+    [Fact]
     public void One_seed_is_one_plan()
     {
         static string Of(int seed)

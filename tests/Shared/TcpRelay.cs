@@ -30,6 +30,9 @@ internal sealed class TcpRelay : IDisposable
     /// <summary>Where new connections go. Those that are open stay, as after a change in the DNS.</summary>
     public IPEndPoint Target { get; set; }
 
+    /// <summary>Chooses a target for each connection, in place of <see cref="Target"/>; null closes it.</summary>
+    public Func<IPEndPoint?>? Choose { get; set; }
+
     public int Connections => _connections;
 
     /// <summary>Passes nothing on until <see cref="Reset"/>. Completes when it has swallowed bytes.</summary>
@@ -64,7 +67,9 @@ internal sealed class TcpRelay : IDisposable
     {
         using var accepted = caller;
         using var called = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        await called.ConnectAsync(Target);
+        if ((Choose is null ? Target : Choose()) is not { } target)
+            return;
+        await called.ConnectAsync(target);
         caller.NoDelay = true;
         _sockets.Enqueue(caller);
         _sockets.Enqueue(called);

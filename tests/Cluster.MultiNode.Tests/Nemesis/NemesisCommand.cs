@@ -1,5 +1,6 @@
 using ActorCluster.Demo;
 using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
+using ActorCluster.MultiNode.Tests.Nemesis.Replicas;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -15,11 +16,15 @@ internal static class NemesisCommand
             if (options.Inside is not { } folder)
                 return await Sandbox.RunAsync(options, arguments);
             EndWithInput();
-            var network = await NemesisNetwork.BuildAsync(options.Nodes);
-            var report =
-                options.Scenario == MirrorRun.Scenario
-                    ? await MirrorRun.RunAsync(options, folder, network)
-                    : await NemesisRun.RunAsync(options, folder, network);
+            var network = await NemesisNetwork.BuildAsync(
+                options.Scenario == ReplicasRun.Scenario ? Deployment.Places : options.Nodes
+            );
+            var report = options.Scenario switch
+            {
+                MirrorRun.Scenario => await MirrorRun.RunAsync(options, folder, network),
+                ReplicasRun.Scenario => await ReplicasRun.RunAsync(options, folder, network),
+                _ => await NemesisRun.RunAsync(options, folder, network),
+            };
             await NemesisJson.SaveAsync(folder, report);
             foreach (var finding in report.Findings)
                 await Console.Error.WriteLineAsync($"nemesis: {finding}");

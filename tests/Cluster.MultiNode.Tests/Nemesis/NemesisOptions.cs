@@ -2,6 +2,7 @@ using System.Globalization;
 using ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 using ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 using ActorCluster.MultiNode.Tests.Nemesis.Orders;
+using ActorCluster.MultiNode.Tests.Nemesis.Replicas;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 
@@ -99,13 +100,15 @@ internal sealed record NemesisOptions
                 {
                     AuctionHouse.Scenario => options with { HasAuctions = true },
                     Shop.Scenario => options with { HasOrders = true },
-                    var name when name == MirrorRun.Scenario || Scenarios.All.ContainsKey(name) => options with
-                    {
-                        Scenario = name,
-                    },
+                    var name
+                        when name is MirrorRun.Scenario or ReplicasRun.Scenario || Scenarios.All.ContainsKey(name) =>
+                        options with
+                        {
+                            Scenario = name,
+                        },
                     var name => throw new FormatException(
                         $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, "
-                            + $"{AuctionHouse.Scenario}, {Shop.Scenario}, {MirrorRun.Scenario}."
+                            + $"{AuctionHouse.Scenario}, {Shop.Scenario}, {MirrorRun.Scenario}, {ReplicasRun.Scenario}."
                     ),
                 },
                 "--existing-cluster" => options with
@@ -137,9 +140,13 @@ internal sealed record NemesisOptions
         }
         if (options is { Scenario: Switchover.Name, ExistingCluster: not null })
             throw new FormatException("The scenario switchover needs the sample server.");
-        if (options is { Scenario: MirrorRun.Scenario } and not { Nodes: 3, ExistingCluster: null, Settings: [] })
+        if (
+            options
+            is { Scenario: MirrorRun.Scenario or ReplicasRun.Scenario }
+                and not { Nodes: 3, ExistingCluster: null, Settings: [] }
+        )
             throw new FormatException(
-                "The scenario mirror runs the generated files, so it takes no --nodes, --set or --existing-cluster."
+                $"The scenario {options.Scenario} runs the generated files, so it takes no --nodes, --set or --existing-cluster."
             );
         if (options is ({ HasAuctions: true } or { HasOrders: true }) and not { Before: null, ExistingCluster: null })
             throw new FormatException(

@@ -52,6 +52,7 @@ internal static class Sandbox
         [
             "env",
             $"SSL_CERT_FILE={MirrorSite.AuthorityIn(folder)}",
+            $"TOOLS_HOME={Environment.GetEnvironmentVariable("HOME")}", // Helm is installed there, and sudo changes it.
             "dotnet",
             typeof(Sandbox).Assembly.Location,
         ];

@@ -1,0 +1,94 @@
+{{- $secret := required "Set secret.name to the Secret with the cluster's secret and the connection string." .Values.secret.name -}}
+apiVersion: apps/v1
+kind: Deployment
+{{ include "actorcluster.metadata" . }}
+spec:
+  {{- if not (kindIs "invalid" .Values.replicas) }}
+  replicas: {{ .Values.replicas }}
+  {{- end }}
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector:
+    matchLabels: {{ include "actorcluster.labels" . }}
+  template:
+    metadata:
+      labels: {{ include "actorcluster.labels" . }}
+      annotations: {{ toJson .Values.podAnnotations }}
+    spec:
+      automountServiceAccountToken: false # Nodes find each other through the database.
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ add .Values.stop.delaySeconds .Values.stop.handOverSeconds }}
+      securityContext: {{ toJson .Values.podSecurityContext }}
+      {{- range $key, $value := pick .Values "serviceAccountName" "imagePullSecrets" "nodeSelector" "affinity" "tolerations" }}
+      {{- if $value }}
+      {{ $key }}: {{ toJson $value }}
+      {{- end }}
+      {{- end }}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
+          labelSelector:
+            matchLabels: {{ include "actorcluster.labels" . }}
+      containers:
+        - name: node
+          image: {{ required "Set image to your own image, with its tag." .Values.image | quote }}
+          imagePullPolicy: {{ .Values.imagePullPolicy | quote }}
+          ports:
+            - {name: http, containerPort: 8080}
+            - {name: link, containerPort: 8091}
+          envFrom: {{ toJson .Values.envFrom }}
+          env:
+            - {name: ASPNETCORE_HTTP_PORTS, value: "8080"}
+            - {name: Cluster__Data, value: /data}
+            - name: Cluster__Node__Name
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: Cluster__Node__LinkHost
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
+            - name: Cluster__Secret
+              valueFrom:
+                secretKeyRef: {name: {{ quote $secret }}, key: {{ quote .Values.secret.clusterKey }}}
+            - name: Cluster__Store__Postgres
+              valueFrom:
+                secretKeyRef: {name: {{ quote $secret }}, key: {{ quote .Values.secret.postgresKey }}}
+            {{- with .Values.publicUrl }}
+            - {name: Cluster__PublicUrl, value: {{ quote . }}}
+            {{- end }}
+            {{- range .Values.env }}
+            - {{ toJson . }}
+            {{- end }}
+          # Liveness does not depend on the database. It allows a minute, because a downed node restarts its web server.
+          livenessProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 7
+          readinessProbe:
+            httpGet: {path: /health/ready, port: http}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 3
+          lifecycle:
+            preStop:
+              sleep: {seconds: {{ .Values.stop.delaySeconds }}}
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources: {{ toJson .Values.resources }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            {{- range .Values.volumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
+      volumes:
+        - {name: data, emptyDir: {}}
+        - {name: tmp, emptyDir: {}}
+        {{- range .Values.volumes }}
+        - {{ toJson . }}
+        {{- end }}

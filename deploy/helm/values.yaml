@@ -1,0 +1,49 @@
+# Your image, with its tag or digest: registry.example.com/chat:1.0
+image: ""
+imagePullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Set it to null if an autoscaler decides.
+replicas: 2
+
+# An existing Secret, and its keys that hold Cluster:Secret and Cluster:Store:Postgres.
+secret:
+  name: ""
+  clusterKey: secret
+  postgresKey: postgres
+
+# The URL that users open: https://example.com/chat
+publicUrl: ""
+
+# Further settings and files, in the format of a pod.
+env: []
+envFrom: []
+volumes: []
+volumeMounts: []
+
+service:
+  type: ClusterIP
+  port: 80
+
+stop:
+  # A stopping pod keeps serving for this long, until the proxies have stopped sending it requests.
+  delaySeconds: 5
+  # Then it has this long to hand over its rooms.
+  handOverSeconds: 60
+
+# Set no CPU limit: the other nodes down a node that is throttled for too long.
+resources:
+  requests: {cpu: 500m, memory: 512Mi}
+  limits: {memory: 1Gi}
+
+# 1654 is the user "app" of the .NET images.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1654
+  seccompProfile: {type: RuntimeDefault}
+
+serviceAccountName: ""
+podAnnotations: {}
+nodeSelector: {}
+affinity: {}
+tolerations: []
