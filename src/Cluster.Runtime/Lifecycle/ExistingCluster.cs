@@ -20,7 +20,15 @@ internal static class ExistingCluster
     /// The settings of discovery, transport and downing. They are ignored here, because the application configures
     /// those.
     /// </summary>
-    private static readonly string[] s_ignoredKeys = ["Node:Link", "Node:Bind", "Node:Roles", "Downing"];
+    private static readonly string[] s_ignoredKeys =
+    [
+        "Node:Link",
+        "Node:LinkHost",
+        "Node:LinkPort",
+        "Node:Bind",
+        "Node:Roles",
+        "Downing",
+    ];
 
     /// <summary>Creates the node, and starts it after the application's actors.</summary>
     /// <param name="akka">The actor system's builder, after <c>WithClustering</c>.</param>

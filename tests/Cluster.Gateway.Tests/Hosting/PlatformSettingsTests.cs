@@ -1,6 +1,9 @@
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -39,5 +42,19 @@ public sealed class PlatformSettingsTests : IDisposable
         var rejection = await Assert.ThrowsAsync<ClusterStartException>(() => app.StartAsync());
 
         Assert.StartsWith($"Cluster:{key} ", rejection.Message);
+    }
+
+    [Fact]
+    public async Task The_database_setup_is_retried_in_an_outage_and_another_failure_rejects_the_start()
+    {
+        var failures = new Queue<Exception>([new SqliteException("busy", 5), new SqliteException("no column\nAge", 1)]);
+        var builder = TestApp.Builder(_folder, akka => akka.WithDatabaseSetup((_, _) => throw failures.Dequeue()));
+        builder.Services.AddSingleton<TestHost>();
+        await using var app = builder.Build();
+
+        var rejection = await Assert.ThrowsAsync<ClusterStartException>(() => app.StartAsync());
+        await app.StopAsync();
+
+        Assert.Equal("The code of WithDatabaseSetup has failed: no column Age.", rejection.Message);
     }
 }

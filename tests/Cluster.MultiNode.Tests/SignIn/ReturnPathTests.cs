@@ -1,4 +1,5 @@
 using ActorCluster.Sample.SignIn;
+using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
@@ -18,4 +19,17 @@ public sealed class ReturnPathTests
     [InlineData("javascript:alert(1)", "/")]
     public void Only_paths_of_this_server_lead_on(string? wanted, string path) =>
         Assert.Equal(path, ReturnPath.Sanitize(wanted));
+
+    [Theory]
+    [InlineData("", "/chat/")]
+    [InlineData("/cluster", "/chat/cluster")]
+    [InlineData("/chat/users.html", "/chat/users.html")]
+    public void The_path_stays_below_the_path_base(string wanted, string path)
+    {
+        var request = new DefaultHttpContext().Request;
+        request.PathBase = "/chat";
+        request.QueryString = QueryString.Create("return", wanted);
+
+        Assert.Equal(path, ReturnPath.Of(request));
+    }
 }
