@@ -3,8 +3,9 @@ image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Set it to null if an autoscaler decides.
 replicas: 2
+# If an autoscaler or kubectl decides, set this: an upgrade then keeps the number that is running.
+autoscaled: false
 
 # An existing Secret, and its keys that hold Cluster:Secret and Cluster:Store:Postgres.
 secret:

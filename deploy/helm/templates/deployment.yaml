@@ -3,9 +3,9 @@ apiVersion: apps/v1
 kind: Deployment
 {{ include "actorcluster.metadata" . }}
 spec:
-  {{- if not (kindIs "invalid" .Values.replicas) }}
-  replicas: {{ .Values.replicas }}
-  {{- end }}
+  {{- /* Without the field, an upgrade that turns autoscaled on would fall back to one replica. */}}
+  {{- $running := and .Values.autoscaled (lookup "apps/v1" "Deployment" .Release.Namespace .Release.Name) }}
+  replicas: {{ if $running }}{{ $running.spec.replicas }}{{ else }}{{ .Values.replicas }}{{ end }}
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:

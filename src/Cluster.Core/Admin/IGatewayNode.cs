@@ -18,9 +18,6 @@ internal interface IGatewayNode
     /// <summary>The allowed origins in <c>Cluster:Origins</c>.</summary>
     ImmutableArray<string> Origins { get; }
 
-    /// <summary>The value of <c>Cluster:PublicUrl</c>; null if it is not set.</summary>
-    Uri? PublicUrl => null;
-
     /// <summary>
     /// The client URLs of all members, and of the nodes that went down in the last few days. A page that one of them
     /// served may connect to any other.

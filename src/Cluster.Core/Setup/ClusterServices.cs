@@ -59,6 +59,7 @@ public static class ClusterServices
         services.AddSingleton(typeof(IEntities<,,>), typeof(EntityClient<,,>));
         services.AddSingleton(provider => provider.GetRequiredService<NodeState>().Meters);
         services.AddSingleton(provider => new ClusterDatabase(provider.Node().Store));
+        services.AddSingleton<PublicAddress>();
         AddRooms(services);
         AddMedia(services);
         AddOperations(services);
@@ -166,6 +167,7 @@ public static class ClusterServices
         /// </summary>
         public override Task StartingAsync(CancellationToken cancellationToken)
         {
+            services.GetRequiredService<PublicAddress>().Url = services.Options().PublicUri;
             if (!_node.State.OwnsCluster)
                 return Task.CompletedTask;
             _node.SettingWarnings.AddRange(AkkaConflicts.Resolve(akka));

@@ -32,8 +32,6 @@ internal sealed class GatewayNode(
 
     public ImmutableArray<string> Origins { get; } = options.OriginList;
 
-    public Uri? PublicUrl { get; } = options.PublicUri;
-
     public ImmutableArray<string> PageUrls =>
         [
             .. Incarnations

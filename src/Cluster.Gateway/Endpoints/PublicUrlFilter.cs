@@ -1,8 +1,7 @@
-using ActorCluster.Admin;
+using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
@@ -10,15 +9,12 @@ namespace ActorCluster.Gateway;
 /// Gives each request the scheme, host and path base of <c>Cluster:PublicUrl</c>. Redirects, cookies and the origin
 /// check are then right behind any proxy, without trust in a header that a client could forge.
 /// </summary>
-internal sealed class PublicUrlFilter(IServiceProvider services) : IStartupFilter
+internal sealed class PublicUrlFilter(PublicAddress address) : IStartupFilter
 {
-    /// <summary>Lazy, because tools such as the OpenAPI generator build the pipeline without any settings.</summary>
-    private readonly Lazy<Uri?> _url = new(() => services.GetRequiredService<IGatewayNode>().PublicUrl);
-
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
         app =>
         {
-            app.Use((context, inner) => _url.Value is { } url ? ServeAsync(url, context, inner) : inner(context));
+            app.Use((context, inner) => address.Url is { } url ? ServeAsync(url, context, inner) : inner(context));
             next(app);
         };
 

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using ActorCluster.Admin;
+using ActorCluster.Hosting;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -17,7 +17,7 @@ internal static class FirstAdmin
     private static async Task AnnounceAsync(WebApplication app)
     {
         var accounts = app.Services.GetRequiredService<Accounts>();
-        var site = app.Services.GetRequiredService<IGatewayNode>().PublicUrl?.AbsoluteUri.TrimEnd('/');
+        var site = app.Services.GetRequiredService<PublicAddress>().Url?.AbsoluteUri.TrimEnd('/');
         var stop = app.Lifetime.ApplicationStopping;
         var log = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(FirstAdmin));
         while (!stop.IsCancellationRequested)
