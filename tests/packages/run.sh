@@ -151,7 +151,10 @@ template() {
 
 # The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.
 production() {
-  from_template && dotnet publish My.Chat/Server -o app -v quiet --nologo && mkdir postgres && chmod a+x "$work" || return
+  # Seed data and braces in the model must outlast the second node's start.
+  local model='builder.Entity<IdentityRole>(role => { role.HasData(new IdentityRole("r") { Id = "1" }); role.Property("Name").HasDefaultValue("{}"); });'
+  from_template && sed -i "/base.OnModelCreating/a $model" My.Chat/Server/Accounts.cs || return
+  dotnet publish My.Chat/Server -o app -v quiet --nologo && mkdir postgres && chmod a+x "$work" || return
   local programs=(/usr/lib/postgresql/*/bin) as_owner=() site=https://127.0.0.1:$seed/chat
   PATH=$PATH:/usr/sbin:${programs[-1]}
   [ "$(id -u)" != 0 ] || { chown postgres postgres && as_owner=(setpriv --reuid=postgres --regid=postgres --clear-groups); }

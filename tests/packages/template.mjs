@@ -72,7 +72,11 @@ async function chat(ann, bob) {
 
 async function endAccounts(witness) {
   const [laptop, phone] = [await register('Carla'), await logIn('Carla')];
+  const foreignDraft = 'actor-cluster draft\na user of another server\n';
+  await phone.evaluate(key => localStorage.setItem(key, '1'), foreignDraft);
   await endsChat('logout', await connected(await newPage(url, phone.context())), () => press(phone, 'Log out'));
+  await phone.waitForURL(/Login/);
+  assert.equal(await phone.evaluate(key => localStorage.getItem(key), foreignDraft), '1');
   await inspect(await newPage(url), 'login');
   await say(laptop, 'My secret');
   await sees(witness, 'My secret');
@@ -109,6 +113,8 @@ try {
   const [ann, bob] = [await register('Ann <i>Lee'), await register('Bob')];
   const cookie = (await ann.context().cookies()).find(({ name }) => name.includes('Identity'));
   assert.deepEqual([cookie.secure, cookie.path], [url.startsWith('https'), new URL(url).pathname]);
+  const names = (await ann.context().cookies()).filter(({ path }) => path !== '/').map(({ name }) => name);
+  assert.deepEqual(names.filter(name => !name.endsWith('.chat')), []);
   await chat(ann, bob);
   await endAccounts(bob);
   if (replica) await failOver([ann, bob]);

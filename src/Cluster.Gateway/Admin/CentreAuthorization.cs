@@ -81,13 +81,7 @@ internal sealed class CentreAuthorization(string policy, Func<ToolToken> tokens,
     {
         var request = context.Request;
         var services = context.RequestServices;
-        if (
-            request.Headers.Origin.ToString() is { Length: > 0 } origin
-            && !(
-                Uri.TryCreate(origin, UriKind.Absolute, out var page)
-                && page.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase)
-            )
-        )
+        if (request.Headers.Origin.ToString() is { Length: > 0 } origin && !PageOrigin.IsAt(origin, request.Host.Value))
             return (
                 null,
                 StatusCodes.Status403Forbidden,

@@ -24,6 +24,7 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, PublicUrlFilter>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, SdkCacheFilter>());
+        PathBaseCookies.AddTo(services);
         services.TryAddSingleton<ApiLimits>();
         services.TryAddSingleton<HubCommands>();
         services.TryAddEnumerable(

@@ -167,7 +167,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             return true;
         if (!Uri.TryCreate(origin, UriKind.Absolute, out var page))
             return false;
-        return page.Authority.Equals(host, StringComparison.OrdinalIgnoreCase)
+        return PageOrigin.IsAt(origin, host)
             || _node.Origins.Any(known => HasSameHostAndPort(page, known))
             || _node.PageUrls.Any(known => HasSameHostAndPort(page, known));
     }
@@ -328,7 +328,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private static bool HasSameHostAndPort(Uri page, string url) =>
         Uri.TryCreate(url, UriKind.Absolute, out var known)
         && page.Port == known.Port
-        && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
+        && (page.IdnHost == known.IdnHost || (page.IsLoopback && known.IsLoopback));
 
     /// <summary>
     /// Returns true if this node has no configured client URL and the client connected directly to its listen URL, the

@@ -1,5 +1,8 @@
+using System.Security.Claims;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
+using Microsoft.AspNetCore.Antiforgery;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Data.Sqlite;
@@ -56,5 +59,45 @@ public sealed class PlatformSettingsTests : IDisposable
         await app.StopAsync();
 
         Assert.Equal("The code of WithDatabaseSetup has failed: no column Age.", rejection.Message);
+    }
+
+    [Fact]
+    public async Task Cookies_under_a_path_base_have_names_of_their_own()
+    {
+        var builder = TestApp.Builder(_folder, "--Cluster:PublicUrl=https://example.com/our/chat");
+        builder.Services.AddDataProtection().PersistKeysToCluster();
+        builder.Services.AddAntiforgery().AddAuthentication().AddCookie();
+        var app = builder.Build();
+        app.MapGet("/", (HttpContext context, IAntiforgery forms) =>
+        {
+            forms.GetAndStoreTokens(context);
+            return context.SignInAsync(new(new ClaimsIdentity("test")));
+        });
+        await TestApp.RunAsync(app, async () =>
+        {
+            using var http = new HttpClient();
+            var cookies = (await http.GetAsync(app.Urls.Single())).Headers.GetValues("Set-Cookie");
+
+            Assert.Equal(2, cookies.Count(cookie => cookie.Contains(".our.chat=", StringComparison.Ordinal)));
+        });
+    }
+
+    [Theory]
+    [InlineData("PublicUrl")]
+    [InlineData("Origins")]
+    public async Task A_page_of_an_internationalized_domain_is_not_foreign(string key)
+    {
+        var app = TestApp.Builder(_folder, $"--Cluster:{key}=https://bücher.example").Build();
+        app.MapClusterGateway("/ws");
+        await TestApp.RunAsync(app, async () =>
+        {
+            await using var tab = await RawClient.OpenAsync(
+                new(app.Urls.Single()),
+                null,
+                "https://xn--bcher-kva.example"
+            );
+
+            Assert.Equal("NoUser", (string?)(await tab.NextAsync("bye"))["code"]);
+        });
     }
 }

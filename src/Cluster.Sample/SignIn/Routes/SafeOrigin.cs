@@ -1,4 +1,5 @@
 using System.Net;
+using ActorCluster.Gateway;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -10,11 +11,7 @@ internal static class SafeOrigin
     /// header is not foreign, because browsers always send that header with a POST, and other programs do not.
     /// </summary>
     public static bool IsForeign(HttpRequest request) =>
-        request.Headers.Origin.ToString() is { Length: > 0 } origin
-        && !(
-            Uri.TryCreate(origin, UriKind.Absolute, out var page)
-            && page.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase)
-        );
+        request.Headers.Origin.ToString() is { Length: > 0 } origin && !PageOrigin.IsAt(origin, request.Host.Value);
 
     /// <summary>
     /// Returns whether the browser would discard a Secure cookie, which it keeps only for HTTPS and for its own

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using Microsoft.AspNetCore.Identity;
@@ -5,7 +6,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Server;
 
 /// <summary>Users log in with their email address. The user name is the unique name that others see.</summary>
-public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<IdentityUser>
+public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<IdentityUser>, ILookupNormalizer
 {
     public const int PasswordLength = 10;
 
@@ -22,21 +23,25 @@ public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<Identi
         };
     }
 
-    /// <summary>Removes invisible characters and extra spaces, and gives equivalent characters one form.</summary>
-    public static string Clean(string? typed)
-    {
-        var visible = string.Concat((typed ?? "").EnumerateRunes().Where(IsVisible))
-            .Normalize(NormalizationForm.FormKC);
-        return string.Join(' ', visible.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
-    }
+    /// <summary>Removes extra spaces, and the invisible characters that no script or emoji needs.</summary>
+    public static string Clean(string? typed) =>
+        Keep(typed ?? "", rune => IsVisible(rune) || rune.Value is 0x200C or 0x200D or 0xFE0F, NormalizationForm.FormC);
+
+    /// <summary>Returns the form in which names are compared: without case, width and invisible characters.</summary>
+    [return: NotNullIfNotNull(nameof(name))]
+    public string? NormalizeName(string? name) =>
+        name is null ? null : Keep(name, IsVisible, NormalizationForm.FormKC).ToUpperInvariant();
+
+    [return: NotNullIfNotNull(nameof(email))]
+    public string? NormalizeEmail(string? email) => NormalizeName(email);
 
     public Task<IdentityResult> ValidateAsync(UserManager<IdentityUser> manager, IdentityUser user)
     {
-        var name = user.UserName ?? "";
+        var name = NormalizeName(user.UserName) ?? "";
         var isName = name.Length <= 50 && name.EnumerateRunes().Any(Rune.IsLetter) && !name.Contains('@');
-        if (!isName || Guid.TryParse(name, out _))
+        if (!isName || user.UserName!.Length > 100 || Guid.TryParse(name, out _))
             return Task.FromResult(IdentityResult.Failed(InvalidUserName(name)));
-        var isAddress = user.Email is { Length: <= 254 } && !user.Email.Contains(' ');
+        var isAddress = user.Email is { Length: <= 254 } && user.Email.All(character => character is > ' ' and <= '~');
         return Task.FromResult(isAddress ? IdentityResult.Success : IdentityResult.Failed(InvalidEmail(user.Email)));
     }
 
@@ -63,6 +68,12 @@ public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<Identi
             Code = nameof(ConcurrencyFailure),
             Description = "Another change was saved just now. Check and try again.",
         };
+
+    private static string Keep(string text, Func<Rune, bool> isKept, NormalizationForm form)
+    {
+        var kept = string.Concat(text.EnumerateRunes().Where(isKept)).Normalize(form);
+        return string.Join(' ', kept.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
+    }
 
     private static bool IsVisible(Rune rune) =>
         Rune.IsWhiteSpace(rune)

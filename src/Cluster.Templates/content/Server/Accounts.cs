@@ -17,18 +17,6 @@ public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbCon
             options.UseSqlite(database.CreateConnection(), contextOwnsConnection: true);
     }
 
-    /// <summary>Creates the missing tables. EnsureCreated would do nothing, because the chat's tables exist.</summary>
-    public static async Task CreateTablesAsync(IServiceProvider services, CancellationToken cancel)
-    {
-        var accounts = services.GetRequiredService<Accounts>();
-        var script = accounts.Database.GenerateCreateScript();
-        await accounts.Database.ExecuteSqlRawAsync(
-            script.Replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ").Replace(" INDEX ", " INDEX IF NOT EXISTS "),
-            cancel
-        );
-        await accounts.Users.FindAsync([""], cancel); // Stops the start if the table lacks a column of the model.
-    }
-
     protected override void OnModelCreating(ModelBuilder builder)
     {
         base.OnModelCreating(builder);

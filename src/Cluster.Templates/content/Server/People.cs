@@ -9,7 +9,7 @@ namespace Server;
 public sealed class People(UserManager<IdentityUser> users) : IUserDirectory
 {
     public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel) =>
-        (await users.FindByIdAsync(name) ?? await users.FindByNameAsync(AccountRules.Clean(name)))?.Id;
+        (await users.FindByIdAsync(name) ?? await users.FindByNameAsync(name))?.Id;
 
     public async ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
         ClaimsPrincipal caller,
@@ -28,7 +28,7 @@ public sealed class People(UserManager<IdentityUser> users) : IUserDirectory
         CancellationToken cancel
     )
     {
-        var wanted = users.NormalizeName(AccountRules.Clean(text));
+        var wanted = users.NormalizeName(text);
         return await users
             .Users.Where(user => user.NormalizedUserName!.Contains(wanted))
             .OrderBy(user => user.UserName!.Length)

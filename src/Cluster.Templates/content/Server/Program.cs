@@ -18,6 +18,7 @@ return await ClusterHost.RunAsync(args, args =>
         .AddUserValidator<AccountRules>()
         .AddErrorDescriber<AccountRules>()
         .AddClusterAccounts(); // Signing out, a new password, a lock and a deletion reach the chat.
+    builder.Services.AddSingleton<ILookupNormalizer, AccountRules>();
     builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the other nodes' cookies.
     builder.Services.AddScoped<IUserDirectory, People>();
     builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireRole("admin"));
@@ -31,7 +32,7 @@ return await ClusterHost.RunAsync(args, args =>
     });
     builder.Services.AddAkka("chat", akka =>
         akka.WithClusterReplica(builder.Configuration)
-            .WithDatabaseSetup(Accounts.CreateTablesAsync)
+            .WithDatabaseSetup(Tables.CreateMissingAsync)
             .WithPresence()
             .WithChatRooms()
     );

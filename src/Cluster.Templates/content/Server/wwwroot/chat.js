@@ -13,7 +13,7 @@ const title = document.title;
 
 /** The browser's history holds the state, so that a reload and Back work. */
 function show() {
-  const { room = LOBBY, isListing = false } = history.state?.user === find('main').dataset.user ? history.state : {};
+  const { room = LOBBY, isListing = false } = history.state?.user === document.body.dataset.user ? history.state : {};
   list.selected = room;
   find('main').classList.toggle('listing', isListing);
   leave.hidden = room === LOBBY || addressOf(room).kind === 'direct';
@@ -22,7 +22,7 @@ function show() {
 
 /** @param {string | null} room */
 function go(room, isListing = false) {
-  history.pushState({ room, isListing, user: find('main').dataset.user }, '');
+  history.pushState({ room, isListing, user: document.body.dataset.user }, '');
   show();
 }
 

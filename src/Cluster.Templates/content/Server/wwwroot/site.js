@@ -2,10 +2,11 @@
 
 import { countUnsent, forgetUnsent } from './_content/ActorCluster.Gateway/actor-cluster-outbox.js';
 
-if (document.body.dataset.deleted) forgetUnsent();
+const { user, deleted } = document.body.dataset;
+if (deleted) forgetUnsent({ user: deleted });
 
 document.getElementById('log-out')?.addEventListener('submit', event => {
-  if (countUnsent() === 0 || confirm('Some messages have not been sent. Log out and discard them?')) forgetUnsent();
+  if (countUnsent({ user }) === 0 || confirm('Some messages have not been sent. Log out and discard them?')) forgetUnsent({ user });
   else event.preventDefault();
 });
 

@@ -12,7 +12,7 @@ public sealed class LoginModel(SignInManager<IdentityUser> signIns) : AccountPag
 
     public async Task<IActionResult> OnPostAsync(string? password, bool remember, string? returnUrl)
     {
-        var user = await Users.FindByEmailAsync(AccountRules.Clean(Email));
+        var user = await Users.FindByEmailAsync(Email ?? "");
         if (user is null)
             Problems.Add(Wrong);
         if (user is null || !await CheckPasswordAsync(user, password, Wrong))

@@ -39,6 +39,7 @@ public sealed class IndexModel(SignInManager<IdentityUser> signIns) : AccountPag
 
     public async Task<IActionResult> OnPostPasswordAsync(string? current, string? password, string? repeated) =>
         IsRepeated(password, repeated)
+        && await CheckPasswordAsync(Own, current, Wrong)
         && await TrySaveAsync(Users.ChangePasswordAsync(Own, current ?? "", password ?? ""))
             ? Done("Your password was changed, and your other browsers were logged out.")
             : Page();
@@ -49,7 +50,7 @@ public sealed class IndexModel(SignInManager<IdentityUser> signIns) : AccountPag
             return Page();
         await SignIns.SignOutAsync();
         Notice = "Your account was deleted.";
-        TempData["Deleted"] = true;
+        TempData["Deleted"] = Own.Id;
         return RedirectToPage("/Account/Login");
     }
 
