@@ -72,7 +72,8 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,identity,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
+  "$root"/docs/{controllers,users,identity,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms}.md \
+  "$root"/docs/{search,user-data,conferences,entities,files}.md \
   "$root"/docs/{effects,entity-keys,streaming,assistants,inbox,aspire,akka,dotnet-client}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
 for example in auction existing-cluster moderation orders shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x

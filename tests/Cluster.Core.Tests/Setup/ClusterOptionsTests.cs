@@ -34,7 +34,8 @@ public sealed class ClusterOptionsTests
     [InlineData(
         "Node:Nmae",
         "x",
-        "Cluster:Node:Nmae is not a known setting; Cluster:Node has Bind, Capacity, Clients, DisableLan, FrozenMax, Link, LinkHost, LinkPort, Mode, Name, Roles, Zone. Correct the name or remove it."
+        "Cluster:Node:Nmae is not a known setting; Cluster:Node has Bind, Capacity, Clients, DisableLan, FrozenMax, Link, "
+            + "LinkHost, LinkPort, Mode, Name, Roles, Zone. Correct the name or remove it."
     )]
     [InlineData("Node:Capacity", "much", "Cluster:Node:Capacity is 'much'; give a number, for example 1.5.")]
     [InlineData("Node:Capacity", "NaN", "Cluster:Node:Capacity is NaN; give 0.01 to 100.")]

@@ -12,7 +12,7 @@ using UserManager = Microsoft.AspNetCore.Identity.UserManager<Microsoft.AspNetCo
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>Two nodes with ASP.NET Core Identity. Accounts change on the first, and tabs connect to the second.</summary>
+/// <summary>Two nodes with Identity. Accounts change on the first, and tabs connect to the second.</summary>
 public sealed class IdentityApp : IAsyncLifetime
 {
     private readonly TempFolder _folder = new();
