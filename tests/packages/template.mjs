@@ -74,7 +74,9 @@ async function endAccounts(witness) {
   const [laptop, phone] = [await register('Carla'), await logIn('Carla')];
   const foreignDraft = 'actor-cluster draft\na user of another server\n';
   await phone.evaluate(key => localStorage.setItem(key, '1'), foreignDraft);
-  await endsChat('logout', await connected(await newPage(url, phone.context())), () => press(phone, 'Log out'));
+  const linked = await newPage(`data:text/html,<a href="${url}">From another site</a>`, phone.context());
+  await linked.getByRole('link').click();
+  await endsChat('logout', await connected(linked), () => press(phone, 'Log out'));
   await phone.waitForURL(/Login/);
   assert.equal(await phone.evaluate(key => localStorage.getItem(key), foreignDraft), '1');
   await inspect(await newPage(url), 'login');

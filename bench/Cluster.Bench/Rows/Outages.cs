@@ -23,22 +23,30 @@ internal static class Outages
 
     /// <summary>
     /// The same while another node is frozen, since the same moment. Its own users do not count: their clients find out
-    /// in their own time.
+    /// in their own time. At least three nodes run, so that one is left to reply.
     /// </summary>
     public static Task<Figure> FailoverFrozenAsync(BenchOptions options, TempFolder folder) =>
-        OnPostgresAsync("failover-frozen", options, folder, async (servers, victim) =>
-        {
-            var frozen = Enumerable
-                .Range(0, servers.Nodes.Count)
-                .Where(n => n != victim)
-                .MinBy(n => servers.Speakers.CountAt(servers.Nodes[n].Name));
-            servers.Speakers.Mark(except: servers.Nodes[frozen].Name);
-            servers.Nodes.Freeze(frozen);
-            await servers.Nodes.KillAsync(victim).ConfigureAwait(false);
-            var waits = await servers.WaitsAsync().ConfigureAwait(false);
-            await servers.Nodes.ThawAsync(frozen, default).ConfigureAwait(false);
-            return [waits[^1]];
-        });
+        OnPostgresAsync(
+            "failover-frozen",
+            options with
+            {
+                Nodes = Math.Max(3, options.Nodes),
+            },
+            folder,
+            async (servers, victim) =>
+            {
+                var frozen = Enumerable
+                    .Range(0, servers.Nodes.Count)
+                    .Where(n => n != victim)
+                    .MinBy(n => servers.Speakers.CountAt(servers.Nodes[n].Name));
+                servers.Speakers.Mark(except: servers.Nodes[frozen].Name);
+                servers.Nodes.Freeze(frozen);
+                await servers.Nodes.KillAsync(victim).ConfigureAwait(false);
+                var waits = await servers.WaitsAsync().ConfigureAwait(false);
+                await servers.Nodes.ThawAsync(frozen, default).ConfigureAwait(false);
+                return [waits[^1]];
+            }
+        );
 
     /// <summary>The longest wait of any call while a node stops in good order.</summary>
     public static Task<Figure> StopAsync(BenchOptions options, TempFolder folder) =>

@@ -2,6 +2,8 @@ using ActorCluster.Admin;
 using ActorCluster.Background;
 using ActorCluster.UserData;
 using ActorCluster.Users;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;
 
@@ -10,12 +12,27 @@ namespace ActorCluster.Gateway;
 /// The accounts may be in another database, so there is no common transaction. The intent is stored first, and acted
 /// on once the account is gone. A crash then leaves no messages behind, and a failed deletion erases none.
 /// </remarks>
-internal sealed class AccountDeletions(IAccounts accounts, AccountEventTable events, UserDataClient data)
+internal sealed class AccountDeletions(
+    IAccounts accounts,
+    AccountEventTable events,
+    UserDataClient data,
+    ILogger<ClusterGateway> log
+)
 {
     /// <summary>The time in which all nodes close the user's connections. A later message would be kept.</summary>
     private static readonly TimeSpan s_closingTime = TimeSpan.FromSeconds(2);
 
-    public Task BeginAsync(string user) => events.AddAsync(AccountEventTable.Deleting, [user], TimeSpan.FromHours(1));
+    public async Task<IdentityResult> DeleteAsync(string user, Func<Task<IdentityResult>> delete)
+    {
+        // An account's absence proves its deletion only if the same query has found it before.
+        var wasFound = await accounts.FindAsync(user).ConfigureAwait(false) is not null;
+        if (wasFound)
+            await events.AddAsync(AccountEventTable.Deleting, [user], TimeSpan.FromHours(1)).ConfigureAwait(false);
+        var result = await delete().ConfigureAwait(false);
+        if (result.Succeeded && !wasFound)
+            log.DeletionUnconfirmed(user);
+        return result;
+    }
 
     public async Task<NextStep> ContinueAsync(CancellationToken stop)
     {

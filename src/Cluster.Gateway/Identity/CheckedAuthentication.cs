@@ -59,6 +59,8 @@ internal sealed class CheckedAuthentication(
                 properties.SetString(AccountSignIn.SessionKey, RandomNumberGenerator.GetHexString(32));
             }
         }
+        if (check.SignInOf(principal) is { } signIn)
+            context.Response.OnCompleted(() => check.WarnIfUnusableAsync(signIn)); // A new account is committed by then.
         await inner.SignInAsync(context, scheme, principal, properties).ConfigureAwait(false);
     }
 

@@ -57,8 +57,8 @@ public class ClusterUserManager<TUser>(IServiceProvider services)
     public override async Task<IdentityResult> DeleteAsync(TUser user)
     {
         var id = await GetUserIdAsync(user).ConfigureAwait(false);
-        await ServiceProvider.GetRequiredService<AccountDeletions>().BeginAsync(id).ConfigureAwait(false);
-        var result = await base.DeleteAsync(user).ConfigureAwait(false);
+        var deletions = ServiceProvider.GetRequiredService<AccountDeletions>();
+        var result = await deletions.DeleteAsync(id, () => base.DeleteAsync(user)).ConfigureAwait(false);
         ServiceProvider.GetRequiredService<ChangedAccounts>().Add(id);
         return result;
     }

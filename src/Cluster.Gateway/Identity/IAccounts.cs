@@ -15,7 +15,14 @@ internal sealed record AccountState(string? Stamp, bool IsLocked);
 internal sealed class IdentityAccounts<TUser>(IServiceScopeFactory scopes) : IAccounts
     where TUser : class
 {
-    public async Task<AccountState?> FindAsync(string user)
+    public Task<AccountState?> FindAsync(string user)
+    {
+        // Without the caller's HttpContext and ambient transaction, a request gets the same answer as a background task.
+        using (ExecutionContext.SuppressFlow())
+            return Task.Run(() => ReadAsync(user));
+    }
+
+    private async Task<AccountState?> ReadAsync(string user)
     {
         // In a request's own scope, EF Core would keep the account, and return that copy from then on.
         await using var scope = scopes.CreateAsyncScope();

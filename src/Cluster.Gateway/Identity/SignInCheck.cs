@@ -3,6 +3,7 @@ using ActorCluster.Membership;
 using ActorCluster.Storage;
 using ActorCluster.UserData;
 using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
@@ -12,10 +13,20 @@ internal sealed class SignInCheck(
     NodeState node,
     IAccounts accounts,
     AccountEventTable events,
-    IOptions<IdentityOptions> options
+    IOptions<IdentityOptions> options,
+    ILogger<ClusterGateway> log
 )
 {
     public AccountSignIn? SignInOf(ClaimsPrincipal principal) => AccountSignIn.Of(principal, options.Value);
+
+    /// <summary>Logs why a new sign-in will be rejected. Later, that looks like a deleted or changed account.</summary>
+    public async Task WarnIfUnusableAsync(AccountSignIn signIn)
+    {
+        if (await accounts.FindAsync(signIn.User).ConfigureAwait(false) is not { } account)
+            log.AccountNotFound(signIn.User);
+        else if (account.Stamp is not null && signIn.Stamp is null)
+            log.NoSecurityStamp(signIn.User);
+    }
 
     /// <summary>Throws if the database is unavailable, because an outage must not sign users out.</summary>
     public async Task<SignInState> StateOfAsync(AccountSignIn signIn)

@@ -5,6 +5,9 @@ namespace ActorCluster.Gateway;
 /// <summary>Log lines of the gateway, ids 3000 to 3099.</summary>
 internal static partial class GatewayLog
 {
+    private const string StoreNeedsRequest =
+        "The user store did not find the account by its id outside the request, as AddClusterAccounts requires.";
+
     [LoggerMessage(3001, LogLevel.Debug, "Connection of {User} broke: {Reason}")]
     public static partial void ConnectionBroke(this ILogger log, string user, string reason);
 
@@ -46,4 +49,22 @@ internal static partial class GatewayLog
             + "the URL that users open. This is logged once."
     )]
     public static partial void NoPublicUrl(this ILogger log);
+
+    [LoggerMessage(3010, LogLevel.Warning, "The sign-in of {User} will be rejected. " + StoreNeedsRequest)]
+    public static partial void AccountNotFound(this ILogger log, string user);
+
+    [LoggerMessage(
+        3011,
+        LogLevel.Warning,
+        "The chat data of the deleted account {User} is not erased. " + StoreNeedsRequest
+    )]
+    public static partial void DeletionUnconfirmed(this ILogger log, string user);
+
+    [LoggerMessage(
+        3012,
+        LogLevel.Warning,
+        "The sign-in of {User} will be rejected, because it has no security stamp. Create its principal with "
+            + "SignInManager.CreateUserPrincipalAsync."
+    )]
+    public static partial void NoSecurityStamp(this ILogger log, string user);
 }

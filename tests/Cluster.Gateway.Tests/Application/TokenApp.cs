@@ -27,7 +27,7 @@ namespace ActorCluster.Gateway.Tests;
 /// An application as its developer would write it, on two nodes: bearer tokens, a user directory and a filter. Its
 /// users are the names that begin with a capital letter. It starts when the first test asks for it.
 /// </summary>
-public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
+public sealed class TokenApp : IAsyncDisposable
 {
     private readonly TempFolder _folder = new();
     private readonly List<WebApplication> _nodes = [];
@@ -46,7 +46,7 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
             );
         });
 
-    internal ConcurrentQueue<string> Log { get; } = [];
+    internal LogLines Log { get; } = [];
 
     /// <summary>The filter keeps messages with the text "hold" until it is set.</summary>
     internal TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -118,22 +118,6 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         _folder.Dispose();
     }
 
-    ILogger ILoggerProvider.CreateLogger(string categoryName) => this;
-
-    void IDisposable.Dispose() { }
-
-    IDisposable? ILogger.BeginScope<TState>(TState state) => null;
-
-    bool ILogger.IsEnabled(LogLevel logLevel) => true;
-
-    void ILogger.Log<TState>(
-        LogLevel logLevel,
-        EventId eventId,
-        TState state,
-        Exception? exception,
-        Func<TState, Exception?, string> formatter
-    ) => Log.Enqueue($"{formatter(state, exception)} {exception}");
-
     /// <summary>Applications have it by default; the projects of this repository do not.</summary>
     internal static void WithReflection(JsonHubProtocolOptions json) =>
         json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
@@ -147,7 +131,7 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         var home = Directory.CreateDirectory(_folder.At(name)).FullName;
         var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions { ContentRootPath = home });
         builder.WebHost.UseUrls($"http://127.0.0.1:{TestPorts.Next()}");
-        builder.Logging.ClearProviders().AddProvider(this).SetMinimumLevel(LogLevel.Trace);
+        builder.Logging.ClearProviders().AddProvider(Log).SetMinimumLevel(LogLevel.Trace);
         builder.Services.AddAuthentication().AddBearerToken();
         builder.Services.AddAuthorization();
         builder.Services.AddDataProtection().PersistKeysToCluster();

@@ -3,6 +3,7 @@ using System.Net;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Users;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Identity;
 
 namespace ActorCluster.Gateway.Tests;
@@ -73,13 +74,14 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
     public async Task A_deleted_account_is_erased_and_one_whose_deletion_has_failed_is_not()
     {
         var rooms = app.Get<IChatRooms>();
-        foreach (var id in (string[])["kept", "gone"])
+        foreach (var id in (string[])["kept", "tenant-kept", "gone"])
         {
             await rooms.JoinAsync("lobby", id);
             await rooms.SayAsync("lobby", id, $"by {id}");
             await app.ChangeAsync(id, async (users, user) =>
             {
-                app.Execute("UPDATE AspNetUsers SET ConcurrencyStamp = 'changed meanwhile' WHERE Id = 'kept'");
+                app.Get<IHttpContextAccessor>().HttpContext = new DefaultHttpContext();
+                app.Execute("UPDATE AspNetUsers SET ConcurrencyStamp = 'changed meanwhile' WHERE Id LIKE '%kept'");
                 Assert.Equal(id == "gone", (await users.DeleteAsync(user)).Succeeded);
             });
         }
@@ -89,7 +91,38 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
             async () => await app.Get<IUserData>().FindErasureAsync("gone") is { IsDone: true },
             () => "none"
         );
-        Assert.Equal("by kept", string.Concat((await rooms.MessagesAsync("lobby")).Select(message => message.Text)));
+        Assert.Null(await app.Get<IUserData>().FindErasureAsync("tenant-kept"));
+        Assert.Equal(
+            ["by kept", "by tenant-kept"],
+            (await rooms.MessagesAsync("lobby")).Select(message => message.Text).Where(text => text is [_, ..])
+        );
+    }
+
+    [Theory]
+    [InlineData("tenant-user", "in", "outside the request")]
+    [InlineData("unstamped", "in-without-stamp", "security stamp")]
+    public async Task A_sign_in_that_cannot_be_checked_is_rejected_and_its_cause_is_logged(
+        string id,
+        string route,
+        string cause
+    )
+    {
+        var browser = new CookieContainer();
+
+        await app.ChangeAsync(id, (_, _) => app.PostAsync(browser, $"/{route}/{id}"));
+
+        var warnings = app.Log.Where(line => line.Contains(id, StringComparison.Ordinal));
+        await Eventually.IsAsync("a warning", () => Task.FromResult(warnings.Any()), () => "none");
+        Assert.Contains(cause, Assert.Single(warnings));
+        await using var rejected = await app.OpenAsync(browser, "bye");
+    }
+
+    [Fact]
+    public async Task A_deletion_that_cannot_be_confirmed_is_logged()
+    {
+        await app.ChangeAsync("tenant-gone", (users, user) => users.DeleteAsync(user));
+
+        Assert.Contains(app.Log, line => line.Contains("tenant-gone is not erased", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using SignIns = Microsoft.AspNetCore.Identity.SignInManager<Microsoft.AspNetCore.Identity.IdentityUser>;
 using UserManager = Microsoft.AspNetCore.Identity.UserManager<Microsoft.AspNetCore.Identity.IdentityUser>;
 
@@ -17,6 +18,8 @@ public sealed class IdentityApp : IAsyncLifetime
 {
     private readonly TempFolder _folder = new();
     private readonly List<WebApplication> _nodes = [];
+
+    internal LogLines Log { get; } = [];
 
     public async ValueTask InitializeAsync()
     {
@@ -30,7 +33,8 @@ public sealed class IdentityApp : IAsyncLifetime
             );
             builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = "sub");
             builder.Services.AddDataProtection().PersistKeysToCluster();
-            AddIdentity(builder.Services);
+            builder.Logging.AddProvider(Log).SetMinimumLevel(LogLevel.Warning);
+            AddIdentity(builder.Services).AddUserStore<TenantStore>();
 
             // Identity's own validator then replaces the principal, or signs out, in each request to this node.
             if (name == "one")
@@ -39,6 +43,12 @@ public sealed class IdentityApp : IAsyncLifetime
             app.MapClusterGateway("/ws");
             app.MapPost("/in/{id}", async (string id, SignIns signIns) =>
                 await signIns.SignInAsync((await signIns.UserManager.FindByIdAsync(id))!, isPersistent: false)
+            );
+            app.MapPost("/in-without-stamp/{id}", (string id) =>
+                Results.SignIn(
+                    new(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, id)], IdentityConstants.ApplicationScheme)),
+                    authenticationScheme: IdentityConstants.ApplicationScheme
+                )
             );
             app.MapPost("/out", (SignIns signIns) => signIns.SignOutAsync());
             app.MapPost("/who", (ClaimsPrincipal user) => user.Identity?.Name ?? "");
@@ -121,5 +131,15 @@ public sealed class IdentityApp : IAsyncLifetime
         await tab.SendAsync("""{"op":"hello","v":1}""");
         tab.Welcome = await tab.NextAsync(expected);
         return tab;
+    }
+
+    /// <summary>Finds the accounts whose id begins with "tenant" only during a request.</summary>
+    private sealed class TenantStore(IdentityDbContext accounts, IHttpContextAccessor request)
+        : UserStore<IdentityUser>(accounts)
+    {
+        public override async Task<IdentityUser?> FindByIdAsync(string userId, CancellationToken cancellationToken) =>
+            userId.StartsWith("tenant", StringComparison.Ordinal) && request.HttpContext is null
+                ? null
+                : await base.FindByIdAsync(userId, cancellationToken);
     }
 }

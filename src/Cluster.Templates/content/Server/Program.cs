@@ -22,6 +22,7 @@ return await ClusterHost.RunAsync(args, args =>
     builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the other nodes' cookies.
     builder.Services.AddScoped<IUserDirectory, People>();
     builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireRole("admin"));
+    builder.Services.AddAntiforgery(forms => forms.Cookie.SameSite = SameSiteMode.Lax); // Survives links from elsewhere.
     builder.Services.AddRazorPages().AddMvcOptions(mvc => mvc.Filters.Add<OutdatedForms>());
     builder.Services.AddHealthChecks().AddClusterNode();
     builder.Services.AddClusterGateway(gateway =>
