@@ -44,7 +44,8 @@ upgrades() {
 rolls_back() { helm rollback chat && has deployment .spec.replicas 2; }
 leaves_replicas_to_an_autoscaler() {
   helm upgrade chat "${chart[@]}" --set autoscaled=true && has deployment .spec.replicas 2 && kubectl scale deployment chat --replicas 6 &&
-    helm upgrade chat "${chart[0]}" --reuse-values --set image=example.com/chat:2 && has deployment .spec.replicas 6
+    helm upgrade chat "${chart[0]}" --reuse-values --set image=example.com/chat:2 && has deployment .spec.replicas 6 &&
+    helm upgrade chat "${chart[0]}" --reuse-values --set autoscaled=false --force-conflicts && has deployment .spec.replicas 2
 }
 names_mistakes() { rejects image= 'Set image' && rejects secret.name= 'Set secret.name' && rejects replicaCount=3 replicaCount; }
 

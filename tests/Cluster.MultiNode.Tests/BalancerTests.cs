@@ -126,8 +126,18 @@ public sealed class BalancerTests
             await browser.GetStringAsync("/account/me?user=operator"),
             StringComparison.Ordinal
         );
-        foreach (var inside in new[] { "/Cluster/Status", "/health/ready", "/CAMServer/healthcheck" })
-            Assert.Equal(HttpStatusCode.Forbidden, (await browser.GetAsync(inside)).StatusCode);
+        var asTyped = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
+        foreach (
+            var inside in new[] { "Cluster/Status", "health/ready/", "CAMServer/healthcheck", "health/x/.%2E/live" }
+        )
+            Assert.Equal(
+                HttpStatusCode.Forbidden,
+                (await browser.GetAsync(new Uri(balancer.Url + inside, asTyped))).StatusCode
+            );
+        Assert.Equal(
+            HttpStatusCode.Unauthorized,
+            (await browser.GetAsync("/api/chat/rooms/health/messages")).StatusCode
+        );
         using var withLongToken = new HttpRequestMessage(HttpMethod.Get, "/account/me");
         withLongToken.Headers.Add("Sec-WebSocket-Protocol", new string('x', 20_000 * 4 / 3));
         Assert.Equal(HttpStatusCode.OK, (await browser.SendAsync(withLongToken)).StatusCode);

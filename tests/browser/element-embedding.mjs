@@ -1,6 +1,7 @@
 // What a page or a framework does with the element.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 
 /** Records the subprotocols of each socket in `offered`. */
 const SPY = `<script>
@@ -172,5 +173,12 @@ export const embeddingCases = {
     await open('<actor-cluster-room style="--actor-cluster-accent: rgb(1, 2, 3)"></actor-cluster-room>');
     assert.equal((await room.boundingBox()).height, 512);
     assert.equal(await part('send').evaluate(node => getComputedStyle(node).backgroundColor), 'rgb(1, 2, 3)');
+  },
+
+  async 'the sample\'s page adds the slash that its path base lacks'({ page }) {
+    const body = await readFile(new URL('../../src/Cluster.Sample/wwwroot/index.html', import.meta.url));
+    await page.route('**', route => (route.request().isNavigationRequest() ? route.fulfill({ body, contentType: 'text/html' }) : route.abort()));
+    await page.goto('http://127.0.0.1/team/chat?room=a#b', { waitUntil: 'commit' });
+    await page.waitForURL('http://127.0.0.1/team/chat/?room=a#b');
   },
 };

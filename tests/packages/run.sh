@@ -173,6 +173,7 @@ production() {
   export Cluster__Secret=a-long-random-text Cluster__PublicUrl=$site Cluster__Store__Postgres=postgres://chat@127.0.0.1:$link/postgres
   out=app && serve Server one "$one" --Cluster:Data one && first=$! && serve Server two "$two" --Cluster:Data two && second=$! || return
   answers Healthy "$one/health" && answers Healthy "$two/health" && answers 403 -k "$site/health/ready" || return
+  answers 302 -w '%{http_code}' -k "$site?$(printf %06000d 0)" || return # Its header is as long as a large cookie.
   on_template "$site" $first SIGKILL && stop $second
 }
 

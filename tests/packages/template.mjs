@@ -40,7 +40,7 @@ async function inspect(page, name) {
 async function endsChat(name, tab, act) {
   await act();
   const began = Date.now();
-  await tab.waitForURL(/Login/, { waitUntil: 'commit' });
+  await tab.waitForURL(({ href }) => href.startsWith(`${url}/Account/Login`), { waitUntil: 'commit' });
   console.log(`${name}: the other tab left the chat after ${Date.now() - began} ms`);
 }
 
@@ -56,8 +56,13 @@ async function chat(ann, bob) {
   await press(ann, 'New chat');
   await submit(ann, 'Start the public room # sales-team', { 'Find a person': ' #Sales Team' });
   await ann.getByRole('heading', { name: 'sales-team' }).waitFor();
+  const listed = ann.locator('[part~=room]', { hasText: 'sales-team' });
+  await listed.click();
   ann.once('dialog', dialog => dialog.accept());
   await press(ann, 'Leave');
+  await listed.waitFor({ state: 'detached' });
+  await ann.goBack();
+  assert.match(await ann.locator('h1').textContent(), /lobby/);
   await press(ann, 'New chat');
   await ann.getByLabel('Find a person').fill('BOB');
   await inspect(ann, 'finder');
@@ -67,14 +72,16 @@ async function chat(ann, bob) {
   await sees(bob, 'Only for you', 'preview');
   await inspect(bob, 'chat');
   await ann.goBack();
-  await ann.locator('[part~=room]', { hasText: 'sales-team' }).waitFor({ state: 'detached' });
+  await ann.goForward();
+  await ann.getByRole('heading', { name: 'Bob' }).waitFor();
+  await ann.goBack();
 }
 
 async function endAccounts(witness) {
   const [laptop, phone] = [await register('Carla'), await logIn('Carla')];
   const foreignDraft = 'actor-cluster draft\na user of another server\n';
   await phone.evaluate(key => localStorage.setItem(key, '1'), foreignDraft);
-  const linked = await newPage(`data:text/html,<a href="${url}">From another site</a>`, phone.context());
+  const linked = await newPage(`data:text/html,<a href="${url}/Index/">From another site</a>`, phone.context());
   await linked.getByRole('link').click();
   await endsChat('logout', await connected(linked), () => press(phone, 'Log out'));
   await phone.waitForURL(/Login/);

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;
 
 namespace ActorCluster.Gateway;
@@ -12,9 +13,12 @@ internal sealed record AccountSignIn(string User, string? Stamp, string? Session
     /// <summary>The name of the ticket's property, and of the claim that is made from it for each request.</summary>
     public const string SessionKey = "actorcluster:session";
 
-    /// <summary>Returns null for a principal of another authentication scheme.</summary>
+    /// <summary>Returns null unless Identity has made the principal, or it comes from Identity's cookie.</summary>
     public static AccountSignIn? Of(ClaimsPrincipal principal, IdentityOptions options) =>
-        principal.Identities.FirstOrDefault(one => one.AuthenticationType == IdentityConstants.ApplicationScheme)
+        (
+            principal.Identities.FirstOrDefault(one => one.AuthenticationType == IdentityConstants.ApplicationScheme)
+            ?? principal.FindFirst(SessionKey)?.Subject
+        )
             is { } identity
         && identity.FindFirst(options.ClaimsIdentity.UserIdClaimType) is { } user
             ? new(
@@ -23,4 +27,16 @@ internal sealed record AccountSignIn(string User, string? Stamp, string? Session
                 principal.FindFirst(SessionKey)?.Value
             )
             : null;
+
+    /// <summary>Returns a copy of a cookie's principal that names the cookie's session.</summary>
+    public static ClaimsPrincipal WithSession(ClaimsPrincipal principal, AuthenticationProperties properties)
+    {
+        var copy = new ClaimsPrincipal(principal.Identities.Select(identity => identity.Clone()));
+        var first = copy.Identities.First();
+        first.TryRemoveClaim(first.FindFirst(SessionKey));
+
+        // Cookies from before the application's AddClusterAccounts share one session.
+        first.AddClaim(new(SessionKey, properties.GetString(SessionKey) ?? ""));
+        return copy;
+    }
 }

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Security.Cryptography;
 using ActorCluster.UserData;
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Identity;
 
@@ -16,16 +17,14 @@ internal sealed class CheckedAuthentication(
     AccountEventTable events
 ) : IAuthenticationService
 {
-    private static readonly string s_cookie = IdentityConstants.ApplicationScheme;
-
     /// <summary>A request that changes the password stays signed in, so that it can renew its cookie.</summary>
     private readonly Dictionary<AccountSignIn, SignInState> _states = [];
+    private readonly HashSet<string> _endedSessions = [];
     private bool _isReadingCookie;
-    private string? _endedSession;
 
     /// <summary>Whether the request came with a valid cookie, and has not signed out.</summary>
     public bool IsSignedIn =>
-        _endedSession is null && _states.Any(known => known is { Key.Session: not null, Value: SignInState.Valid });
+        _endedSessions.Count == 0 && _states.Any(known => known is { Key.Session: not null, Value: SignInState.Valid });
 
     public async Task<AuthenticateResult> AuthenticateAsync(HttpContext context, string? scheme)
     {
@@ -36,8 +35,13 @@ internal sealed class CheckedAuthentication(
             _states[signIn] = state = await check.StateOfAsync(signIn).ConfigureAwait(false);
 
         // A sliding expiration would renew the cookie, until it outlives the record of its sign-out.
-        if (state == SignInState.SignedOut && !context.Response.HasStarted)
-            await inner.SignOutAsync(context, s_cookie, properties: null).ConfigureAwait(false);
+        var issuer = result.Ticket.AuthenticationScheme;
+        if (
+            state == SignInState.SignedOut
+            && !context.Response.HasStarted
+            && await IsCookieAsync(issuer).ConfigureAwait(false)
+        )
+            await inner.SignOutAsync(context, issuer, properties: null).ConfigureAwait(false);
         return state == SignInState.Valid ? result : AuthenticateResult.Fail("The sign-in has ended.");
     }
 
@@ -48,26 +52,30 @@ internal sealed class CheckedAuthentication(
         AuthenticationProperties? properties
     )
     {
-        if ((scheme ?? (await schemes.GetDefaultSignInSchemeAsync().ConfigureAwait(false))?.Name) == s_cookie)
+        scheme ??= (await schemes.GetDefaultSignInSchemeAsync().ConfigureAwait(false))?.Name;
+        var signIn = check.SignInOf(principal);
+        if (scheme is not null && await HasSessionAsync(scheme, principal).ConfigureAwait(false))
         {
             properties = properties?.Clone() ?? new();
 
             // A renewal passes the properties of the present cookie. Any other sign-in replaces that cookie's session.
-            if (properties.GetString(AccountSignIn.SessionKey) is not { } session || session == _endedSession)
+            if (properties.GetString(AccountSignIn.SessionKey) is not { } session || _endedSessions.Contains(session))
             {
-                await EndSessionAsync(context).ConfigureAwait(false);
+                await EndSessionAsync(context, scheme).ConfigureAwait(false);
                 properties.SetString(AccountSignIn.SessionKey, RandomNumberGenerator.GetHexString(32));
             }
+            signIn = check.SignInOf(AccountSignIn.WithSession(principal, properties));
         }
-        if (check.SignInOf(principal) is { } signIn)
+        if (signIn is not null)
             context.Response.OnCompleted(() => check.WarnIfUnusableAsync(signIn)); // A new account is committed by then.
         await inner.SignInAsync(context, scheme, principal, properties).ConfigureAwait(false);
     }
 
     public async Task SignOutAsync(HttpContext context, string? scheme, AuthenticationProperties? properties)
     {
-        if ((scheme ?? (await schemes.GetDefaultSignOutSchemeAsync().ConfigureAwait(false))?.Name) == s_cookie)
-            await EndSessionAsync(context).ConfigureAwait(false);
+        scheme ??= (await schemes.GetDefaultSignOutSchemeAsync().ConfigureAwait(false))?.Name;
+        if (scheme is not null && await IsCookieAsync(scheme).ConfigureAwait(false))
+            await EndSessionAsync(context, scheme).ConfigureAwait(false);
         await inner.SignOutAsync(context, scheme, properties).ConfigureAwait(false);
     }
 
@@ -77,6 +85,16 @@ internal sealed class CheckedAuthentication(
     public Task ForbidAsync(HttpContext context, string? scheme, AuthenticationProperties? properties) =>
         inner.ForbidAsync(context, scheme, properties);
 
+    /// <summary>Excludes the cookie of a remembered browser, because reading an outdated one signs the user out.</summary>
+    private async Task<bool> IsCookieAsync(string scheme) =>
+        scheme != IdentityConstants.TwoFactorRememberMeScheme
+        && await schemes.GetSchemeAsync(scheme).ConfigureAwait(false) is { } found
+        && found.HandlerType.IsAssignableTo(typeof(CookieAuthenticationHandler));
+
+    private async Task<bool> HasSessionAsync(string scheme, ClaimsPrincipal principal) =>
+        (scheme == IdentityConstants.ApplicationScheme || check.SignInOf(principal) is not null)
+        && await IsCookieAsync(scheme).ConfigureAwait(false);
+
     /// <summary>Authenticates, and adds a cookie's session to a copy of its principal.</summary>
     private async Task<AuthenticateResult> ReadAsync(HttpContext context, string? scheme)
     {
@@ -85,17 +103,13 @@ internal sealed class CheckedAuthentication(
         try
         {
             var result = await inner.AuthenticateAsync(context, scheme).ConfigureAwait(false);
-            if (!result.Succeeded || result.Ticket.AuthenticationScheme != s_cookie)
+            if (
+                result.Ticket is not { } ticket
+                || !await HasSessionAsync(ticket.AuthenticationScheme, ticket.Principal).ConfigureAwait(false)
+            )
                 return result;
-            var ticket = result.Ticket.Clone();
-            var identity = ticket.Principal.Identities.First();
-            identity.TryRemoveClaim(identity.FindFirst(AccountSignIn.SessionKey));
-
-            // Cookies from before the application's AddClusterAccounts share one session.
-            identity.AddClaim(
-                new(AccountSignIn.SessionKey, ticket.Properties.GetString(AccountSignIn.SessionKey) ?? "")
-            );
-            return AuthenticateResult.Success(ticket);
+            var principal = AccountSignIn.WithSession(ticket.Principal, ticket.Properties);
+            return AuthenticateResult.Success(new(principal, ticket.Properties.Clone(), ticket.AuthenticationScheme));
         }
         finally
         {
@@ -103,18 +117,18 @@ internal sealed class CheckedAuthentication(
         }
     }
 
-    private async Task EndSessionAsync(HttpContext context)
+    private async Task EndSessionAsync(HttpContext context, string scheme)
     {
         // Identity's stamp validator signs out while the cookie is being read. Reading it again would wait forever.
-        if (_isReadingCookie || _endedSession is not null)
+        if (_isReadingCookie)
             return;
-        var result = await ReadAsync(context, s_cookie).ConfigureAwait(false);
+        var result = await ReadAsync(context, scheme).ConfigureAwait(false);
         if (!result.Succeeded || check.SignInOf(result.Principal) is not { Session: { } session } signIn)
             return;
         var lifetime = result.Properties.ExpiresUtc - result.Properties.IssuedUtc ?? TimeSpan.Zero;
         await events
             .AddAsync(AccountEventTable.SignedOut, [signIn.User], lifetime + TimeSpan.FromDays(1), session)
             .ConfigureAwait(false);
-        _endedSession = session;
+        _endedSessions.Add(session);
     }
 }

@@ -1,11 +1,17 @@
 using System.Diagnostics;
 using ActorCluster.Background;
 using ActorCluster.UserData;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;
 
 /// <summary>Closes this node's connections whose sign-in has ended.</summary>
-internal sealed class SignInWatch(ClusterGateway gateway, SignInCheck check, AccountEventTable events)
+internal sealed class SignInWatch(
+    ClusterGateway gateway,
+    SignInCheck check,
+    AccountEventTable events,
+    ILogger<ClusterGateway> log
+)
 {
     private const int SweptPerSecond = 50;
 
@@ -16,6 +22,7 @@ internal sealed class SignInWatch(ClusterGateway gateway, SignInCheck check, Acc
     private static readonly TimeSpan s_overlap = TimeSpan.FromSeconds(5);
 
     private readonly Queue<AccountSignIn[]> _unswept = [];
+    private bool _hasWarnedOfUnchecked;
     private long _polledAt = Stopwatch.GetTimestamp();
 
     /// <summary>Checks the users who have a recent event.</summary>
@@ -36,12 +43,24 @@ internal sealed class SignInWatch(ClusterGateway gateway, SignInCheck check, Acc
     {
         if (_unswept.Count == 0)
         {
+            WarnOfUnchecked();
             foreach (var batch in SignInsOf(_ => true).Chunk(SweptPerSecond))
                 _unswept.Enqueue(batch);
         }
         if (_unswept.TryDequeue(out var next))
             await CheckAsync(next, stop).ConfigureAwait(false);
         return _unswept.Count > 0 ? NextStep.After(TimeSpan.FromSeconds(1)) : NextStep.AfterPeriod;
+    }
+
+    private void WarnOfUnchecked()
+    {
+        var others = gateway
+            .OpenCredentials()
+            .Where(open => open.Guest is null && check.SignInOf(open.Principal) is null);
+        if (_hasWarnedOfUnchecked || others.FirstOrDefault() is not { } other)
+            return;
+        _hasWarnedOfUnchecked = true;
+        log.SignInUnchecked(other.User!, other.Principal.Identity?.AuthenticationType);
     }
 
     private IEnumerable<AccountSignIn> SignInsOf(Func<string, bool> isWanted) =>

@@ -67,4 +67,12 @@ internal static partial class GatewayLog
             + "SignInManager.CreateUserPrincipalAsync."
     )]
     public static partial void NoSecurityStamp(this ILogger log, string user);
+
+    [LoggerMessage(
+        3013,
+        LogLevel.Warning,
+        "The connection of {User} will outlast a sign-out, lock or deletion, because its principal of the type "
+            + "'{Type}' is not Identity's. This is logged once."
+    )]
+    public static partial void SignInUnchecked(this ILogger log, string user, string? type);
 }

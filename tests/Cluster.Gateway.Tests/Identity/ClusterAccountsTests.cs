@@ -28,6 +28,37 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
     }
 
     [Theory]
+    [InlineData("own-principal", "Identity.Application", "Password")]
+    [InlineData("own-cookie", "Own", "Identity.Application")]
+    public async Task A_sign_out_ends_a_sign_in_that_the_application_has_made_itself(
+        string id,
+        string scheme,
+        string type
+    )
+    {
+        var (browser, copy) = (new CookieContainer(), new CookieContainer());
+        await app.ChangeAsync(id, (_, _) => app.PostAsync(browser, $"/in/{id}/{scheme}/{type}"));
+        copy.Add(browser.GetAllCookies());
+        await using var tab = await app.OpenAsync(browser);
+
+        await app.PostAsync(browser, $"/out/{scheme}");
+
+        await AssertEndedAsync(tab, copy);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task A_connection_that_is_not_checked_is_logged()
+    {
+        var browser = new CookieContainer();
+        await app.ChangeAsync("foreign", (_, _) => app.PostAsync(browser, "/in/foreign/Own/Smartcard"));
+
+        await using var tab = await app.OpenAsync(browser);
+
+        Assert.Contains("Smartcard", await WarningAboutAsync("foreign"));
+    }
+
+    [Theory]
     [InlineData("password")]
     [InlineData("lock")]
     [InlineData("deletion")]
@@ -111,9 +142,7 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
 
         await app.ChangeAsync(id, (_, _) => app.PostAsync(browser, $"/{route}/{id}"));
 
-        var warnings = app.Log.Where(line => line.Contains(id, StringComparison.Ordinal));
-        await Eventually.IsAsync("a warning", () => Task.FromResult(warnings.Any()), () => "none");
-        Assert.Contains(cause, Assert.Single(warnings));
+        Assert.Contains(cause, await WarningAboutAsync(id));
         await using var rejected = await app.OpenAsync(browser, "bye");
     }
 
@@ -150,6 +179,13 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
         await using var host = builder.Build();
 
         Assert.Contains(advice, (await Assert.ThrowsAsync<ClusterStartException>(() => host.StartAsync())).Message);
+    }
+
+    private async Task<string> WarningAboutAsync(string id)
+    {
+        var warnings = app.Log.Where(line => line.Contains(id, StringComparison.Ordinal));
+        await Eventually.IsAsync("a warning", () => Task.FromResult(warnings.Any()), () => "none");
+        return Assert.Single(warnings);
     }
 
     private async Task AssertEndedAsync(RawClient tab, CookieContainer browser)

@@ -35,6 +35,15 @@ public sealed class IdentityApp : IAsyncLifetime
             builder.Services.AddDataProtection().PersistKeysToCluster();
             builder.Logging.AddProvider(Log).SetMinimumLevel(LogLevel.Warning);
             AddIdentity(builder.Services).AddUserStore<TenantStore>();
+            builder
+                .Services.AddAuthentication(schemes => schemes.DefaultAuthenticateScheme = "either")
+                .AddCookie("Own")
+                .AddPolicyScheme("either", null, either =>
+                    either.ForwardDefaultSelector = context =>
+                        context.Request.Cookies.ContainsKey(".AspNetCore.Own")
+                            ? "Own"
+                            : IdentityConstants.ApplicationScheme
+                );
 
             // Identity's own validator then replaces the principal, or signs out, in each request to this node.
             if (name == "one")
@@ -50,6 +59,12 @@ public sealed class IdentityApp : IAsyncLifetime
                     authenticationScheme: IdentityConstants.ApplicationScheme
                 )
             );
+            app.MapPost("/in/{id}/{scheme}/{type}", async (string id, string scheme, string type, SignIns signIns) =>
+            {
+                var principal = await signIns.CreateUserPrincipalAsync((await signIns.UserManager.FindByIdAsync(id))!);
+                return Results.SignIn(new(new ClaimsIdentity(principal.Claims, type)), authenticationScheme: scheme);
+            });
+            app.MapPost("/out/{scheme}", (string scheme) => Results.SignOut(authenticationSchemes: [scheme]));
             app.MapPost("/out", (SignIns signIns) => signIns.SignOutAsync());
             app.MapPost("/who", (ClaimsPrincipal user) => user.Identity?.Name ?? "");
             app.MapPost("/authenticator", async (ClaimsPrincipal user, UserManager users) =>

@@ -37,7 +37,12 @@ list.addEventListener('actor-cluster-select', event => go(event.detail.room));
 list.addEventListener('actor-cluster-rooms', showTitle);
 list.addEventListener('actor-cluster-label', showTitle);
 find('button', '#back').addEventListener('click', () => go(list.selected, true));
-addEventListener('popstate', show);
+addEventListener('popstate', () => {
+  // Showing a public room joins it, so Back must not return to one that the user has left.
+  const { room = LOBBY } = history.state ?? {};
+  if (room !== list.selected && !list.rooms.some(entry => entry.room === room)) history.replaceState(null, '');
+  show();
+});
 
 leave.addEventListener('click', async () => {
   const room = list.selected;
@@ -50,7 +55,7 @@ leave.addEventListener('click', async () => {
 
 list.addEventListener('actor-cluster-connection', ({ detail }) => {
   if (detail.state !== 'ended') return;
-  if (detail.code === 'NoUser') location.replace('Account/Login');
+  if (detail.code === 'NoUser') location.replace(new URL('Account/Login', import.meta.url));
   if (detail.code === 'OtherUser') location.reload();
 });
 
