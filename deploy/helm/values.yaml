@@ -45,6 +45,7 @@ podSecurityContext:
 
 serviceAccountName: ""
 podAnnotations: {}
+podLabels: {}
 nodeSelector: {}
 affinity: {}
 tolerations: []

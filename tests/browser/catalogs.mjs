@@ -19,7 +19,8 @@ export function textsIn(folder) {
   const files = readdirSync(folder, { recursive: true }).filter(file => /\.(js|html)$/.test(file) && !file.startsWith('vendor'));
   const texts = files.flatMap(file => {
     const patterns = file.endsWith('.js') ? IN_SCRIPTS : IN_MARKUP;
-    return patterns.flatMap(pattern => [...readFileSync(`${folder}/${file}`, 'utf8').matchAll(pattern)].map(match => match[1].trim()));
+    const content = readFileSync(`${folder}/${file}`, 'utf8').replace(/<script>.*?<\/script>/gs, '');
+    return patterns.flatMap(pattern => [...content.matchAll(pattern)].map(match => match[1].trim()));
   });
   return [...new Set(texts)].filter(text => !SAME_EVERYWHERE.includes(text));
 }

@@ -177,7 +177,7 @@ export const embeddingCases = {
 
   async 'the sample\'s page adds the slash that its path base lacks'({ page }) {
     const body = await readFile(new URL('../../src/Cluster.Sample/wwwroot/index.html', import.meta.url));
-    await page.route('**', route => (route.request().isNavigationRequest() ? route.fulfill({ body, contentType: 'text/html' }) : route.abort()));
+    await page.route('**', route => route.fulfill({ body, contentType: 'text/html' }));
     await page.goto('http://127.0.0.1/team/chat?room=a#b', { waitUntil: 'commit' });
     await page.waitForURL('http://127.0.0.1/team/chat/?room=a#b');
   },

@@ -124,6 +124,7 @@ try {
   assert.deepEqual([cookie.secure, cookie.path], [url.startsWith('https'), new URL(url).pathname]);
   const names = (await ann.context().cookies()).filter(({ path }) => path !== '/').map(({ name }) => name);
   assert.deepEqual(names.filter(name => !name.endsWith('.chat')), []);
+  assert.match(await ann.title(), /My\.Chat$/);
   await chat(ann, bob);
   await endAccounts(bob);
   if (replica) await failOver([ann, bob]);

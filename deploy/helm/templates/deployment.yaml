@@ -12,7 +12,7 @@ spec:
     matchLabels: {{ include "actorcluster.labels" . }}
   template:
     metadata:
-      labels: {{ include "actorcluster.labels" . }}
+      labels: {{ merge (include "actorcluster.labels" . | fromYaml) .Values.podLabels | toJson }}
       annotations: {{ toJson .Values.podAnnotations }}
     spec:
       automountServiceAccountToken: false # Nodes find each other through the database.

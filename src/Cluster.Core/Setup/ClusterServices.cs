@@ -167,7 +167,7 @@ public static class ClusterServices
         /// </summary>
         public override Task StartingAsync(CancellationToken cancellationToken)
         {
-            services.GetRequiredService<PublicAddress>().Url = services.Options().PublicUri;
+            services.GetRequiredService<PublicAddress>().Set(services.Options().PublicUri);
             if (!_node.State.OwnsCluster)
                 return Task.CompletedTask;
             _node.SettingWarnings.AddRange(AkkaConflicts.Resolve(akka));

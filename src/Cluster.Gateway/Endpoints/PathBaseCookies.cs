@@ -11,7 +11,8 @@ namespace ActorCluster.Gateway;
 
 /// <summary>
 /// Appends the path of <c>Cluster:PublicUrl</c> to the names of the framework's cookies. A browser also sends the
-/// cookies of a site at the host's root, and of two with one name, ASP.NET Core would take that site's.
+/// cookies of a site at the host's root, and of two with one name, ASP.NET Core would take that site's. With HTTPS,
+/// the cookies also become secure.
 /// </summary>
 internal sealed class PathBaseCookies(PublicAddress address)
     : IPostConfigureOptions<CookieAuthenticationOptions>,
@@ -27,16 +28,22 @@ internal sealed class PathBaseCookies(PublicAddress address)
 
     // The framework may not have given this cookie its default name yet.
     public void PostConfigure(string? name, CookieAuthenticationOptions options) =>
-        Rename(options.Cookie, CookieAuthenticationDefaults.CookiePrefix + Uri.EscapeDataString(name ?? ""));
+        Adapt(options.Cookie, CookieAuthenticationDefaults.CookiePrefix + Uri.EscapeDataString(name ?? ""));
 
-    public void PostConfigure(string? name, AntiforgeryOptions options) => Rename(options.Cookie);
+    public void PostConfigure(string? name, AntiforgeryOptions options) => Adapt(options.Cookie);
 
-    public void PostConfigure(string? name, CookieTempDataProviderOptions options) => Rename(options.Cookie);
+    public void PostConfigure(string? name, CookieTempDataProviderOptions options) => Adapt(options.Cookie);
 
-    private void Rename(CookieBuilder cookie, string defaultName = "")
-    {
-        if (cookie.Path is null && address.Url?.AbsolutePath.TrimEnd('/') is { Length: > 0 } path)
-            cookie.Name =
-                (cookie.Name ?? defaultName) + string.Concat(path.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '.'));
-    }
+    // Startup code such as UseAntiforgery reads the options before the node starts.
+    private void Adapt(CookieBuilder cookie, string defaultName = "") =>
+        address.WhenKnown(url =>
+        {
+            var path = url.AbsolutePath.TrimEnd('/');
+            if (cookie.Path is null && path.Length > 0)
+                cookie.Name =
+                    (cookie.Name ?? defaultName)
+                    + string.Concat(path.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '.'));
+            if (cookie.SecurePolicy == CookieSecurePolicy.None)
+                cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+        });
 }

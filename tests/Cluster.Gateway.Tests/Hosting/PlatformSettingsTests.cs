@@ -68,6 +68,7 @@ public sealed class PlatformSettingsTests : IDisposable
         builder.Services.AddDataProtection().PersistKeysToCluster();
         builder.Services.AddAntiforgery().AddAuthentication().AddCookie();
         var app = builder.Build();
+        app.UseAntiforgery(); // Reads its options before the node starts.
         app.MapGet("/", (HttpContext context, IAntiforgery forms) =>
         {
             forms.GetAndStoreTokens(context);
@@ -79,6 +80,7 @@ public sealed class PlatformSettingsTests : IDisposable
             var cookies = (await http.GetAsync(app.Urls.Single())).Headers.GetValues("Set-Cookie");
 
             Assert.Equal(2, cookies.Count(cookie => cookie.Contains(".our.chat=", StringComparison.Ordinal)));
+            Assert.All(cookies, cookie => Assert.Contains("; secure", cookie));
         });
     }
 

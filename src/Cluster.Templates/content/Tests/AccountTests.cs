@@ -16,6 +16,16 @@ public sealed class AccountTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task Five_wrong_passwords_lock_the_account_even_if_they_arrive_at_once()
+    {
+        await site.RegisterAsync("Dan", "dan@example.org");
+
+        await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => site.LogInAsync("dan@example.org", "a wrong password")));
+
+        Assert.False(await SeesChatAsync(await site.LogInAsync("dan@example.org")));
+    }
+
+    [Fact]
     public async Task A_name_and_an_address_can_be_registered_only_once()
     {
         await site.RegisterAsync("Zoë Ray", "zoe@example.org");

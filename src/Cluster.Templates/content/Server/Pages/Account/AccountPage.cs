@@ -46,9 +46,26 @@ public abstract class AccountPage(SignInManager<IdentityUser> signIns) : PageMod
 
     protected async Task<bool> CheckPasswordAsync(IdentityUser user, string? password, string ifWrong)
     {
-        var result = await signIns.CheckPasswordSignInAsync(user, password ?? "", lockoutOnFailure: true);
-        if (!result.Succeeded)
-            Problems.Add(result.IsLockedOut ? "This account is locked. Try again later." : ifWrong);
-        return result.Succeeded;
+        var isRight = await signIns.CanSignInAsync(user) && await Users.CheckPasswordAsync(user, password ?? "");
+        if (!await CountAttemptAsync(user, isRight))
+            Problems.Add("This account is locked, or has just changed. Try again later.");
+        else if (!isRight)
+            Problems.Add(ifWrong);
+        return Problems.Count == 0;
+    }
+
+    /// <summary>Returns false if the attempt is rejected. SignInManager would count simultaneous attempts as one.</summary>
+    private async Task<bool> CountAttemptAsync(IdentityUser user, bool isRight)
+    {
+        var (stamp, accounts) = (user.SecurityStamp, HttpContext.RequestServices.GetRequiredService<Accounts>());
+        for (var conflicts = 0; conflicts < 10; conflicts++)
+        {
+            await accounts.Entry(user).ReloadAsync();
+            if (user.SecurityStamp != stamp || await Users.IsLockedOutAsync(user))
+                return false;
+            if ((await (isRight ? Users.ResetAccessFailedCountAsync(user) : Users.AccessFailedAsync(user))).Succeeded)
+                return true;
+        }
+        return false;
     }
 }

@@ -18,6 +18,6 @@ public sealed class LoginModel(SignInManager<IdentityUser> signIns) : AccountPag
         if (user is null || !await CheckPasswordAsync(user, password, Wrong))
             return Page();
         await SignIns.SignInAsync(user, remember);
-        return LocalRedirect(Url.IsLocalUrl(returnUrl) ? returnUrl : "~/");
+        return LocalRedirect(Url.IsLocalUrl(returnUrl) && returnUrl.All(char.IsAscii) ? returnUrl : "~/");
     }
 }
