@@ -42,6 +42,10 @@ upgrades() {
     has deployment .spec.replicas 5 && has deployment '..env[-1].value' 'a: "b" # {c}'
 }
 labels_pods() { helm upgrade chat "${chart[@]}" --set podLabels.team=a && has deployment .spec.template.metadata.labels.team a; }
+probes_the_public_host() {
+  helm upgrade chat "${chart[@]}" --set publicUrl=https://example.org/a && has deployment '..readinessProbe..value' example.org
+}
+rejects_a_dot() { helm template my.chat "${chart[@]}" 2>&1 | grep 'no dot'; }
 rolls_back() { helm rollback chat && has deployment .spec.replicas 2; }
 leaves_replicas_to_an_autoscaler() {
   helm upgrade chat "${chart[@]}" --set autoscaled=true && has deployment .spec.replicas 2 && kubectl scale deployment chat --replicas 6 &&
@@ -51,7 +55,8 @@ leaves_replicas_to_an_autoscaler() {
 names_mistakes() { rejects image= 'Set image' && rejects secret.name= 'Set secret.name' && rejects replicaCount=3 replicaCount; }
 
 passed=0 failed=0
-for check in passes_lint is_valid_and_restricted installs selects_its_pods upgrades rolls_back labels_pods leaves_replicas_to_an_autoscaler names_mistakes; do
+for check in passes_lint is_valid_and_restricted installs selects_its_pods upgrades rolls_back labels_pods probes_the_public_host \
+  rejects_a_dot leaves_replicas_to_an_autoscaler names_mistakes; do
   if $check >said 2>&1; then passed=$((passed + 1)); else failed=$((failed + 1)) && echo "helm: $check failed." && cat said; fi
 done
 echo "$passed passed, $failed failed"

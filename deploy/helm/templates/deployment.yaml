@@ -60,14 +60,17 @@ spec:
             {{- range .Values.env }}
             - {{ toJson . }}
             {{- end }}
+          {{- /* The application's AllowedHosts would reject the pod's address. */}}
+          {{- $host := (urlParse (trim (default "" .Values.publicUrl))).host }}
+          {{- $headers := ternary list (list (dict "name" "Host" "value" $host)) (empty $host) | toJson }}
           # Liveness does not depend on the database. It allows a minute, because a downed node restarts its web server.
           livenessProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, httpHeaders: {{ $headers }}}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 7
           readinessProbe:
-            httpGet: {path: /health/ready, port: http}
+            httpGet: {path: /health/ready, port: http, httpHeaders: {{ $headers }}}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3

@@ -134,6 +134,7 @@ public sealed class ClusterOptions : ISettingsRoot
         NodeOptions.IsWebUrl(PublicUrl)
         && new Uri(PublicUrl) is { UserInfo: "", Query: "", Fragment: "" } url
         && !url.AbsolutePath.Contains("//", StringComparison.Ordinal)
+        && Uri.UnescapeDataString(url.AbsolutePath).All(char.IsAscii) // Redirects to "~/" do not encode the path base.
             ? url
             : null;
 

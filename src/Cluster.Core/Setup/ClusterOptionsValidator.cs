@@ -91,7 +91,8 @@ internal static class ClusterOptionsValidator
                 + "give http or https origins, for example https://chat.example.com.";
         if (options.PublicUrl.Length > 0 && options.PublicUri is null)
             yield return $"Cluster:PublicUrl is '{options.PublicUrl.Split('@')[^1]}'; "
-                + "give one http or https URL without a user or a query, for example https://example.com/chat.";
+                + "give one http or https URL without a user or a query, and with a path in ASCII, "
+                + "for example https://example.com/chat.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
         foreach (var error in options.Backup.Validate(TimeProvider.System.GetUtcNow()))

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
 using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -98,6 +99,12 @@ public static class ClusterEndpoints
     {
         var getNode = ResolveLater<IGatewayNode>(endpoints);
         var routes = endpoints.MapGroup("").ExcludeFromDescription();
+        ((IEndpointConventionBuilder)routes).Finally(route =>
+        {
+            // A fallback policy would redirect to a login page, which probes count as healthy.
+            if (!route.Metadata.Any(item => item is IAuthorizeData or AuthorizationPolicy))
+                route.Metadata.Add(new AllowAnonymousAttribute());
+        });
         routes.MapGet("/health/live", () =>
             Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport)
         );

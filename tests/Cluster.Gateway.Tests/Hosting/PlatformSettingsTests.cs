@@ -35,6 +35,7 @@ public sealed class PlatformSettingsTests : IDisposable
 
     [Theory]
     [InlineData("PublicUrl", "example.com/chat")]
+    [InlineData("PublicUrl", "https://example.com/büro")]
     [InlineData("PublicUrl", "https://example.com/a,https://example.org/b")]
     [InlineData("Node:LinkHost", "127.0.0.1:8091")]
     [InlineData("Node:LinkHost", "::")]
@@ -59,6 +60,27 @@ public sealed class PlatformSettingsTests : IDisposable
         await app.StopAsync();
 
         Assert.Equal("The code of WithDatabaseSetup has failed: no column Age.", rejection.Message);
+    }
+
+    [Fact]
+    public async Task Health_routes_ignore_a_fallback_policy_but_not_that_of_their_group()
+    {
+        var builder = TestApp.Builder(_folder);
+        builder.Services.AddDataProtection().PersistKeysToCluster();
+        builder.Services.AddAuthorization(rules => rules.FallbackPolicy = rules.DefaultPolicy);
+        builder.Services.AddAuthentication().AddBearerToken();
+        var app = builder.Build();
+        app.MapClusterHealth();
+        app.MapGroup("/guarded").RequireAuthorization().MapClusterHealth();
+        await TestApp.RunAsync(app, async () =>
+        {
+            using var http = new HttpClient { BaseAddress = new(app.Urls.Single()) };
+            foreach (var path in (string[])["/health/live", "/health/ready", "/CAMServer/healthcheck"])
+            {
+                Assert.Contains("\"status\"", await (await http.GetAsync(path)).Content.ReadAsStringAsync());
+                Assert.Equal(401, (int)(await http.GetAsync("/guarded" + path)).StatusCode);
+            }
+        });
     }
 
     [Fact]

@@ -81,6 +81,7 @@ public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<Identi
             Rune.GetUnicodeCategory(rune)
                 is not (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.OtherNotAssigned)
             // Fillers, the blank Braille pattern and variation selectors.
-            && rune.Value is not (0x34F or 0x115F or 0x1160 or 0x2800 or 0x3164 or 0xFFA0 or (>= 0xFE00 and <= 0xFE0F))
+            && rune.Value is not (0x34F or 0x115F or 0x1160 or 0x2800 or 0x3164 or 0xFFA0)
+            && rune.Value is not ((>= 0x180B and <= 0x180F) or (>= 0xFE00 and <= 0xFE0F) or (>= 0xE0100 and <= 0xE01EF))
         );
 }

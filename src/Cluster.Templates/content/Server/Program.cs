@@ -39,12 +39,12 @@ return await ClusterHost.RunAsync(args, args =>
     );
 
     var app = builder.Build();
-    app.MapStaticAssets().ShortCircuit();
+    app.MapStaticAssets().ShortCircuit().AllowAnonymous();
     app.MapRazorPages();
     app.MapClusterGateway("/ws");
     app.MapClusterApi();
     app.MapClusterCentre("operators"); // The page /cluster, and the routes of the command-line tool.
     app.MapClusterHealth();
-    app.MapHealthChecks("/health");
+    app.MapHealthChecks("/health").AllowAnonymous();
     return app;
 });

@@ -30,7 +30,9 @@ public sealed class AccountTests(Site site) : IClassFixture<Site>
     {
         await site.RegisterAsync("Zoë Ray", "zoe@example.org");
 
-        Assert.False(await SeesChatAsync(await site.RegisterAsync(" ZOE\u0308  ray\u200B", "other@example.org")));
+        Assert.False(
+            await SeesChatAsync(await site.RegisterAsync(" ZOE\u0308  ray\u200B\U000E0100", "other@example.org"))
+        );
         Assert.False(await SeesChatAsync(await site.RegisterAsync("Other", "ZOE@example.org")));
     }
 

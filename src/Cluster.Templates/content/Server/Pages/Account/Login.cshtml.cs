@@ -1,8 +1,10 @@
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Server.Pages.Account;
 
+[AllowAnonymous]
 public sealed class LoginModel(SignInManager<IdentityUser> signIns) : AccountPage(signIns)
 {
     private const string Wrong = "The email address or the password is wrong.";

@@ -1,8 +1,10 @@
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Server.Pages.Account;
 
+[AllowAnonymous]
 public sealed class RegisterModel(SignInManager<IdentityUser> signIns) : AccountPage(signIns)
 {
     [BindProperty]
