@@ -157,6 +157,17 @@ internal sealed class NodeState : INodeView
         }
     }
 
+    /// <summary>The members that may have clients, including those that were still joining at the last snapshot.</summary>
+    public IEnumerable<Incarnation> NoticeRecipients =>
+        Participants.Where(row =>
+            row.State == IncarnationState.Up
+            || (
+                row.State != IncarnationState.Down
+                && System is { } system
+                && Cluster.Get(system).State.Members.Any(member => row.Is(member.UniqueAddress))
+            )
+        );
+
     private IEnumerable<Incarnation> Participants => Snapshot.Incarnations.Where(IsParticipant);
 
     /// <summary>Whether a row is that of a node that can read the messages of rooms and presence.</summary>

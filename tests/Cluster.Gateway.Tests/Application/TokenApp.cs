@@ -53,6 +53,8 @@ public sealed class TokenApp : IAsyncDisposable
 
     internal Task StartedAsync() => _started.Value;
 
+    internal void Execute(string sql) => _folder.Execute(sql);
+
     internal Uri Url(int node = 0) => new(_nodes[node].Urls.Single());
 
     internal T Get<T>()

@@ -1,6 +1,8 @@
 using System.Security.Claims;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
+using ActorCluster.Membership;
+using ActorCluster.Sessions;
 using ActorCluster.Users;
 
 namespace ActorCluster.Gateway.Tests;
@@ -165,6 +167,25 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         );
         await other.SendAsync("""{"op":"cmd","id":2,"cmd":"ping"}""");
         await other.NextAsync("ok");
+    }
+
+    [Fact]
+    public async Task A_changed_profile_reaches_a_node_that_has_joined_since_the_membership_table_was_read()
+    {
+        await using var cluster = new TokenApp();
+        await cluster.StartedAsync();
+        await using var asker = await cluster.BrowserAsync(cluster.Token("Asker"), node: 1);
+        await asker.AskAsync(1, """ "cmd":"users","users":["Asker"] """);
+        cluster.Execute("UPDATE ac_life SET state = 'Starting' WHERE id = (SELECT max(id) FROM ac_life)");
+        await Eventually.IsAsync(
+            "an outdated view",
+            () => cluster.Get<NodeState>().Snapshot.Members.Count() == 1,
+            () => "two members"
+        );
+
+        cluster.Get<IClientSessions>().NotifyProfileChanged("Asker");
+
+        Assert.Equal("""["Asker"]""", (await asker.NextAsync("profiles"))["users"]!.ToJsonString());
     }
 
     [Fact]

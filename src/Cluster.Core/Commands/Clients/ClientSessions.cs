@@ -45,9 +45,9 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     public void NotifyProfileChanged(string user)
     {
         user = ChatNames.ValidateUser(user);
-        if (node.Membership is not { Joined.IsCompleted: true } membership)
+        if (node.Membership is not { Joined.IsCompleted: true })
             return;
-        foreach (var member in membership.Snapshot.Members.Where(node.IsParticipant))
+        foreach (var member in node.NoticeRecipients)
             node.System!.ActorSelection($"{member.Address}/user/{ProfileNotifier.Name}").Tell(user, ActorRefs.NoSender);
     }
 

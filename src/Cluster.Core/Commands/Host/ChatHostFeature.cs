@@ -116,7 +116,7 @@ internal sealed class ChatHostFeature(
     private List<string> BatchRecipients() =>
         [
             .. node
-                .Snapshot.Members.Where(member => member.Name != node.Name && member.Has(PresenceBatch.Capability))
+                .NoticeRecipients.Where(member => member.Name != node.Name && member.Has(PresenceBatch.Capability))
                 .Select(member => member.Address),
         ];
 
@@ -124,9 +124,7 @@ internal sealed class ChatHostFeature(
     private List<ClientNode> OtherNodes() =>
         [
             .. node
-                .Snapshot.Members.Where(member =>
-                    member.Name != node.Name && member.Mode != NodeMode.BackEnd && node.IsParticipant(member)
-                )
+                .NoticeRecipients.Where(member => member.Name != node.Name && member.Mode != NodeMode.BackEnd)
                 .Select(member => new ClientNode(member.Address, member.Has(ReadPositionsUpdate.Capability))),
         ];
 }
