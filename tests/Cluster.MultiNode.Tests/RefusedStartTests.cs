@@ -141,7 +141,7 @@ public sealed class RefusedStartTests
         await using var cluster = new SampleCluster(0, postgres: server.ConnectionString);
         await RefusesAsync(
             cluster.Add("node1", "--Cluster:Store:Postgres", $"{server.ConnectionString};Password=forgotten"),
-            "Correct Username and Password in Cluster:Store:Postgres."
+            "pg_hba.conf, or correct Username and Password in Cluster:Store:Postgres."
         );
         await RefusesAsync(
             cluster.Add(

@@ -20,7 +20,6 @@ internal sealed class CheckedAuthentication(
     /// <summary>A request that changes the password stays signed in, so that it can renew its cookie.</summary>
     private readonly Dictionary<AccountSignIn, SignInState> _states = [];
     private readonly HashSet<string> _endedSessions = [];
-    private bool _isReadingCookie;
 
     /// <summary>Whether the request came with a valid cookie, and has not signed out.</summary>
     public bool IsSignedIn =>
@@ -57,14 +56,12 @@ internal sealed class CheckedAuthentication(
         if (scheme is not null && await HasSessionAsync(scheme, principal).ConfigureAwait(false))
         {
             properties = properties?.Clone() ?? new();
-
-            // A renewal passes the properties of the present cookie. Any other sign-in replaces that cookie's session.
-            if (properties.GetString(AccountSignIn.SessionKey) is not { } session || _endedSessions.Contains(session))
+            signIn = check.SignInOf(AccountSignIn.WithSession(principal, properties));
+            if (!IsRenewal(SignInOf(await RequestCookie.ReadAsync(context, scheme).ConfigureAwait(false)), signIn))
             {
                 await EndSessionAsync(context, scheme).ConfigureAwait(false);
                 properties.SetString(AccountSignIn.SessionKey, RandomNumberGenerator.GetHexString(32));
             }
-            signIn = check.SignInOf(AccountSignIn.WithSession(principal, properties));
         }
         if (signIn is not null)
             context.Response.OnCompleted(() => check.WarnIfUnusableAsync(signIn)); // A new account is committed by then.
@@ -85,10 +82,8 @@ internal sealed class CheckedAuthentication(
     public Task ForbidAsync(HttpContext context, string? scheme, AuthenticationProperties? properties) =>
         inner.ForbidAsync(context, scheme, properties);
 
-    /// <summary>Excludes the cookie of a remembered browser, because reading an outdated one signs the user out.</summary>
     private async Task<bool> IsCookieAsync(string scheme) =>
-        scheme != IdentityConstants.TwoFactorRememberMeScheme
-        && await schemes.GetSchemeAsync(scheme).ConfigureAwait(false) is { } found
+        await schemes.GetSchemeAsync(scheme).ConfigureAwait(false) is { } found
         && found.HandlerType.IsAssignableTo(typeof(CookieAuthenticationHandler));
 
     private async Task<bool> HasSessionAsync(string scheme, ClaimsPrincipal principal) =>
@@ -98,37 +93,41 @@ internal sealed class CheckedAuthentication(
     /// <summary>Authenticates, and adds a cookie's session to a copy of its principal.</summary>
     private async Task<AuthenticateResult> ReadAsync(HttpContext context, string? scheme)
     {
-        var wasReading = _isReadingCookie;
-        _isReadingCookie = true;
-        try
-        {
-            var result = await inner.AuthenticateAsync(context, scheme).ConfigureAwait(false);
-            if (
-                result.Ticket is not { } ticket
-                || !await HasSessionAsync(ticket.AuthenticationScheme, ticket.Principal).ConfigureAwait(false)
-            )
-                return result;
-            var principal = AccountSignIn.WithSession(ticket.Principal, ticket.Properties);
-            return AuthenticateResult.Success(new(principal, ticket.Properties.Clone(), ticket.AuthenticationScheme));
-        }
-        finally
-        {
-            _isReadingCookie = wasReading;
-        }
+        var result = await inner.AuthenticateAsync(context, scheme).ConfigureAwait(false);
+        if (
+            result.Ticket is not { } ticket
+            || !await HasSessionAsync(ticket.AuthenticationScheme, ticket.Principal).ConfigureAwait(false)
+        )
+            return result;
+        var principal = AccountSignIn.WithSession(ticket.Principal, ticket.Properties);
+        return AuthenticateResult.Success(new(principal, ticket.Properties.Clone(), ticket.AuthenticationScheme));
     }
+
+    private AccountSignIn? SignInOf(AuthenticationTicket? cookie) =>
+        cookie is null ? null : check.SignInOf(AccountSignIn.WithSession(cookie.Principal, cookie.Properties));
+
+    /// <summary>A renewal has the user and the properties of the present cookie, and keeps its session.</summary>
+    private bool IsRenewal(AccountSignIn? present, AccountSignIn? next) =>
+        next is { Session: { Length: > 0 } session }
+        && !_endedSessions.Contains(session)
+        && (present?.User, present?.Session) == (next.User, session);
 
     private async Task EndSessionAsync(HttpContext context, string scheme)
     {
-        // Identity's stamp validator signs out while the cookie is being read. Reading it again would wait forever.
-        if (_isReadingCookie)
+        if (
+            await RequestCookie.ReadAsync(context, scheme).ConfigureAwait(false) is not { } cookie
+            || !await HasSessionAsync(scheme, cookie.Principal).ConfigureAwait(false)
+            || SignInOf(cookie) is not { Session: { } session } signIn
+        )
             return;
-        var result = await ReadAsync(context, scheme).ConfigureAwait(false);
-        if (!result.Succeeded || check.SignInOf(result.Principal) is not { Session: { } session } signIn)
+        _endedSessions.Add(session);
+
+        // A copy from before a new password must not end the session of the renewed cookie.
+        if (await check.IsOutdatedAsync(signIn).ConfigureAwait(false))
             return;
-        var lifetime = result.Properties.ExpiresUtc - result.Properties.IssuedUtc ?? TimeSpan.Zero;
+        var lifetime = cookie.Properties.ExpiresUtc - cookie.Properties.IssuedUtc ?? TimeSpan.Zero;
         await events
             .AddAsync(AccountEventTable.SignedOut, [signIn.User], lifetime + TimeSpan.FromDays(1), session)
             .ConfigureAwait(false);
-        _endedSessions.Add(session);
     }
 }

@@ -28,6 +28,9 @@ internal sealed class SignInCheck(
             log.NoSecurityStamp(signIn.User);
     }
 
+    public async Task<bool> IsOutdatedAsync(AccountSignIn signIn) =>
+        await accounts.FindAsync(signIn.User).ConfigureAwait(false) is { } account && account.Stamp != signIn.Stamp;
+
     /// <summary>Throws if the database is unavailable, because an outage must not sign users out.</summary>
     public async Task<SignInState> StateOfAsync(AccountSignIn signIn)
     {

@@ -11,9 +11,14 @@ namespace ActorCluster.Gateway.Tests;
 public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<IdentityApp>
 {
     [Theory]
-    [InlineData("leaves")]
-    [InlineData("is-replaced")]
-    public async Task A_sign_out_ends_that_browsers_tabs_and_copies_of_its_cookie_but_no_other_browser(string user)
+    [InlineData("leaves", "/out")]
+    [InlineData("is-replaced", "/in/next")]
+    [InlineData("is-rejected", "/who?reject")]
+    [InlineData("impersonates", "/impersonate/next")]
+    public async Task A_sign_out_ends_that_browsers_tabs_and_copies_of_its_cookie_but_no_other_browser(
+        string user,
+        string route
+    )
     {
         var (laptop, phone, copy) = (await app.SignInAsync(user), await app.SignInAsync(user), new CookieContainer());
         copy.Add(laptop.GetAllCookies());
@@ -21,7 +26,7 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
         await using var other = await app.OpenAsync(phone);
         await app.PostAsync(laptop, "/who"); // Renews the cookie.
 
-        await (user == "leaves" ? app.PostAsync(laptop, "/out") : (Task)app.SignInAsync("next", laptop));
+        await app.ChangeAsync("next", (_, _) => app.PostAsync(laptop, route));
 
         await AssertEndedAsync(tab, copy);
         Assert.Equal("ok", (string?)(await other.AskAsync(1, "\"cmd\":\"rooms\""))["op"]);
@@ -92,10 +97,13 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
     public async Task Neither_a_strangers_wrong_passwords_nor_the_own_new_authenticator_signs_a_browser_out()
     {
         var browser = await app.SignInAsync("stays");
+        var outdated = new CookieContainer();
+        outdated.Add(browser.GetAllCookies());
 
         for (var attempt = 0; attempt < 5; attempt++)
             await app.ChangeAsync("stays", (users, user) => users.AccessFailedAsync(user));
         await app.PostAsync(browser, "/authenticator");
+        await app.PostAsync(outdated, "/out");
 
         await using var tab = await app.OpenAsync(browser);
         Assert.Equal("stays", (string?)tab.Welcome!["user"]);

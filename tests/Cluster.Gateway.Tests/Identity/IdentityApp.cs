@@ -1,6 +1,9 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Security.Claims;
 using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Identity;
@@ -17,6 +20,7 @@ namespace ActorCluster.Gateway.Tests;
 public sealed class IdentityApp : IAsyncLifetime
 {
     private readonly TempFolder _folder = new();
+    private readonly Tickets _tickets = new();
     private readonly List<WebApplication> _nodes = [];
 
     internal LogLines Log { get; } = [];
@@ -37,7 +41,7 @@ public sealed class IdentityApp : IAsyncLifetime
             AddIdentity(builder.Services).AddUserStore<TenantStore>();
             builder
                 .Services.AddAuthentication(schemes => schemes.DefaultAuthenticateScheme = "either")
-                .AddCookie("Own")
+                .AddCookie("Own", own => own.SessionStore = _tickets)
                 .AddPolicyScheme("either", null, either =>
                     either.ForwardDefaultSelector = context =>
                         context.Request.Cookies.ContainsKey(".AspNetCore.Own")
@@ -48,6 +52,12 @@ public sealed class IdentityApp : IAsyncLifetime
             // Identity's own validator then replaces the principal, or signs out, in each request to this node.
             if (name == "one")
                 builder.Services.Configure<SecurityStampValidatorOptions>(stamp => stamp.ValidationInterval = default);
+            builder.Services.ConfigureApplicationCookie(cookie =>
+                cookie.Events.OnValidatePrincipal = validation =>
+                    validation.Request.Query.ContainsKey("reject")
+                        ? validation.HttpContext.SignOutAsync(IdentityConstants.ApplicationScheme)
+                        : SecurityStampValidator.ValidatePrincipalAsync(validation)
+            );
             var app = builder.Build();
             app.MapClusterGateway("/ws");
             app.MapPost("/in/{id}", async (string id, SignIns signIns) =>
@@ -64,6 +74,12 @@ public sealed class IdentityApp : IAsyncLifetime
                 var principal = await signIns.CreateUserPrincipalAsync((await signIns.UserManager.FindByIdAsync(id))!);
                 return Results.SignIn(new(new ClaimsIdentity(principal.Claims, type)), authenticationScheme: scheme);
             });
+            app.MapPost("/impersonate/{id}", async (string id, HttpContext context, SignIns signIns) =>
+                await signIns.SignInAsync(
+                    (await signIns.UserManager.FindByIdAsync(id))!,
+                    (await context.AuthenticateAsync()).Properties!
+                )
+            );
             app.MapPost("/out/{scheme}", (string scheme) => Results.SignOut(authenticationSchemes: [scheme]));
             app.MapPost("/out", (SignIns signIns) => signIns.SignOutAsync());
             app.MapPost("/who", (ClaimsPrincipal user) => user.Identity?.Name ?? "");
@@ -124,10 +140,10 @@ public sealed class IdentityApp : IAsyncLifetime
         await change(users, user);
     }
 
-    internal async Task<CookieContainer> SignInAsync(string id, CookieContainer? browser = null)
+    internal async Task<CookieContainer> SignInAsync(string id)
     {
-        await ChangeAsync(id, (_, _) => Task.CompletedTask);
-        await PostAsync(browser ??= new(), $"/in/{id}");
+        var browser = new CookieContainer();
+        await ChangeAsync(id, (_, _) => PostAsync(browser, $"/in/{id}"));
         return browser;
     }
 
@@ -146,6 +162,22 @@ public sealed class IdentityApp : IAsyncLifetime
         await tab.SendAsync("""{"op":"hello","v":1}""");
         tab.Welcome = await tab.NextAsync(expected);
         return tab;
+    }
+
+    private sealed class Tickets : ConcurrentDictionary<string, AuthenticationTicket?>, ITicketStore
+    {
+        public async Task<string> StoreAsync(AuthenticationTicket ticket)
+        {
+            var key = $"{Guid.NewGuid()}";
+            await RenewAsync(key, ticket);
+            return key;
+        }
+
+        public Task RenewAsync(string key, AuthenticationTicket ticket) => Task.FromResult(this[key] = ticket);
+
+        public Task<AuthenticationTicket?> RetrieveAsync(string key) => Task.FromResult(this[key]);
+
+        public Task RemoveAsync(string key) => Task.FromResult(this[key] = null);
     }
 
     /// <summary>Finds the accounts whose id begins with "tenant" only during a request.</summary>

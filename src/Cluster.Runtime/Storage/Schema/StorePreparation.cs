@@ -148,7 +148,7 @@ internal static class StorePreparation
             {
                 SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification
             } => $"{location} rejects this node's login: {((PostgresException)cause).MessageText}. "
-                + "Correct Username and Password in Cluster:Store:Postgres.",
+                + "Check the server's pg_hba.conf, or correct Username and Password in Cluster:Store:Postgres.",
             PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } =>
                 $"{location}: {((PostgresException)cause).MessageText}. "
                     + "Create it, or name another one in Cluster:Store:Postgres.",
