@@ -305,7 +305,7 @@ internal static class ChatPages
         Assert.Equal("bdi", await bob.Locator("#log .author").First.EvaluateAsync<string>("who => who.localName")); // Its direction turns nothing else round.
         foreach (var page in new[] { eve, bob })
             Assert.Equal(
-                "0 1 false",
+                "0 2 false", // index.html has two scripts.
                 await page.EvaluateAsync<string>(
                     "() => [document.images.length, document.scripts.length, 'bad' in window].join(' ')"
                 )
