@@ -13,6 +13,10 @@ internal static class ChatLooks
           .flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id} at ${target}: ${failureSummary}`))
         """;
 
+    /// <summary>Resize observers adapt the layout just before a frame is painted, so no user sees it earlier.</summary>
+    private const string NextPaint =
+        "async () => { for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame); }";
+
     private static readonly string[] s_controls =
     [
         "button",
@@ -48,6 +52,7 @@ internal static class ChatLooks
         foreach (var width in new[] { 390, 1_280 })
         {
             await page.SetViewportSizeAsync(width, 800);
+            await page.EvaluateAsync(NextPaint);
             foreach (var scheme in new[] { ColorScheme.Dark, ColorScheme.Light })
             {
                 await page.EmulateMediaAsync(new() { ColorScheme = scheme });

@@ -30,6 +30,7 @@ async function inspect(page, name) {
   for (const [colorScheme, width] of [['dark', 375], ['light', 1100]]) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 700 });
+    await page.evaluate(async () => { for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame); }); // Resize observers run.
     const { violations } = await page.evaluate('axe.run()');
     if (process.env.PAGE_PHOTOS) await page.screenshot({ path: `${process.env.PAGE_PHOTOS}/${name}-${width}.png` });
     assert.deepEqual(violations.filter(({ impact }) => /serious|critical/.test(impact)).map(({ id, nodes }) => id + nodes[0].html), []);
