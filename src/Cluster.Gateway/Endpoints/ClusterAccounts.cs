@@ -33,6 +33,12 @@ public static class ClusterAccounts
 
         services.AddClusterGateway().AddAuthentication();
         services
+            .AddOptions<ClusterGatewayOptions>()
+            .Configure<IOptions<IdentityOptions>>(
+                (gateway, options) =>
+                    gateway.AccountIdOf = principal => AccountSignIn.Of(principal, options.Value)?.User
+            );
+        services
             .AddSingleton(typeof(IAccounts), identity.Close(typeof(IdentityAccounts<>)))
             .AddSingleton<AccountEventTable>()
             .AddSingleton<SignInCheck>()

@@ -1,3 +1,5 @@
+using System.Security.Claims;
+
 namespace ActorCluster.Gateway;
 
 /// <summary>
@@ -41,4 +43,7 @@ public sealed class ClusterGatewayOptions
     /// </summary>
     public IDictionary<string, string> CentreLinks { get; } =
         new OrderedDictionary<string, string>(StringComparer.Ordinal);
+
+    /// <summary>Finds the id of a principal's account, which takes precedence over any other claim's.</summary>
+    internal Func<ClaimsPrincipal, string?>? AccountIdOf { get; set; }
 }

@@ -44,7 +44,8 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var principal = context.User;
         var expiry = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.ExpiresUtc
             ?? ExpiryOf(principal);
-        var user = options.UserIdClaim is { } claim
+        var user = options.AccountIdOf?.Invoke(principal);
+        user ??= options.UserIdClaim is { } claim
             ? FindClaimValue(principal, claim)
             : principal.Identity?.Name ?? FindClaimValue(principal, "sub");
         if (user is null || !ChatNames.IsUser(user))

@@ -52,6 +52,19 @@ public sealed class ClusterAccountsTests(IdentityApp app) : IClassFixture<Identi
     }
 
     [Fact]
+    public async Task The_user_id_is_the_accounts_even_if_it_has_the_claims_of_an_external_login()
+    {
+        await app.ChangeAsync("linked", (users, user) => users.AddClaimAsync(user, new("sub", "provider-123")));
+        var browser = await app.SignInAsync("linked");
+        await using var tab = await app.OpenAsync(browser);
+        Assert.Equal("linked", (string?)tab.Welcome!["user"]);
+
+        await app.PostAsync(browser, "/out");
+
+        await AssertEndedAsync(tab, browser);
+    }
+
+    [Fact]
     [Trait(Needs.Name, Needs.Time)]
     public async Task A_connection_that_is_not_checked_is_logged()
     {
