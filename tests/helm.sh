@@ -52,7 +52,9 @@ leaves_replicas_to_an_autoscaler() {
     helm upgrade chat "${chart[0]}" --reuse-values --set image=example.com/chat:2 && has deployment .spec.replicas 6 &&
     helm upgrade chat "${chart[0]}" --reuse-values --set autoscaled=false --force-conflicts && has deployment .spec.replicas 2
 }
-names_mistakes() { rejects image= 'Set image' && rejects secret.name= 'Set secret.name' && rejects replicaCount=3 replicaCount; }
+names_mistakes() {
+  rejects image= 'Set image' && rejects secret.name= 'Set secret.name' && rejects replicaCount=3 replicaCount && rejects podLabels.v=1 podLabels
+}
 
 passed=0 failed=0
 for check in passes_lint is_valid_and_restricted installs selects_its_pods upgrades rolls_back labels_pods probes_the_public_host \

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Server;
 
 /// <summary>Users log in with their email address. The user name is the unique name that others see.</summary>
-public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<IdentityUser>, ILookupNormalizer
+public sealed class AccountRules : IdentityErrorDescriber, ILookupNormalizer
 {
     public const int PasswordLength = 10;
 
@@ -34,16 +34,6 @@ public sealed class AccountRules : IdentityErrorDescriber, IUserValidator<Identi
 
     [return: NotNullIfNotNull(nameof(email))]
     public string? NormalizeEmail(string? email) => NormalizeName(email);
-
-    public Task<IdentityResult> ValidateAsync(UserManager<IdentityUser> manager, IdentityUser user)
-    {
-        var name = NormalizeName(user.UserName) ?? "";
-        var isName = name.Length <= 50 && name.EnumerateRunes().Any(Rune.IsLetter) && !name.Contains('@');
-        if (!isName || user.UserName!.Length > 100 || Guid.TryParse(name, out _))
-            return Task.FromResult(IdentityResult.Failed(InvalidUserName(name)));
-        var isAddress = user.Email is { Length: <= 254 } && user.Email.All(character => character is > ' ' and <= '~');
-        return Task.FromResult(isAddress ? IdentityResult.Success : IdentityResult.Failed(InvalidEmail(user.Email)));
-    }
 
     public override IdentityError InvalidUserName(string? userName) =>
         new()

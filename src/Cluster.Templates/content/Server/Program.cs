@@ -12,10 +12,10 @@ return await ClusterHost.RunAsync(args, args =>
         new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory }
     );
     builder.Services.AddDbContext<Accounts>(Accounts.UseClusterDatabase);
+    builder.Services.AddScoped<IUserValidator<IdentityUser>, AccountValidator>(); // AddIdentity then adds none.
     builder
         .Services.AddIdentity<IdentityUser, IdentityRole>(AccountRules.Configure)
         .AddEntityFrameworkStores<Accounts>()
-        .AddUserValidator<AccountRules>()
         .AddErrorDescriber<AccountRules>()
         .AddClusterAccounts(); // Signing out, a new password, a lock and a deletion reach the chat.
     builder.Services.AddSingleton<ILookupNormalizer, AccountRules>();

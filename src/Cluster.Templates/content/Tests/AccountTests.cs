@@ -1,5 +1,8 @@
 using System.IO.Compression;
 using System.Net.Http.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Server;
 using Xunit;
 
 namespace Tests;
@@ -23,6 +26,21 @@ public sealed class AccountTests(Site site) : IClassFixture<Site>
         await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => site.LogInAsync("dan@example.org", "a wrong password")));
 
         Assert.False(await SeesChatAsync(await site.LogInAsync("dan@example.org")));
+    }
+
+    [Fact]
+    public async Task An_account_whose_stored_name_breaks_the_rules_can_log_in()
+    {
+        await site.RegisterAsync("Eve", "eve@example.org");
+        await site.LogInAsync("eve@example.org", "a wrong password");
+        await using var scope = site.Services.CreateAsyncScope();
+        await scope
+            .ServiceProvider.GetRequiredService<Accounts>()
+            .Users.Where(user => user.UserName == "Eve")
+            .ExecuteUpdateAsync(set => set.SetProperty(user => user.UserName, "Eve@home"));
+
+        Assert.True(await SeesChatAsync(await site.LogInAsync("eve@example.org")));
+        Assert.False(await SeesChatAsync(await site.RegisterAsync("Eve@work", "work@example.org")));
     }
 
     [Fact]

@@ -63,8 +63,11 @@ public abstract class AccountPage(SignInManager<IdentityUser> signIns) : PageMod
             await accounts.Entry(user).ReloadAsync();
             if (user.SecurityStamp != stamp || await Users.IsLockedOutAsync(user))
                 return false;
-            if ((await (isRight ? Users.ResetAccessFailedCountAsync(user) : Users.AccessFailedAsync(user))).Succeeded)
+            var result = await (isRight ? Users.ResetAccessFailedCountAsync(user) : Users.AccessFailedAsync(user));
+            if (result.Succeeded)
                 return true;
+            if (result.Errors.Any(error => error.Code != nameof(IdentityErrorDescriber.ConcurrencyFailure)))
+                throw new InvalidOperationException($"A login attempt for {user.Id} could not be counted. {result}");
         }
         return false;
     }
