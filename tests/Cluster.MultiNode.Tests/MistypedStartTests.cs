@@ -50,6 +50,19 @@ public sealed class MistypedStartTests : IAsyncDisposable
         Assert.DoesNotContain("S3cr3tPw", node.Log, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("--Logging:LogLevel:Default", "Info", "'Info'.*Logging.*Information")]
+    [InlineData("--Logging:Console:FormatterOptions:SingleLine", "yes", "'yes'.*SingleLine.*Logging")]
+    [InlineData("--Logging:Console:MaxQueueLength", "0", "larger than zero.*Logging")]
+    public async Task A_mistyped_log_setting_is_refused_in_one_line(string key, string value, string expected)
+    {
+        var node = _cluster.Add("node1", key, value);
+        await node.StartAsync();
+
+        Assert.Equal(64, await node.ExitAsync(Limit));
+        Assert.Matches(expected, Assert.Single(node.Lines));
+    }
+
     [Fact]
     public async Task Keys_that_would_be_ignored_are_warned_of_and_a_space_after_the_folder_does_not_count()
     {

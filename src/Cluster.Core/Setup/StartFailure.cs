@@ -3,11 +3,13 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Hosting;
 
 /// <summary>
-/// Converts the startup exceptions of Kestrel and of configuration sources into a one-line message for the operator.
+/// Converts the startup exceptions of Kestrel, of configuration sources and of the log's settings into a one-line
+/// message for the operator.
 /// </summary>
 /// <remarks>
 /// The source of an exception is found from its stack trace, because an application may throw the same exception types.
@@ -27,6 +29,8 @@ internal static partial class StartFailure
         if (cause is DirectoryNotFoundException && assembly == "Microsoft.Extensions.FileProviders.Physical")
             return $"The folder {cause.Message} does not exist. "
                 + "Create it, or correct the setting that names it, such as --contentRoot.";
+        if (assembly.StartsWith("Microsoft.Extensions.Logging", StringComparison.Ordinal))
+            return DescribeLoggingError(cause, thrower);
         var isKestrel =
             assembly.StartsWith("Microsoft.AspNetCore.Server.Kestrel", StringComparison.Ordinal)
             || thrower.FullName == "Microsoft.AspNetCore.Http.BindingAddress";
@@ -55,6 +59,19 @@ internal static partial class StartFailure
         else if (cause.InnerException is { } inner)
             detail = $" {inner.Message}";
         return QuotedInput().Replace($"{cause.Message}{detail} Correct the settings.", "…").ReplaceLineEndings(" ");
+    }
+
+    /// <summary>Only the classes that read settings count, because a wrong call of a logger throws there too.</summary>
+    private static string? DescribeLoggingError(Exception cause, Type thrower)
+    {
+        var message = cause.Message.ReplaceLineEndings(" ");
+        if (thrower.Name == "LoggerFilterConfigureOptions")
+            return $"{message} A level in Logging must be one of {string.Join(", ", Enum.GetNames<LogLevel>())}.";
+        var isBinder = new StackTrace(cause)
+            .GetFrames()
+            .Select(frame => frame.GetMethod()?.DeclaringType?.Namespace)
+            .Contains("Microsoft.Extensions.Configuration.Binder.SourceGeneration");
+        return isBinder ? $"{message} Correct the settings in Logging." : null;
     }
 
     private static string? DescribeKestrelError(Exception cause)
