@@ -143,11 +143,12 @@ on_template() { [ -z "$browser" ] || timeout 240 node "$here/template.mjs" "$@";
 await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
 
 template() {
-  from_template && [ ! -e My.Chat/AppHost ] && dotnet build My.Chat -p:WarningsAsErrors=nullable -v quiet --nologo || return
+  from_template && [ ! -e My.Chat/AppHost ] && cp "$here/ReadmeSqlTests.cs" My.Chat/Tests || return
+  dotnet build My.Chat -p:WarningsAsErrors=nullable -v quiet --nologo || return
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
   answers Healthy "$one/health" && on_template "$one" && stop $server || return
-  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +7, ]] || { echo "$said"; return 1; }
+  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +9, ]] || { echo "$said"; return 1; }
 }
 
 # The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.

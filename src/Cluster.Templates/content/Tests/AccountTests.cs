@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Net;
 using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -85,6 +86,15 @@ public sealed class AccountTests(Site site) : IClassFixture<Site>
 
         using var zip = new ZipArchive(await download.Content.ReadAsStreamAsync());
         Assert.Contains("Hello", await new StreamReader(zip.GetEntry("messages.json")!.Open()).ReadToEndAsync());
+    }
+
+    [Fact]
+    public async Task An_unknown_address_leads_back_to_the_chat()
+    {
+        var response = await site.CreateClient().GetAsync("/rooms/lobby");
+
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Contains("Back to the chat", await response.Content.ReadAsStringAsync());
     }
 
     private static async Task<bool> SeesChatAsync(HttpClient browser) =>
