@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Net;
 using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -89,12 +88,11 @@ public sealed class AccountTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
-    public async Task An_unknown_address_leads_back_to_the_chat()
+    public async Task The_load_balancers_health_check_needs_no_login_and_no_page_hides_it()
     {
-        var response = await site.CreateClient().GetAsync("/rooms/lobby");
+        var response = await site.CreateClient().GetAsync("/CAMServer/healthcheck");
 
-        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
-        Assert.Contains("Back to the chat", await response.Content.ReadAsStringAsync());
+        Assert.Equal("""{"status":200}""", await response.Content.ReadAsStringAsync());
     }
 
     private static async Task<bool> SeesChatAsync(HttpClient browser) =>
