@@ -144,6 +144,8 @@ await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
 
 template() {
   from_template && [ ! -e My.Chat/AppHost ] && cp "$here/ReadmeSqlTests.cs" My.Chat/Tests || return
+  dotnet new actorcluster -o 'Q&A @home' --debug:custom-hive "$PWD/hive" || return
+  grep -F 'Q&amp;A &#64;home</title>' 'Q&A @home/Server/Pages/Shared/_Layout.cshtml' || return
   dotnet build My.Chat -p:WarningsAsErrors=nullable -v quiet --nologo || return
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
