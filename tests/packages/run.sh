@@ -155,10 +155,12 @@ template() {
 
 # The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.
 production() {
-  # Seed data and braces in the model must outlast the second node's start.
-  local model='builder.Entity<IdentityRole>(role => { role.HasData(new IdentityRole("r") { Id = "1" }); role.Property("Name").HasDefaultValue("{}"); });'
+  # Seed data and braces in the model must outlast the second node's start. The seed takes longer than the driver's default timeout.
+  local model='builder.Entity<IdentityRole>(role => { role.HasData(new IdentityRole("r") { Id = "1" }); role.Property("Name").HasDefaultValue("{}");'
+  model+=' role.Property<string>("Slow").HasDefaultValueSql("pg_sleep(32)::text"); });'
   from_template && sed -i "/base.OnModelCreating/a $model" My.Chat/Server/Accounts.cs || return
-  dotnet publish My.Chat/Server -o app -v quiet --nologo && mkdir postgres && chmod a+x "$work" || return
+  local options=$(sed -n 's#^dotnet publish ../MyChat/Server \(.*\)-o .*#\1#p' "$root/docs/production.md")
+  dotnet publish My.Chat/Server $options -o app -v quiet --nologo && mkdir postgres && chmod a+x "$work" || return
   local programs=(/usr/lib/postgresql/*/bin) as_owner=() site=https://127.0.0.1:$seed/chat
   PATH=$PATH:/usr/sbin:${programs[-1]}
   [ "$(id -u)" != 0 ] || { chown postgres postgres && as_owner=(setpriv --reuid=postgres --regid=postgres --clear-groups); }
@@ -171,11 +173,17 @@ production() {
     echo "}"; } >nginx.conf
   nginx -p "$PWD" -c nginx.conf -e log.nginx &
 
-  dotnet app/Server.dll >log.unset 2>&1
+  app/Server >log.unset 2>&1
   [ $? = 64 ] && [ "$(wc -l <log.unset)" = 1 ] || return
   export Cluster__Secret=a-long-random-text Cluster__PublicUrl=$site Cluster__Store__Postgres=postgres://chat@127.0.0.1:$link/postgres
-  out=app && serve Server one "$one" --Cluster:Data one && first=$! && serve Server two "$two" --Cluster:Data two && second=$! || return
-  answers Healthy "$one/health" && answers Healthy "$two/health" && answers 403 -k "$site/health/ready" || return
+  export ASPNETCORE_FORWARDEDHEADERS_ENABLED=true
+  app/Server --urls "$one" --Cluster:Data one >log.one 2>&1 &
+  first=$!
+  app/Server --urls "$two" --Cluster:Data two >log.two 2>&1 &
+  second=$!
+  await_start Healthy "$one/health" && answers Healthy "$two/health" && answers 403 -k "$site/health/ready" || return
+  # An update of the machine's .NET must take no code from a running node.
+  grep -qF "$PWD/app/System.Private.CoreLib.dll" "/proc/$first/maps" || { echo "The node uses the machine's .NET."; return 1; }
   answers 302 -w '%{http_code}' -k "$site?$(printf %06000d 0)" || return # Its header is as long as a large cookie.
   on_template "$site" $first SIGKILL && stop $second
 }
@@ -198,6 +206,8 @@ blazor() {
   serve Site two "$two" --Cluster:Node:Name two && second=$! && answers '"ready"' "$two/health/ready" || return
   in_browser blazor "$one" $first && stop $second
 }
+
+deployment() { "$here/deployment.sh" "$root/docs/production.md"; }
 
 from_clone() { "$here/clone.sh" "$work/installed"; }
 
@@ -333,7 +343,7 @@ report() {
   exit
 }
 
-mkdir readers/{net8,blazor} template production aspire mixed
+mkdir readers/{net8,blazor} template production aspire mixed deployment
 check template template "the template's server or its test failed."
 if [ -n "$is_long" ]; then
   finish_checks
@@ -366,6 +376,7 @@ check tool . "the installed tool failed."
 check without_lightningdb . "ours demand a version of LightningDB."
 check exact_versions . "a package accepts another version of ours."
 check mixed_versions mixed "a mix of versions does not end in one line."
+check deployment deployment "the manual's steps install, or rebuild from, the wrong version."
 check bounded_akka . "ours accept Akka.NET 1.6."
 finish_checks
 check package_pages . "a package lacks tags, a description or a readme of its own, or its readme has a relative link or an image."

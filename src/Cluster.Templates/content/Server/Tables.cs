@@ -14,6 +14,7 @@ public static class Tables
     {
         var accounts = services.GetRequiredService<Accounts>();
         var database = accounts.Database;
+        database.SetCommandTimeout(TimeSpan.FromHours(1)); // A new index on a large table takes more than 30 s.
         var model = accounts.GetService<IDesignTimeModel>().Model;
         var names = accounts.GetService<ISqlGenerationHelper>();
         await using var transaction = await database.BeginTransactionAsync(cancel);

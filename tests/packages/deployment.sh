@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# Runs the manual's blocks that deploy a version and rebuild a machine, as its second machine would. The current folder
+# stands for that machine's root, and systemctl and curl only record their arguments.
+set -eu
+page=$1 machine=$PWD
+block() { # heading
+  awk -v heading="## $1" '$0 == heading {found=1} found && /^```sh/ {on=1; next} on && /^```/ {exit} on' "$page" |
+    sed -E "s# /(opt|etc|var)/# $machine/\1/#g"
+}
+run() { (cd "$2" && eval "$(block "$1")"); } # heading, folder
+deploy() { run "Deploy a new version" "$1"; }
+systemctl() { echo "$*" >>"$machine/calls"; }
+curl() { echo "${*: -1}" >>"$machine/calls"; }
+expect() { [ "$(cat "${@:2}" | xargs)" = "$1" ] || { echo "${*:2}: not '$1'"; return 1; }; }
+
+mkdir -p opt var/log etc/actorcluster etc/systemd/system empty
+echo installed | tee etc/actorcluster/cluster.env >etc/systemd/system/actorcluster@.service
+echo URLS=http://10.0.0.2:8080 >etc/actorcluster/two.env
+for folder in release release-2 release-3; do
+  mkdir -p $folder/{app,tool}
+  echo $folder | tee $folder/app/{Server,only-in-$folder} >$folder/tool/actorcluster.dll
+done
+touch release/{haproxy.cfg,cluster.env}
+
+deploy release-2
+expect "stop actorcluster@two start actorcluster@two http://10.0.0.2:8080/health/ready" calls
+for folder in release release-3 release-2; do
+  deploy $folder
+  expect "$folder $folder $folder" opt/actorcluster/* opt/actorcluster-tool/*
+done
+[[ $(tail -n 1 var/log/actorcluster-deployments) == *" $machine/release-2" ]]
+
+: >calls
+if deploy empty; then exit 1; fi
+expect "" calls
+
+run "Rebuild a machine" release
+expect "release-2 release-2 installed installed" rebuild/{app/Server,tool/actorcluster.dll,cluster.env,actorcluster@.service}
