@@ -35,4 +35,4 @@ if deploy empty; then exit 1; fi
 expect "" calls
 
 run "Rebuild a machine" release
-expect "release-2 release-2 installed installed" rebuild/{app/Server,tool/actorcluster.dll,cluster.env,actorcluster@.service}
+expect "release-2 release-2 installed installed" rebuild-*/{app/Server,tool/actorcluster.dll,cluster.env,actorcluster@.service}
