@@ -44,6 +44,11 @@ public sealed class TokenApp : IAsyncDisposable
                 () => _nodes.All(IsServing),
                 () => string.Join('\n', Log.TakeLast(20))
             );
+
+            // A node's first sign-in derives and loads its keys, which takes seconds on busy cores. That must not count
+            // against the timeouts and short-lived tokens of whichever test comes first.
+            for (var node = 0; node < _nodes.Count; node++)
+                await (await BrowserAsync(Token("WarmUp"), node)).DisposeAsync();
         });
 
     internal LogLines Log { get; } = [];
