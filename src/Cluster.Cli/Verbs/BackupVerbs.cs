@@ -206,6 +206,7 @@ internal static class BackupVerbs
             new Outcome(restore.Progress)
             {
                 LeftOut = leftOut,
+                Notes = restore.Warnings,
                 LacksFiles = backup.Manifest.BrokenFiles > 0,
                 AuditError = auditError,
                 IncompleteAdvice = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",

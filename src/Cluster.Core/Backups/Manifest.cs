@@ -79,6 +79,10 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsStale { get; init; }
 
+    /// <summary>The extensions that a restore creates; null for none, and in backups of 0.3.0 and older.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PostgresExtension>? Extensions { get; init; }
+
     /// <summary>Whether the backup was made without files, although some were outside the database.</summary>
     [JsonIgnore]
     public bool LeavesFilesOut => Format >= FileStoresFormat && Files is null && !HasNoneOutside;

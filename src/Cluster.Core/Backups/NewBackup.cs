@@ -123,6 +123,7 @@ internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
         var madeAt = now(); // Copying the files may have taken hours.
         var copy = Manifest.DatabaseCopyPath(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
+        var extensions = await PostgresExtension.FindAsync(source).ConfigureAwait(false);
         var lostEvents =
             rows.ContainsKey(JournalSchema.Journal) && rows.ContainsKey(JournalSchema.Snapshots)
                 ? await JournalGaps.LostEventsAsync(source.Db, store).ConfigureAwait(false)
@@ -150,6 +151,7 @@ internal sealed class NewBackup(StoreAddress store, BackupDirectory directory)
             BrokenFiles = broken.Skipped,
             LostEvents = lostEvents,
             IsStale = isStale,
+            Extensions = extensions,
             DatabaseFilesSha256 = listHash,
             HasNoneOutside =
                 format > Manifest.FirstFormat

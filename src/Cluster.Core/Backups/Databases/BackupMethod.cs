@@ -52,6 +52,7 @@ internal abstract class BackupMethod
         Backup backup,
         StoreAddress store,
         IReadOnlyList<Migration> schema,
+        Action<string> warn,
         CancellationToken cancel
     );
 }

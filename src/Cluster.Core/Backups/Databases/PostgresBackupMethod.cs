@@ -83,6 +83,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
         Backup backup,
         StoreAddress store,
         IReadOnlyList<Migration> schema,
+        Action<string> warn,
         CancellationToken cancel
     )
     {
@@ -111,24 +112,7 @@ internal sealed class PostgresBackupMethod : BackupMethod
         await RestoreMarker.WriteAsync(target, backup, hasTables: false).ConfigureAwait(false);
         await target.Db.RunAsync("COMMIT").ConfigureAwait(false);
         if (backup.IsPostgres && !isDumpLoaded)
-        {
-            var program =
-                backup.Manifest.PostgresVersion > 0 ? PostgresTools.ResolveProgram(target, "pg_restore") : "pg_restore";
-            await PostgresTools
-                .RunAsync(
-                    program,
-                    target,
-                    [
-                        "--single-transaction",
-                        "--no-owner",
-                        "--no-privileges",
-                        $"--schema={store.Schema}",
-                        backup.DatabaseCopyPath,
-                    ],
-                    cancel
-                )
-                .ConfigureAwait(false);
-        }
+            await LoadDumpAsync(backup, target, warn, cancel).ConfigureAwait(false);
 
         await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
         var leftOut = backup.IsPostgres
@@ -146,12 +130,51 @@ internal sealed class PostgresBackupMethod : BackupMethod
         return leftOut;
     }
 
+    /// <summary>
+    /// Creates the extensions and loads the dump. A missing extension is only a warning if the dump loads without it.
+    /// </summary>
+    private static async Task LoadDumpAsync(
+        Backup backup,
+        BulkConnection target,
+        Action<string> warn,
+        CancellationToken cancel
+    )
+    {
+        var missing = new List<string>();
+        foreach (var extension in backup.Manifest.Extensions ?? [])
+        {
+            if (await extension.TryCreateAsync(target.Db).ConfigureAwait(false) is { } problem)
+                missing.Add(problem);
+        }
+
+        var program =
+            backup.Manifest.PostgresVersion > 0 ? PostgresTools.ResolveProgram(target, "pg_restore") : "pg_restore";
+        string[] arguments =
+        [
+            "--single-transaction",
+            "--no-owner",
+            "--no-privileges",
+            $"--schema={target.Address.Schema}",
+            backup.DatabaseCopyPath,
+        ];
+        try
+        {
+            await PostgresTools.RunAsync(program, target, arguments, cancel).ConfigureAwait(false);
+        }
+        catch (BackupException cause) when (missing.Count > 0)
+        {
+            throw new BackupException($"{string.Join(' ', missing)} Then run restore again. {cause.Message}");
+        }
+        missing.ForEach(warn);
+    }
+
     /// <summary>Throws if the schema has tables that do not come from an earlier run of this restore.</summary>
     /// <returns>The marker of an earlier run that has left tables, or null if the schema is empty.</returns>
     private static async Task<RestoreMarker?> RejectIfTakenAsync(BulkConnection target, Backup backup)
     {
         var store = target.Address;
         var tables = await target.TablesAsync().ConfigureAwait(false);
+        tables.ExceptWith(await PostgresExtension.TablesAsync(target).ConfigureAwait(false));
         if (tables.All(table => table == StorePreparation.RestoreMarkerTable))
             return null;
         if (await RestoreMarker.ReadAsync(target).ConfigureAwait(false) is { } marker)

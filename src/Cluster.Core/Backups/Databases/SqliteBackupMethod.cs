@@ -91,6 +91,7 @@ internal sealed class SqliteBackupMethod : BackupMethod
         Backup backup,
         StoreAddress store,
         IReadOnlyList<Migration> schema,
+        Action<string> warn,
         CancellationToken cancel
     )
     {

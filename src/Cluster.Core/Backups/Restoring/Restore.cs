@@ -24,6 +24,9 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
 
     public FileProgress Progress { get; init; } = new();
 
+    /// <summary>What the restored database lacks, although its tables are complete.</summary>
+    public List<string> Warnings { get; } = [];
+
     /// <summary>
     /// Whether the tables have been restored. A failure then leaves a database that waits for a second run.
     /// </summary>
@@ -59,7 +62,9 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
         Progress.Begin("verifying the backup");
         await backup.VerifyDatabaseAsync(cancel).ConfigureAwait(false);
         Progress.Begin("restoring the database");
-        var leftOut = hasTables ? [] : await method.RestoreAsync(backup, store, schema, cancel).ConfigureAwait(false);
+        var leftOut = hasTables
+            ? []
+            : await method.RestoreAsync(backup, store, schema, Warnings.Add, cancel).ConfigureAwait(false);
         AreTablesRestored = true;
         if (Files is not null)
             await BackupFiles.GuardAsync(() => Files.RunAsync(Progress, cancel)).ConfigureAwait(false);

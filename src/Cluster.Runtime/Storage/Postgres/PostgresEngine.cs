@@ -24,9 +24,14 @@ internal sealed class PostgresEngine : StoreEngine
     public static async Task CreateSchemaAsync(StoreSession db, StoreAddress store)
     {
         // Even IF NOT EXISTS requires a privilege on the whole database.
-        const string CountSchemas = "SELECT count(*) FROM pg_namespace WHERE nspname = @schema";
-        if (await db.CountAsync(CountSchemas, ("schema", store.Schema)).ConfigureAwait(false) == 0)
+        if (!await HasSchemaAsync(db, store.Schema).ConfigureAwait(false))
             await db.RunAsync($"CREATE SCHEMA IF NOT EXISTS \"{store.Schema}\"").ConfigureAwait(false);
+    }
+
+    public static async Task<bool> HasSchemaAsync(StoreSession db, string schema)
+    {
+        const string CountSchemas = "SELECT count(*) FROM pg_namespace WHERE nspname = @schema";
+        return await db.CountAsync(CountSchemas, ("schema", schema)).ConfigureAwait(false) > 0;
     }
 
     public override string? FileOf(StoreAddress store) => null;
