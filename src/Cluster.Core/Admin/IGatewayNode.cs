@@ -36,8 +36,14 @@ internal interface IGatewayNode
     /// <summary>The messages per minute that one room accepts through this node; 0 for no limit.</summary>
     int RoomMessages { get; }
 
-    /// <summary>Whether clients may be sent to this node, with the reason.</summary>
+    /// <summary>Whether this node can serve clients, with the reason.</summary>
     NodeReadiness Readiness { get; }
+
+    /// <summary>
+    /// What health checks report. Unlike <see cref="Readiness"/>, it also waits for the application's hosted services,
+    /// which may use the node while they start, and may still fail.
+    /// </summary>
+    NodeReadiness Health { get; }
 
     /// <summary>
     /// True if this node cannot reach the database, and also cannot reach at least one member. The other nodes may have

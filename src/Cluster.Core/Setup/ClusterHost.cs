@@ -30,9 +30,10 @@ public static class ClusterHost
     /// database was unavailable for too long. 78: the database is not the one that the node used before.
     /// </returns>
     /// <remarks>
-    /// An exception of the application passes through unchanged. Under <c>WebApplicationFactory</c>, the host is built
-    /// only once, and a rejected start throws instead of returning 64. A host without a node, such as one with only the
-    /// SignalR backplane, is rebuilt when Akka.Cluster downs it.
+    /// An exception of the application passes through unchanged, including that of a <see cref="BackgroundService"/>
+    /// which stops the host. Under <c>WebApplicationFactory</c>, the host is built only once, and a rejected start
+    /// throws instead of returning 64. A host without a node, such as one with only the SignalR backplane, is rebuilt
+    /// when Akka.Cluster downs it.
     /// </remarks>
     public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) =>
         RunAsync(args, build, CancellationToken.None);

@@ -8,6 +8,7 @@ using ActorCluster.Membership;
 using ActorCluster.Settings;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Hosting;
 
@@ -21,9 +22,13 @@ internal sealed class GatewayNode(
     MembershipFeature membership,
     DiagnosticsFeature diagnostics,
     AdminFeature admin,
-    IControllers controllers
+    IControllers controllers,
+    IHostApplicationLifetime? host = null
 ) : IGatewayNode
 {
+    private const string Starting = "the application's hosted services are starting";
+    private const string Stopping = "the node is stopping";
+
     private readonly OwnClusterFeature? _ownCluster = membership as OwnClusterFeature;
 
     public string Name => options.Node.Name;
@@ -65,7 +70,15 @@ internal sealed class GatewayNode(
             ),
             _ when node.End is { } end => new NodeReadiness(false, $"this incarnation has ended: {end.Reason}"),
             _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
-            _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
+            _ => new NodeReadiness(false, node.IsStopping ? Stopping : "joining: not up yet"),
+        };
+
+    public NodeReadiness Health =>
+        (Readiness, host) switch
+        {
+            ({ IsReady: true }, { ApplicationStopping.IsCancellationRequested: true }) => new(false, Stopping),
+            ({ IsReady: true }, { ApplicationStarted.IsCancellationRequested: false }) => new(false, Starting),
+            var (readiness, _) => readiness,
         };
 
     public Affinity Affinity => Live.Options.Affinity;

@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using ActorCluster.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -17,6 +18,7 @@ internal sealed class HostRun
     private ClusterNode? _node;
     private CoordinatedShutdown? _shutdown;
     private IHostApplicationLifetime? _lifetime;
+    private ExceptionDispatchInfo? _backgroundFailure;
     private bool _isTest;
 
     /// <summary>The reason why the host ended by itself; null if it was asked to stop.</summary>
@@ -44,6 +46,8 @@ internal sealed class HostRun
             var host = build();
             Prepare(host.Services);
             started = host;
+            var stopping = _lifetime!.ApplicationStopping;
+            stopping.Register(() => _backgroundFailure = BackgroundFailure.Find(host.Services, stopping));
             await host.StartAsync(stop).ConfigureAwait(false);
             await host.WaitForShutdownAsync(stop).ConfigureAwait(false);
         }
@@ -62,11 +66,17 @@ internal sealed class HostRun
         }
         finally
         {
+            // This call waits for the callbacks of a stop that another thread has begun.
+            if (_lifetime is { ApplicationStopping.IsCancellationRequested: true })
+                _lifetime.StopApplication();
+
             // After a failed start the node is still running. Stop it before disposing the services that it needs.
             await StopNodeAsync().ConfigureAwait(false);
             await DisposeAsync(started)
                 .ConfigureAwait(End is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
         }
+        if (End is null)
+            _backgroundFailure?.Throw(); // Otherwise the service may have failed only because its node had ended.
         return null;
     }
 

@@ -87,7 +87,7 @@ public static class PlatformExtensions
             CancellationToken cancellationToken = default
         ) =>
             Task.FromResult(
-                node.Readiness switch
+                node.Health switch
                 {
                     (false, var reason) => new HealthCheckResult(context.Registration.FailureStatus, reason),
                     _ when node.IsDraining => HealthCheckResult.Degraded("the node is draining"),

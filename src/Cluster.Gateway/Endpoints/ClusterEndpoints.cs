@@ -110,7 +110,7 @@ public static class ClusterEndpoints
         );
         routes.MapGet("/health/ready", () =>
         {
-            var (isReady, reason) = getNode().Readiness;
+            var (isReady, reason) = getNode().Health;
             var status = isReady ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
@@ -151,7 +151,7 @@ public static class ClusterEndpoints
 
     private static IResult CheckBalancerHealth(IGatewayNode node)
     {
-        if (node.Readiness is (false, var reason))
+        if (node.Health is (false, var reason))
             return Unavailable(reason);
         if (node.IsDraining)
             return Unavailable("the node is draining");

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
+using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -53,6 +55,35 @@ public sealed class StartupCodeTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task No_health_check_passes_until_the_hosted_services_have_started()
+    {
+        var slow = new SlowStart();
+        var builder = TestApp.Builder(_folder);
+        builder.Services.AddHostedService(_ => slow).AddHealthChecks().AddClusterNode();
+        var app = builder.Build();
+        app.MapClusterHealth();
+        app.MapHealthChecks("/health");
+        using var http = new HttpClient();
+        var running = TestApp.RunAsync(app, async () => Assert.Equal("200 200 200 200", await StatusesAsync()));
+
+        await slow.Began.Task;
+        var whileStarting = await StatusesAsync();
+        var acceptsClients = app.Services.GetRequiredService<ClusterGateway>().AcceptsClients;
+        slow.MayEnd.SetResult();
+        await running;
+
+        Assert.Equal("200 503 503 503", whileStarting);
+        Assert.True(acceptsClients, "A hosted service can connect to its own node.");
+
+        async Task<string> StatusesAsync()
+        {
+            string[] paths = ["/health/live", "/health/ready", "/CAMServer/healthcheck", "/health"];
+            var responses = await Task.WhenAll(paths.Select(path => http.GetAsync(app.Urls.Single() + path)));
+            return string.Join(' ', responses.Select(response => (int)response.StatusCode));
+        }
+    }
+
     [Theory]
     [InlineData(":memory:", ":memory:")]
     [InlineData("Data Source=:memory:", ":memory:")]
@@ -64,6 +95,21 @@ public sealed class StartupCodeTests : IDisposable
         var warning = Assert.Single(app.Services.GetRequiredService<ClusterNode>().SettingWarnings);
 
         Assert.Contains($"The data is kept in the file {Path.GetFullPath(file)}", warning);
+    }
+
+    private sealed class SlowStart : IHostedService
+    {
+        public TaskCompletionSource Began { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource MayEnd { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Task StartAsync(CancellationToken cancel)
+        {
+            Began.SetResult();
+            return MayEnd.Task;
+        }
+
+        public Task StopAsync(CancellationToken cancel) => Task.CompletedTask;
     }
 
     private sealed class Lobby(IChatRooms rooms, IDataProtectionProvider keys) : IHostedService

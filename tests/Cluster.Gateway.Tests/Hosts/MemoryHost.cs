@@ -84,6 +84,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public NodeReadiness Readiness { get; set; } = new(true, "ready");
 
+    public NodeReadiness Health => Readiness;
+
     public ClusterStatus Status() =>
         new(
             name,

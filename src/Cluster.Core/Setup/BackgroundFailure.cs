@@ -1,0 +1,53 @@
+using System.Diagnostics;
+using System.Runtime.ExceptionServices;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorCluster.Hosting;
+
+/// <summary>
+/// Finds the exception of a <see cref="BackgroundService"/> that has stopped its host. .NET only logs it, so the process
+/// would exit with 0, and no service manager would restart it.
+/// </summary>
+internal static class BackgroundFailure
+{
+    /// <summary>The method in which the .NET host awaits a background service, and stops if that fails.</summary>
+    private const string HostWatcher = "TryExecuteBackgroundServiceAsync";
+
+    /// <summary>Call it from a callback of <paramref name="stopping"/>, the host's own token.</summary>
+    /// <returns>Null if the host stops for another reason.</returns>
+    /// <remarks>
+    /// Only the call stack says who stops the host. The services' tasks do not: a timeout that caused the stop and a
+    /// wait that the stop has ended are both cancelled.
+    /// </remarks>
+    public static ExceptionDispatchInfo? Find(IServiceProvider services, CancellationToken stopping)
+    {
+        if (!new StackTrace().ToString().Contains(HostWatcher, StringComparison.Ordinal))
+            return null;
+        var cause = services
+            .GetServices<IHostedService>()
+            .OfType<BackgroundService>()
+            .Select(service => FailureOf(service.ExecuteTask, stopping))
+            .OfType<Exception>()
+            .MinBy(failure => failure is OperationCanceledException);
+
+        // The running instance of a transient service cannot be resolved again.
+        return ExceptionDispatchInfo.Capture(
+            cause ?? new InvalidOperationException("A background service has failed. The log has its exception.")
+        );
+    }
+
+    private static Exception? FailureOf(Task? work, CancellationToken stopping)
+    {
+        try
+        {
+            if (work is { IsCompleted: true })
+                work.GetAwaiter().GetResult();
+            return null;
+        }
+        catch (Exception cause)
+        {
+            return (cause as OperationCanceledException)?.CancellationToken == stopping ? null : cause;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using ActorCluster.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorCluster.Gateway.Tests;
+
+/// <summary>A service manager restarts a process only if its exit does not look like a graceful shutdown.</summary>
+public sealed class BackgroundFailureTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_exception_that_stops_a_node_passes_through(bool whileStarting)
+    {
+        var failure = new IOException("The price list ended early.");
+
+        var running = ClusterHost.RunAsync([], _ =>
+        {
+            var builder = TestApp.Builder(_folder);
+            var worker = Describe(async host =>
+            {
+                if (!whileStarting)
+                    await StartedAsync(host);
+                throw failure;
+            });
+            builder.Services.Insert(0, worker);
+            return builder.Build();
+        });
+
+        Assert.Same(failure, await Assert.ThrowsAsync<IOException>(() => running));
+    }
+
+    [Fact]
+    public async Task A_timeout_is_not_taken_for_a_stop()
+    {
+        var timeout = new TaskCanceledException("The price list took too long.");
+
+        var running = RunAsync([Describe(UntilStoppingAsync), Describe(_ => Task.FromException(timeout))]);
+
+        Assert.Same(timeout, await Assert.ThrowsAsync<TaskCanceledException>(() => running));
+    }
+
+    [Fact]
+    public async Task The_failure_of_a_transient_service_refers_to_the_log()
+    {
+        var running = RunAsync([Describe(_ => throw new IOException(), ServiceLifetime.Transient)]);
+
+        Assert.Contains("The log", (await Assert.ThrowsAsync<InvalidOperationException>(() => running)).Message);
+    }
+
+    [Fact]
+    public async Task A_service_that_the_applications_own_stop_cancels_has_not_failed() =>
+        Assert.Equal(0, await RunAsync([Describe(UntilStoppingAsync), Describe(StopAsync)]));
+
+    [Fact]
+    public async Task A_failure_that_the_application_ignores_does_not_count() =>
+        Assert.Equal(
+            0,
+            await RunAsync(
+                [Describe(_ => throw new IOException()), Describe(StopAsync)],
+                BackgroundServiceExceptionBehavior.Ignore
+            )
+        );
+
+    private static Task<int> RunAsync(
+        ServiceDescriptor[] workers,
+        BackgroundServiceExceptionBehavior behavior = BackgroundServiceExceptionBehavior.StopHost
+    ) => ClusterHost.RunAsync([], _ =>
+        {
+            var builder = Host.CreateEmptyApplicationBuilder(null);
+            builder.Services.Configure<HostOptions>(host => host.BackgroundServiceExceptionBehavior = behavior);
+            Array.ForEach(workers, builder.Services.Add);
+            return builder.Build();
+        });
+
+    private static ServiceDescriptor Describe(
+        Func<IHostApplicationLifetime, Task> work,
+        ServiceLifetime lifetime = ServiceLifetime.Singleton
+    ) =>
+        new(
+            typeof(IHostedService),
+            services => new Worker(() => work(services.GetRequiredService<IHostApplicationLifetime>())),
+            lifetime
+        );
+
+    private static Task UntilStoppingAsync(IHostApplicationLifetime host) =>
+        Task.Delay(Timeout.Infinite, host.ApplicationStopping);
+
+    private static async Task StartedAsync(IHostApplicationLifetime host) =>
+        await Task.WhenAny(Task.Delay(Timeout.Infinite, host.ApplicationStarted));
+
+    private static async Task StopAsync(IHostApplicationLifetime host)
+    {
+        await StartedAsync(host);
+        host.StopApplication();
+    }
+
+    private sealed class Worker(Func<Task> work) : BackgroundService
+    {
+        protected override async Task ExecuteAsync(CancellationToken stoppingToken) => await work();
+    }
+}
