@@ -6,21 +6,45 @@ using Microsoft.Extensions.Hosting;
 namespace ActorCluster.Hosting;
 
 /// <summary>
-/// Finds the exception of a <see cref="BackgroundService"/> that has stopped its host. .NET only logs it, so the process
-/// would exit with 0, and no service manager would restart it.
+/// Finds the exception of a <see cref="BackgroundService"/> that has stopped its host. .NET only logs it, so the
+/// process would exit with 0, and no service manager would restart it.
 /// </summary>
-internal static class BackgroundFailure
+internal sealed class BackgroundFailure
 {
     /// <summary>The method in which the .NET host awaits a background service, and stops if that fails.</summary>
     private const string HostWatcher = "TryExecuteBackgroundServiceAsync";
 
-    /// <summary>Call it from a callback of <paramref name="stopping"/>, the host's own token.</summary>
-    /// <returns>Null if the host stops for another reason.</returns>
+    private readonly TaskCompletionSource<ExceptionDispatchInfo?> _found = new(
+        TaskCreationOptions.RunContinuationsAsynchronously
+    );
+    private readonly CancellationToken _stopping;
+
+    /// <summary>Begins to watch a host that has not started yet.</summary>
+    public BackgroundFailure(IServiceProvider services, CancellationToken stopping)
+    {
+        _stopping = stopping;
+        stopping.Register(() =>
+        {
+            try
+            {
+                _found.SetResult(Find(services, stopping));
+            }
+            catch (Exception cause)
+            {
+                _found.SetResult(ExceptionDispatchInfo.Capture(cause)); // A transient service's constructor has thrown.
+            }
+        });
+    }
+
+    /// <summary>Returns null unless a background service has stopped the host. Await it before the disposal.</summary>
+    public async Task<ExceptionDispatchInfo?> GetAsync() =>
+        _stopping.IsCancellationRequested ? await _found.Task.ConfigureAwait(false) : null;
+
     /// <remarks>
     /// Only the call stack says who stops the host. The services' tasks do not: a timeout that caused the stop and a
     /// wait that the stop has ended are both cancelled.
     /// </remarks>
-    public static ExceptionDispatchInfo? Find(IServiceProvider services, CancellationToken stopping)
+    private static ExceptionDispatchInfo? Find(IServiceProvider services, CancellationToken stopping)
     {
         if (!new StackTrace().ToString().Contains(HostWatcher, StringComparison.Ordinal))
             return null;

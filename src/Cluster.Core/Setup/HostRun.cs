@@ -18,7 +18,6 @@ internal sealed class HostRun
     private ClusterNode? _node;
     private CoordinatedShutdown? _shutdown;
     private IHostApplicationLifetime? _lifetime;
-    private ExceptionDispatchInfo? _backgroundFailure;
     private bool _isTest;
 
     /// <summary>The reason why the host ended by itself; null if it was asked to stop.</summary>
@@ -41,13 +40,14 @@ internal sealed class HostRun
     public async Task<ClusterStartException?> RunAsync(Func<IHost> build, CancellationToken stop)
     {
         IHost? started = null;
+        BackgroundFailure? background = null;
+        ExceptionDispatchInfo? failure;
         try
         {
             var host = build();
             Prepare(host.Services);
             started = host;
-            var stopping = _lifetime!.ApplicationStopping;
-            stopping.Register(() => _backgroundFailure = BackgroundFailure.Find(host.Services, stopping));
+            background = new BackgroundFailure(host.Services, _lifetime!.ApplicationStopping);
             await host.StartAsync(stop).ConfigureAwait(false);
             await host.WaitForShutdownAsync(stop).ConfigureAwait(false);
         }
@@ -66,9 +66,7 @@ internal sealed class HostRun
         }
         finally
         {
-            // This call waits for the callbacks of a stop that another thread has begun.
-            if (_lifetime is { ApplicationStopping.IsCancellationRequested: true })
-                _lifetime.StopApplication();
+            failure = background is null ? null : await background.GetAsync().ConfigureAwait(false);
 
             // After a failed start the node is still running. Stop it before disposing the services that it needs.
             await StopNodeAsync().ConfigureAwait(false);
@@ -76,7 +74,7 @@ internal sealed class HostRun
                 .ConfigureAwait(End is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
         }
         if (End is null)
-            _backgroundFailure?.Throw(); // Otherwise the service may have failed only because its node had ended.
+            failure?.Throw(); // Otherwise the service may have failed only because its node had ended.
         return null;
     }
 

@@ -45,6 +45,17 @@ public sealed class BackgroundFailureTests : IDisposable
     }
 
     [Fact]
+    public async Task A_failure_that_cancels_another_services_start_passes_through()
+    {
+        var work = new TaskCompletionSource();
+        var running = RunAsync([Describe(_ => work.Task), ServiceDescriptor.Singleton<IHostedService, EndlessStart>()]);
+
+        work.SetException(new IOException());
+
+        await Assert.ThrowsAsync<IOException>(() => running);
+    }
+
+    [Fact]
     public async Task The_failure_of_a_transient_service_refers_to_the_log()
     {
         var running = RunAsync([Describe(_ => throw new IOException(), ServiceLifetime.Transient)]);
@@ -97,6 +108,14 @@ public sealed class BackgroundFailureTests : IDisposable
     {
         await StartedAsync(host);
         host.StopApplication();
+    }
+
+    /// <summary>The host's start ends on the thread that cancels it, before that thread's other callbacks.</summary>
+    private sealed class EndlessStart : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancel) => new TaskCompletionSource().Task.WaitAsync(cancel);
+
+        public Task StopAsync(CancellationToken cancel) => Task.CompletedTask;
     }
 
     private sealed class Worker(Func<Task> work) : BackgroundService
