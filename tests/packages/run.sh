@@ -150,7 +150,7 @@ template() {
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
   answers Healthy "$one/health" && on_template "$one" && stop $server || return
-  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +9, ]] || { echo "$said"; return 1; }
+  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +10, ]] || { echo "$said"; return 1; }
 }
 
 # The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.

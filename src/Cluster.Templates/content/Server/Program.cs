@@ -39,6 +39,13 @@ return await ClusterHost.RunAsync(args, args =>
     );
 
     var app = builder.Build();
+    app.Use(
+        (context, next) =>
+        {
+            context.Response.Headers.XFrameOptions = "SAMEORIGIN"; // No other site may show these pages in a frame.
+            return next(context);
+        }
+    );
     app.MapStaticAssets().ShortCircuit().AllowAnonymous();
     app.MapRazorPages();
     app.MapClusterGateway("/ws");

@@ -95,6 +95,16 @@ public sealed class AccountTests(Site site) : IClassFixture<Site>
         Assert.Equal("""{"status":200}""", await response.Content.ReadAsStringAsync());
     }
 
+    [Fact]
+    public async Task Other_sites_cannot_frame_the_account_page()
+    {
+        var browser = await site.RegisterAsync("Fay", "fay@example.org");
+
+        var response = await browser.GetAsync("/Account/Manage");
+
+        Assert.Equal(["SAMEORIGIN"], response.Headers.GetValues("X-Frame-Options"));
+    }
+
     private static async Task<bool> SeesChatAsync(HttpClient browser) =>
         (await browser.GetStringAsync("/")).Contains("<actor-cluster-room");
 }
