@@ -19,6 +19,7 @@ echo URLS=http://10.0.0.2:8080 >etc/actorcluster/two.env
 for folder in release release-2 release-3; do
   mkdir -p $folder/{app,tool}
   echo $folder | tee $folder/app/{Server,only-in-$folder} >$folder/tool/actorcluster.dll
+  (cd $folder && eval "$(grep -m1 'sha256sum' "$page" | sed "s#\.\./release#../$folder#")")
 done
 touch release/{haproxy.cfg,cluster.env}
 
@@ -32,7 +33,10 @@ done
 
 : >calls
 if deploy empty; then exit 1; fi
+rm release-3/app/only-in-release-3 # As after an interrupted copy.
+if deploy release-3; then exit 1; fi
 expect "" calls
 
 run "Rebuild a machine" release
 expect "release-2 release-2 installed installed" rebuild-*/{app/Server,tool/actorcluster.dll,cluster.env,actorcluster@.service}
+deploy rebuild-*

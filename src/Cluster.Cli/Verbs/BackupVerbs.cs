@@ -35,6 +35,10 @@ internal static class BackupVerbs
             "Use this if the backup's cluster is retired: take over its file stores as they are, "
             + "and copy only the files that they lack.",
     };
+    private static readonly Option<bool> Newest = new("--newest")
+    {
+        Description = "BACKUP is the folder for all backups: restore the newest one in it.",
+    };
 
     public static IEnumerable<Command> Create() =>
         [
@@ -63,6 +67,7 @@ internal static class BackupVerbs
                     StoreOption.Store,
                     FileOption.Settings,
                     Adopt,
+                    Newest,
                 },
                 RestoreAsync
             ),
@@ -165,7 +170,10 @@ internal static class BackupVerbs
 
     private static async Task<int> RestoreAsync(ParseResult parseResult)
     {
-        var backup = Backup.Open(parseResult.GetRequiredValue(OneBackup));
+        var folder = parseResult.GetRequiredValue(OneBackup);
+        var backup = parseResult.GetValue(Newest)
+            ? NewestBackup.Find(folder, DateTimeOffset.UtcNow)
+            : Backup.Open(folder);
         var store = StoreOption.GetAddress(parseResult);
         using var connections = store.Postgres;
         using var files = FileOption.Open(parseResult, store);
