@@ -21,7 +21,7 @@ public sealed class ReadmeSqlTests(Site site) : IClassFixture<Site>
             "^(INSERT|DELETE|UPDATE) [^;]+'(.+@example.org)'.*;",
             RegexOptions.Multiline
         );
-        Assert.Equal(5, statements.Count);
+        Assert.Equal(6, statements.Count);
 
         foreach (Match statement in statements)
         {

@@ -35,6 +35,7 @@ done
 if deploy empty; then exit 1; fi
 rm release-3/app/only-in-release-3 # As after an interrupted copy.
 if deploy release-3; then exit 1; fi
+if (cp() { false; } && deploy release); then exit 1; fi # As on a full disk.
 expect "" calls
 
 run "Rebuild a machine" release
