@@ -62,7 +62,7 @@ internal sealed class EffectRows
         _heads = new(async keys =>
         {
             var found = new WaitingEffect?[keys.Count];
-            var query = new StoreStatement(heads, store.Sql.Keys(keys)) { IsLookup = true, ReadsQueue = true };
+            var query = new StoreStatement(heads, store.Sql.Keys(keys)) { IsLookup = true, ForcesIndex = true };
             var rows = await _reader.ReadAsync(query, row => (row.GetInt64(11), Read(row))).ConfigureAwait(false);
             foreach (var (slot, effect) in rows)
                 found[slot] = found[slot] is { } other ? Earlier(effect, other) with { HasMore = true } : effect;

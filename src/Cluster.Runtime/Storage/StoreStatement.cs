@@ -14,10 +14,10 @@ internal readonly record struct StoreStatement(string Sql, params (string Name, 
     public bool IsLookup { get; init; }
 
     /// <summary>
-    /// Whether a lookup's table is usually empty, but can fill within seconds. Its plan must then use the index even
-    /// while a scan is cheaper.
+    /// Whether a lookup must use indexes even if a scan seems cheaper. That is so for a table that is usually empty
+    /// but can fill within seconds, and for one in which a single key can have nearly all rows.
     /// </summary>
-    public bool ReadsQueue { get; init; }
+    public bool ForcesIndex { get; init; }
 
     /// <summary>
     /// For a frequent statement that is committed with events: the PostgreSQL text in which each parameter is an array.

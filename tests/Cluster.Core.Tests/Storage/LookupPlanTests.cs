@@ -54,6 +54,25 @@ public sealed class LookupPlanTests : IDisposable
     }
 
     [Fact]
+    public async Task A_user_who_has_nearly_all_memberships_does_not_slow_down_the_others()
+    {
+        using var filled = new FilledJournal(_store);
+        using var journal = new RoomJournal(_store.Address);
+        _store.Execute(
+            $"""
+            INSERT INTO ac_member SELECT 'bot', 'room/' || n, 1, 0, 0 FROM generate_series(1, {5 * Rooms}) n;
+            ANALYZE
+            """
+        );
+        await filled.AddAsync("lobby", new JoinedEvent("ann"), new SaidEvent("bob", "Hello @ann"));
+        var before = await BlocksReadAsync();
+
+        await ListAsync(journal);
+
+        Assert.InRange(await BlocksReadAsync() - before, 1, 200);
+    }
+
+    [Fact]
     public async Task An_outbox_that_was_empty_is_not_scanned_during_a_burst()
     {
         var table = new EffectTable(_store.Address);

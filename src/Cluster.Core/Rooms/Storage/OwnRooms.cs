@@ -128,6 +128,7 @@ internal sealed class OwnRooms
                 )
                 {
                     IsLookup = true,
+                    ForcesIndex = true,
                 },
                 row => ReadRoom(row, withLast)
             );

@@ -19,7 +19,9 @@ internal sealed class PostgresLookups
         "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), "
         + "set_config('enable_bitmapscan', 'off', true)";
 
-    private const string QueueSettings = $"{PlannerSettings}, set_config('enable_seqscan', 'off', true)";
+    /// <summary>A scan that cannot be avoided gets a huge cost, for which PostgreSQL would compile each run.</summary>
+    private const string IndexSettings =
+        $"{PlannerSettings}, set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
 
     /// <summary>
     /// The ids of the server processes that have discarded their plans since <see cref="_renewedAt"/>.
@@ -43,7 +45,7 @@ internal sealed class PostgresLookups
         }
 
         await using var command = connection.CreateCommand();
-        var settings = statement.ReadsQueue ? QueueSettings : PlannerSettings;
+        var settings = statement.ForcesIndex ? IndexSettings : PlannerSettings;
         (statement with { Sql = $"{settings}; {statement.Sql}" }).Fill(command);
         await command.PrepareAsync().ConfigureAwait(false); // Without a round trip if the connection has it already.
         await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
