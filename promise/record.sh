@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Has a release's own build write releases/COMMIT, as README.md describes. Needs PostgreSQL's programs and Node.js.
+# Has a release's own build write releases/COMMIT, as README.md describes. Needs PostgreSQL's programs, Node.js and Chromium.
 # ./record.sh COMMIT
 set -eu
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
@@ -31,6 +31,8 @@ mkdir "$release"
 trap 'rm -rf "$release"' EXIT
 record_wire Core Persistence wire.txt
 record_wire SignalR Wire backplane.txt
+"$here/../tests/browser/install.sh"
+SDK_MODULES=$checkout/src/Cluster.Gateway/wwwroot node "$here/../tests/browser/record-storage.mjs" >"$release/browser-storage.json"
 build_there Application
 dotnet build "$here/Programs" -c Release -v quiet --nologo
 dotnet "$here/Programs/$out/Promise.Programs.dll" record "$checkout" "$release"

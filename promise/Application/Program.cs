@@ -13,17 +13,20 @@ using Akka.Streams;
 using Akka.Streams.Dsl;
 using Microsoft.AspNetCore.DataProtection;
 
-// An application on the public API of 0.2.1, and on the entities of 0.3.0.
+// An application on the public API of 0.2.1, and on the entities of 0.3.0, and on the effects and inboxes of 0.4.0.
 // It stores what the sample cannot: Data Protection keys, a system message, an actor of its own, and entities with timers.
+// With --HoldsBack=true, it leaves effects and a notice waiting.
 return await ClusterHost.RunAsync(args, args =>
 {
     var builder = WebApplication.CreateBuilder(args);
     builder.WebHost.UseStaticWebAssets();
     builder.Services.AddDataProtection().PersistKeysToCluster();
     builder.Services.AddClusterGateway();
+    var holdsBack = builder.Configuration.GetValue<bool>("HoldsBack");
+    builder.Configuration["Cluster:Inbox:NoticeDelay"] = holdsBack ? "01:00:00" : "00:00:01";
     builder.Services.AddAkka("collab", akka => akka
         .WithClusterNode(builder.Configuration.GetSection("Cluster")).WithPresence().WithChatRooms().WithConferences()
-        .WithEntities("alarm", new AlarmRules()));
+        .WithEntities("alarm", new AlarmRules()).WithBookings(holdsBack).WithInbox());
 
     var app = builder.Build();
     app.UseStaticFiles();
@@ -62,6 +65,8 @@ return await ClusterHost.RunAsync(args, args =>
         Soon = await alarms.GetAsync("soon"),
         Events = await alarms.ListenAsync("rung", after: 0).Take(2).Select(entry => $"{entry.Seq} {entry.Event}").ToListAsync(),
     });
+    app.MapBookings();
+    app.MapInbox();
     return app;
 });
 

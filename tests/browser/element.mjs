@@ -1,50 +1,20 @@
 // Runs the cases of <actor-cluster-room> in Chromium, each in a fresh page with its own mock gateway.
 //   node element.mjs [a part of a case's name]
 
-import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { chromium } from 'playwright-core';
 import { runCases } from './cases.mjs';
 import { chatCases } from './element-chat.mjs';
 import { embeddingCases } from './element-embedding.mjs';
 import { historyCases } from './element-history.mjs';
 import { inboxCases } from './element-inbox.mjs';
 import { outboxCases } from './element-outbox.mjs';
+import { releasedCases } from './element-released.mjs';
 import { teamCases } from './element-team.mjs';
-import { Gateway, ORIGIN } from './gateway.mjs';
-
-const executablePath = process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync);
-assert.ok(executablePath, 'chromium is not on the PATH; run tests/install.sh media, or pass --without-browser.');
-const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] });
-
-async function inFreshPage(play) {
-  const context = await browser.newContext({ viewport: { width: 600, height: 600 } });
-  context.setDefaultTimeout(10000);
-  const page = await context.newPage();
-  const gateway = new Gateway();
-  const errors = [];
-  page.on('pageerror', error => errors.push(error.message));
-  const part = (name, hasText) => page.locator(`[part~="${name}"]`, { hasText });
-  const open = async (html = '<actor-cluster-room room="lobby"></actor-cluster-room>', routes = {}) => {
-    await gateway.attach(page, `${html}<script type="module" src="/actor-cluster-room.js"></script>`);
-    for (const [path, handler] of Object.entries(routes)) await page.route(ORIGIN + path, handler);
-    await page.goto(ORIGIN);
-  };
-  const say = async text => {
-    await part('input').fill(text);
-    await part('input').press('Enter');
-  };
-  try {
-    await play({ page, gateway, errors, part, open, say, room: page.locator('actor-cluster-room') });
-    assert.deepEqual(errors, []);
-  } finally {
-    await context.close();
-  }
-}
+import { browser, inFreshPage } from './page.mjs';
 
 try {
-  const cases = Object.entries({ ...chatCases, ...teamCases, ...historyCases, ...embeddingCases, ...outboxCases, ...inboxCases });
+  const cases = Object.entries({
+    ...chatCases, ...teamCases, ...historyCases, ...embeddingCases, ...outboxCases, ...inboxCases, ...releasedCases,
+  });
   await runCases(Object.fromEntries(cases.filter(([name]) => name.includes(process.argv[2] ?? ''))), inFreshPage);
 } finally {
   await browser.close();

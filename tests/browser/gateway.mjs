@@ -4,7 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
 export const ORIGIN = 'http://localhost:1'; // Never contacted: the page's requests and sockets are all intercepted.
-const MODULES = fileURLToPath(new URL('../../src/Cluster.Gateway/wwwroot', import.meta.url));
+const MODULES = process.env.SDK_MODULES ?? fileURLToPath(new URL('../../src/Cluster.Gateway/wwwroot', import.meta.url));
 const NOON = Date.UTC(2025, 0, 15, 12);
 
 export class Gateway {

@@ -86,6 +86,12 @@ internal sealed class Beside(Build build, Build released, Release release, strin
             await ExpectFilesPutBackAsync(data, store, old.Address);
         }
 
+        if (release.Has040)
+        {
+            await FeaturesOf040.UseAsync(current.Address);
+            Recorded.ExpectIn(await FeaturesOf040.ReadAsync(current.Address), await FeaturesOf040.ReadAsync(old.Address));
+        }
+
         Expect.Equal("wilma", await UserAsync(current.Address, cookie));
         Expect.Equal("wilma", await UserAsync(old.Address, await Web.CookieAsync(current.Address, "sign-in", "wilma")));
 

@@ -34,7 +34,8 @@ internal sealed record Build(string Root)
         LaunchAsync(Sample, name, folder, store, settings);
 
     /// <summary>Starts <c>promise/Application</c>, which cannot share a cluster with the sample, and waits until it is ready.</summary>
-    public Task<ServerProcess> StartApplicationAsync(string folder, string store) => LaunchAsync(Application, "application", folder, store, []);
+    public Task<ServerProcess> StartApplicationAsync(string folder, string store, params IEnumerable<string> settings) =>
+        LaunchAsync(Application, "application", folder, store, settings);
 
     /// <summary>Runs the tool, which must succeed, and returns its output.</summary>
     public Task<string> ToolAsync(params IEnumerable<string> arguments) => RunAsync("dotnet", [Tool, .. arguments]);

@@ -38,6 +38,7 @@ internal sealed class DatabaseAnswers(Build build, Release release, Database dat
             answers["returns of 0.3.0"] = await FeaturesOf030.ReturnAsync(node.Address);
         }
 
+        if (release.Has040) answers["0.4.0"] = await FeaturesOf040.ReadAsync(node.Address);
         answers["usage"] = await UsageOfKilledNodeAsync(node.Address);
         answers["feed"] = feed;
         answers["notification"] = await Webhooks.NotificationAsync(receiver, end);
@@ -58,6 +59,15 @@ internal sealed class DatabaseAnswers(Build build, Release release, Database dat
             await Expect.UntilAsync(
                 "the stored timer fires", () => Task.FromResult(database.Run(Events)), count => count == 2, seconds: 60);
             answers["entities"] = await Web.JsonAsync(application.Address, "GET /entities");
+        }
+
+        if (release.Has040)
+        {
+            await Expect.UntilAsync(
+                "the waiting effects are handed over",
+                () => Task.FromResult(database.Run("SELECT count(*) FROM ac_effect")), count => count == 0, seconds: 90);
+            answers["bookings"] = await Web.JsonAsync(application.Address, "GET /bookings");
+            answers["inbox"] = await Web.JsonAsync(application.Address, "GET /inbox");
         }
 
         foreach (var line in File.ReadLines(release.At("browser-sdk.txt")))

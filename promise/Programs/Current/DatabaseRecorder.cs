@@ -14,8 +14,10 @@ internal sealed class DatabaseRecorder(Build build, Release release, string fold
         Directory.CreateDirectory(Build.FilesIn(data));
         var issued = await UseSampleAsync(database, data);
         await HoldBackFeedAsync(database, data);
-        await using (var application = await build.StartApplicationAsync(data, database.Store))
+        await using (var application = await build.StartApplicationAsync(data, database.Store, "--HoldsBack=true"))
         {
+            await Web.JsonAsync(application.Address, "POST /bookings");
+            await Web.JsonAsync(application.Address, "POST /inbox");
             issued["protected"] = (string?)(await Web.JsonAsync(application.Address, "POST /store"))["protected"];
             await Web.JsonAsync(application.Address, "POST /entities");
             await application.StopAsync();
@@ -40,6 +42,7 @@ internal sealed class DatabaseRecorder(Build build, Release release, string fold
         await using var second = await build.StartAsync("node2", data, database.Store, "--Cluster:Files:Store=folder");
         var issued = await FeaturesOf021.UseAsync(first.Address);
         await FeaturesOf030.UseAsync(second.Address);
+        await FeaturesOf040.UseAsync(second.Address);
         await FeaturesOf020.UseAsync(first.Address);
         await UntilStoredAsync(database, StoredRows.SettledSegment(release)); // So that the erasure has to rewrite a segment.
         await FeaturesOf021.EraseAsync(first.Address);

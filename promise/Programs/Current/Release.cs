@@ -14,6 +14,9 @@ internal sealed record Release(string Folder)
     /// <summary>From 0.3.0 on, a database has what <see cref="FeaturesOf030"/> stores, and a folder of files beside it.</summary>
     public bool Has030 => !Is020 && Name != "e811d33";
 
+    /// <summary>From 0.4.0 on, a database has what <see cref="FeaturesOf040"/> stores, and effects and a notice that wait.</summary>
+    public bool Has040 => Has030 && Name != "5bcfbd38";
+
     public string At(string file) => Path.Combine(Folder, file);
 
     public JsonObject Read(string file) => Recorded.Read(At(file));

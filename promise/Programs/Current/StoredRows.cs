@@ -27,6 +27,15 @@ internal static class StoredRows
         .. ((string[])["%answers", "%all-hands", "entity/alarm/far"]).Select(id => $"ac_snapshot WHERE persistence_id LIKE '{id}'"),
     ];
 
+    private static readonly string[] s_rowsOf040 =
+    [
+        "ac_effect", "ac_entity_key", "ac_entity_index", "ac_file_hash", "ac_stream_end", "ac_uncounted",
+        "ac_notify WHERE level > 0", "ac_notify WHERE muted_until > 0",
+        "ac_room_start WHERE deleted_seq > 0", "ac_journal WHERE manifest = 'room.tombstone.v1'",
+        "ac_feed_cursor WHERE name LIKE '%reminders' AND position < (SELECT max(ordering) FROM ac_journal)",
+        "ac_snapshot WHERE persistence_id LIKE '%ticket-0123456789abcdef'",
+    ];
+
     /// <summary>A segment that covers what the questions search for, and that no node has a reason to rebuild.</summary>
     public static string SettledSegment(Release release) => $"""
         {(release.Has030 ? "ac_search2_segment" : "ac_search_segment")}
@@ -36,7 +45,11 @@ internal static class StoredRows
 
     public static void ExpectIn(Database database, Release release)
     {
-        string[] expected = [.. s_rows, SettledSegment(release), .. release.Has030 ? s_rowsOf030 : ["ac_search_part"]];
+        string[] expected =
+        [
+            .. s_rows, SettledSegment(release), .. release.Has030 ? s_rowsOf030 : ["ac_search_part"],
+            .. release.Has040 ? s_rowsOf040 : [],
+        ];
         Expect.Contains(expected.Where(rows => database.Run($"SELECT count(*) FROM {rows}") > 0), expected);
         Expect.True(RowsWith("ac_journal", "message", "in the thread") > 0, "Texts can be found in the journal");
         foreach (var (table, column) in ((string, string)[])[("ac_journal", "message"), ("ac_snapshot", "snapshot"), ("ac_file_part", "data")])

@@ -5,10 +5,10 @@ namespace ActorCluster.Tests.Persistence;
 /// <summary>Journals hold these bytes, and nodes of a released build send and expect them.</summary>
 public sealed class ReleasedWireTests
 {
-    private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38"];
+    private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38", "4d68e22b"];
 
     /// <summary>The manifests that the next release must record.</summary>
-    private static readonly string[] s_unreleased = ["presence.batch.v1", "room.receipt.v1", "room.tombstone.v1"];
+    private static readonly string[] s_unreleased = [];
 
     public static TheoryData<string> Releases => [.. s_releases];
 

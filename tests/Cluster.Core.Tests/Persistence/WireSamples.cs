@@ -466,6 +466,85 @@ internal static class WireSamples
         new RelayFailed("board", 188, 189),
     ];
 
+    private static readonly EffectClaim s_claim = new(
+        "lane",
+        190,
+        new Guid("00000000-0000-0000-0000-000000000191"),
+        true,
+        new EffectChain(192, 193)
+    );
+
+    private static readonly NamedJson s_notedJson = s_json with
+    {
+        Notes = new Dictionary<string, string> { ["$.amount"] = "note" },
+    };
+
+    private static readonly RoomEvent[] s_eventsOf040 =
+    [
+        new CreatedEvent("ann") { SharesHistory = true },
+        new SaidEvent("ann", "text") { Reply = 194, Answers = 195 },
+        new RoomDeletedEvent("ann"),
+    ];
+
+    private static readonly RoomCommand[] s_commandsOf040 =
+    [
+        new CreateCommand("ann") { SharesHistory = true },
+        new SayCommand("ann", "text")
+        {
+            Reply = 196,
+            Answers = 197,
+            Seen = 198,
+            SeenAt = 199,
+        },
+        new SayCommand("", "text") { Claim = s_claim },
+        new DeleteRoomCommand("ann"),
+    ];
+
+    /// <summary>Never changed: <c>promise/releases/4d68e22b/wire.txt</c> has a line for each.</summary>
+    public static readonly object[] Of4d68e22b =
+    [
+        .. Of5bcfbd38,
+        .. s_eventsOf040.Select(happened => new StoredEvent(happened, 200, s_id, 201)),
+        .. s_commandsOf040.Select(command => new RoomCall("raku", 202, command, s_id, 203)),
+        new RoomSnapshot("ann", [], [], s_state with { Participants = [new Participant("bob") { HandSince = 204 }] }),
+        new RoomSnapshot("ann", [], [], null)
+        {
+            CreatedAt = 205,
+            Metadata = new ChatRoomMetadata(true, false, [], []) { DeletedSeq = 206, SharesHistory = true },
+        },
+        new RoomReceipt("raku", "ann", 207),
+        new CallReplies([
+            new CallReply(208, new MembershipStatus(209, 210, 211, null) { DeletedSeq = 212 }),
+            new CallReply(213, new JsonResult(214) { IsDeleted = true }),
+            new CallReply(215, new JsonResult(216) { IsSettled = true }),
+            new CallReply(217, null, new EntityFailure(CallFailure.NotStarted, "why")),
+        ]),
+        new JsonEvent(s_notedJson, 218, "ann")
+        {
+            Command = s_id,
+            Fingerprint = 219,
+            Meaning = 220,
+            CopiesState = true,
+            TimerFired = 221,
+            TimerRejected = 222,
+        },
+        new JsonSnapshot("version", s_json.Json, 223, []) { TimerRejected = 224 },
+        new JsonCall("/auction/lot", 225, s_id, s_notedJson, null) { HasPrivateId = true, SentFingerprint = 226 },
+        new EntityBatch(
+            227,
+            [
+                s_entityCall with
+                {
+                    Effect = s_claim,
+                },
+                new RoomReceipt("raku", "ann", 228),
+                new EntityEvents("/auction/lot", [new JsonItem(229, 230, s_notedJson, "ann")]),
+            ]
+        ),
+        new SetStatus("b9", 231, "ann", Availability.Away, "text") { KeepsShow = true, Id = s_id },
+        new PresenceBatch([.. Of54aa57a.OfType<PresenceAnnouncement>(), .. Of54aa57a.OfType<PresenceWatch>()]),
+    ];
+
     /// <summary>The lines of a release's <c>wire.txt</c>, as this build writes them.</summary>
     public static IEnumerable<string> LinesOf(string release) =>
         (
@@ -474,6 +553,7 @@ internal static class WireSamples
                 "54aa57a" => Of54aa57a,
                 "e811d33" => OfE811d33,
                 "5bcfbd38" => Of5bcfbd38,
+                "4d68e22b" => Of4d68e22b,
                 _ => throw new ArgumentException($"There are no samples for {release}.", nameof(release)),
             }
         ).Select(LineOf);

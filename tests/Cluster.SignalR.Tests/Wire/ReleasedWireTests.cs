@@ -3,7 +3,7 @@ namespace ActorCluster.SignalR.Tests;
 /// <summary>Backplanes of a released build send and expect these bytes.</summary>
 public sealed class ReleasedWireTests
 {
-    private static readonly string[] s_recorded = Recorded("5bcfbd38");
+    private static readonly string[] s_recorded = Recorded("4d68e22b");
 
     private static IEnumerable<string> FrameLines =>
         s_recorded.Where(line => line.StartsWith("f1 ", StringComparison.Ordinal));
@@ -11,6 +11,7 @@ public sealed class ReleasedWireTests
     [Theory]
     [InlineData("e811d33")]
     [InlineData("5bcfbd38")]
+    [InlineData("4d68e22b")]
     public void Frames_are_written_as_the_release_wrote_them(string release) =>
         Assert.Equal(Recorded(release), WireSamples.LinesOf(release));
 

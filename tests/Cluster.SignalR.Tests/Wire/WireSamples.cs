@@ -35,7 +35,7 @@ internal static class WireSamples
 
     /// <summary>The lines of a release's <c>backplane.txt</c>, as this build writes them.</summary>
     public static IEnumerable<string> LinesOf(string release) =>
-        release is "e811d33" or "5bcfbd38"
+        release is "e811d33" or "5bcfbd38" or "4d68e22b"
             ?
             [
                 $"actor {BackplaneActor.Name}",
