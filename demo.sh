@@ -12,7 +12,7 @@ log=$(mktemp) || exit 2
 trap 'rm -f "$log"' EXIT
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 echo "Building (a first build takes a minute or two)" >&2
-for project in src/Cluster.Sample demo/Cluster.Demo; do
+for project in src/Cluster.Sample tests/apps/Cluster.Demo; do
   if ! dotnet build "$root/$project" -c Release -v quiet --nologo >"$log" 2>&1; then
     cat "$log" >&2
     echo "demo: $project does not build; what the compiler says stands above." >&2
@@ -23,5 +23,5 @@ rm -f "$log"
 trap - EXIT
 
 # The driver keeps the caller's folder, so relative paths mean what they say.
-exec dotnet "$root/demo/Cluster.Demo/bin/Release/net10.0/Cluster.Demo.dll" \
+exec dotnet "$root/tests/apps/Cluster.Demo/bin/Release/net10.0/Cluster.Demo.dll" \
   --sample "$root/src/Cluster.Sample/bin/Release/net10.0/Cluster.Sample.dll" "$@"

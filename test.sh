@@ -17,6 +17,7 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")" || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_UI_LANGUAGE=en CI=true
 export RunAnalyzers=false # They would more than double each build, so tests/lint.sh runs them once.
 export DOTNET_TieredPGO=0 # The SDK's programs end before profiling themselves would pay.
+export DOTNET_EnableWriteXorExecute=0 # With it, each method that the JIT compiles costs system calls.
 . tests/steps.sh
 
 tier="" media=media ahead=""
@@ -58,19 +59,28 @@ set_clock() { # Only once all is installed and restored: package servers' certif
   say "It is now $(date +%F)"
 }
 
+# Core keeps the cores busy. The other projects mostly wait for timers and processes, so they run beside it.
 first_tier() {
-  for name in Client SignalR Gateway Core MultiNode; do run_tests $name; done
+  local name
+  say "The first tier's tests"
+  start_tests Core Needs=None 3 &
+  local core=$!
+  for name in Design Client SignalR; do start_tests $name Needs=None 2; done &
+  local small=$!
+  for name in MultiNode Gateway; do start_tests $name Needs=None 3; done
+  wait $core $small
+  for name in Design Client SignalR Gateway Core MultiNode; do count_tests $name; done
 }
 
 # The former engine is frozen: its own tests run only where it differs from the tree that passed them last.
 classic_tests() {
-  [ "$(git rev-parse -q --verify HEAD:classic 2>/dev/null)" = "$(cat classic.passed)" ] && git diff --quiet HEAD -- classic && return
+  [ "$(git rev-parse -q --verify HEAD:classic 2>/dev/null)" = "$(cat tests/classic.passed)" ] && git diff --quiet HEAD -- classic && return
   say "The former engine has changed: its own tests"
-  classic/test.sh || fail "classic/test.sh failed. Once it passes, write its tree to the file beside it: git rev-parse HEAD:classic > classic.passed"
+  classic/test.sh || fail "classic/test.sh failed. Once it passes, record its tree: git rev-parse HEAD:classic > tests/classic.passed"
 }
 
 system_tier() {
-  local browser=--without-browser lint
+  local browser=--without-browser system='Needs!=None&Duration!=long' lint
   [ -z "$media" ] || browser=""
   say "The browser SDK"
   run_script tests/browser/run.sh $browser
@@ -85,7 +95,9 @@ system_tier() {
   # The linters get the time in which the tests wait.
   nice -n 19 tests/lint.sh >"$logs/lint" 2>&1 &
   lint=$! background="$background $!"
-  for name in Client Gateway Core MultiNode ${media:+Media}; do run_tests $name 'Needs!=None&Duration!=long'; done
+  for name in Client Providers Gateway; do run_tests $name "$system"; done
+  run_tests Core "$system" 3 # Nodes inside the tests' own process mostly wait for their timers.
+  for name in MultiNode ${media:+Media}; do run_tests $name "$system"; done
   [ -n "$media" ] || say "Cluster.Media.Tests: left out, by --without-media"
   say "The linters"
   wait $lint
@@ -96,7 +108,7 @@ system_tier() {
 
 case ${tier:-first} in
   first)
-    build
+    build tests/first-tier.slnf
     set_clock
     first_tier
     finish "Left to ./test.sh --system: PostgreSQL, browsers, media, balancers, namespaces, signals, released builds' data and programs,
@@ -105,7 +117,7 @@ the packed examples, real time limits, and the linters."
   system | all)
     prepare_system faults system s3 $media
     classic_tests
-    build
+    build ActorCluster.sln
     system_tier
     [ "$tier" = system ] || first_tier
     finish
@@ -113,7 +125,7 @@ the packed examples, real time limits, and the linters."
   long)
     minutes_max=90
     prepare_system faults system long s3 media kubernetes
-    build
+    build ActorCluster.sln
     for name in Gateway Core MultiNode Media; do run_tests $name Duration=long; done
     say "The README in a fresh clone, the template, Aspire and Blazor WebAssembly"
     run_script tests/packages/run.sh --long

@@ -7,32 +7,51 @@ logs=$(mktemp -d) || exit 2
 background=""
 trap '[ -z "$background" ] || kill $background 2>/dev/null; rm -rf "$logs"' EXIT
 
-say() { printf '\n== %s (%s s)\n' "$1" "$SECONDS"; }
+step="" step_began=0
+# Begins a step, and prints the time of the one before it.
+say() {
+  [ -z "$step" ] || printf '%5d s  %s\n' $((SECONDS - step_began)) "$step" | tee -a "$logs/times"
+  step=$1 step_began=$SECONDS
+  printf '\n== %s\n' "$1"
+}
 fail() { echo "test: $1" >&2; exit 1; }
 
-build() {
+build() { # the solution, or a filter of it
   say "Build"
-  dotnet restore ActorCluster.sln --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
-  dotnet build ActorCluster.sln -c Release --no-restore -v quiet --nologo || fail "the build failed."
+  dotnet restore "$1" --locked-mode -v quiet || fail "the restore differs from the lock files, or a package is missing."
+  dotnet build "$1" -c Release --no-restore -v quiet --nologo -p:ShouldUnsetParentConfigurationAndPlatform=false || fail "the build failed."
 }
 
-run_tests() { # project, filter; without a filter, the first tier
-  local log=$logs/$1 p f s threads=()
-  # Nodes inside the tests' own process mostly wait for their timers.
-  if [ -z "${2:-}" ] || [[ $1 == Core && $2 != Duration=long ]]; then threads=(xUnit.MaxParallelThreads=3x); fi
-  say "Cluster.$1.Tests"
-  dotnet test "tests/Cluster.$1.Tests" -c Release --no-build --nologo --logger "console;verbosity=normal" ${2:+--filter "$2"} \
-    -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) ${threads[@]+"${threads[@]}"} 2>&1 | tr -d '\r' >"$log"
+# Leaves the tests' output in a log, so that it can run in the background.
+start_tests() { # project, filter, tests at a time for each core
+  local began=$SECONDS first=()
+  [ "$2" != Needs=None ] || first=(-e ACTORCLUSTER_TEST_TIER=first)
+  dotnet test "tests/Cluster.$1.Tests/bin/Release/net10.0/Cluster.$1.Tests.dll" --nologo --logger "console;verbosity=normal" --filter "$2" \
+    ${first[@]+"${first[@]}"} -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) "xUnit.MaxParallelThreads=${3:-2}x" 2>&1 |
+    tr -d '\r' >"$logs/$1"
+  echo $((SECONDS - began)) >"$logs/$1.seconds"
+}
+
+count_tests() { # project
+  local log=$logs/$1 p f s
   # A skipped test counts as failed: what cannot run says so and fails.
   read -r p f s < <(awk '/^ *(Passed|Failed|Skipped): *[0-9]+$/ {n[$1] += $2} END {print n["Passed:"] + 0, n["Failed:"] + 0, n["Skipped:"] + 0}' "$log")
   passed=$((passed + p)) failed=$((failed + f + s))
   # Nodes log errors in tests that crash them on purpose, so the log is shown only after a failure.
-  if grep -aq '^Test Run Successful' "$log"; then echo "Passed: $p"; else grep -av '^ *Passed ' "$log"; fi
+  grep -aq '^Test Run Successful' "$log" || grep -av '^ *Passed ' "$log"
+  echo "Cluster.$1.Tests: $p passed in $(cat "$log.seconds") s"
+  awk -f tests/class-times.awk "$log" >>"$logs/classes"
   grep -aE -A6 '^  (Failed|Skipped) ' "$log" >>"$logs/failures"
   if ! grep -aq '^Test Run Successful' "$log" && [ "$f" = 0 ]; then
     echo "test: Cluster.$1.Tests did not end as it should." | tee -a "$logs/failures" >&2
     failed=$((failed + 1))
   fi
+}
+
+run_tests() { # as start_tests
+  say "Cluster.$1.Tests"
+  start_tests "$@"
+  count_tests "$1"
 }
 
 count_script() { # its name, and its output, which ends with "N passed, N failed"
@@ -66,8 +85,13 @@ run_benches() { # rows
 }
 
 finish() { # a last remark
+  say "Times"
+  step=""
+  cat "$logs/times"
+  printf '%5d s  in all\n' $SECONDS
+  [ ! -s "$logs/classes" ] || { say "The slowest classes, by the sum of their tests' times"; step=""; sort -rn "$logs/classes" | head -n 10; }
   # Once more, because a long log may be cut at its beginning.
-  if [ -s "$logs/failures" ]; then say "Failures"; cut -c1-300 "$logs/failures" | head -n 100; fi
+  if [ -s "$logs/failures" ]; then say "Failures"; step=""; cut -c1-300 "$logs/failures" | head -n 100; fi
   say "Done"
   [ -z "${1:-}" ] || echo "$1"
   echo "$passed passed, $failed failed"

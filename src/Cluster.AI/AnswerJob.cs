@@ -116,7 +116,7 @@ internal sealed partial class AnswerJob(
     [LoggerMessage(
         2605,
         LogLevel.Warning,
-        "The provider rejected the prompt of assistant {User} in job {Job}. It is sent with fewer earlier messages."
+        "The model gave no answer to assistant {User} in job {Job}. It is asked with fewer earlier messages."
     )]
     private static partial void Narrowed(ILogger log, Exception cause, string user, Guid job);
 

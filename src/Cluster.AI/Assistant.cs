@@ -17,6 +17,7 @@ internal sealed class Assistant(string user, AssistantOptions options)
 
     private readonly MessageRates _rateLimit = new(options.AnswersPerMinute);
     private readonly MessageRates _guaranteed = new(perMinute: 1);
+    private readonly MessageRates _nameRefreshes = new(perMinute: 1);
 
     public string User => user;
 
@@ -41,6 +42,9 @@ internal sealed class Assistant(string user, AssistantOptions options)
         var isGuaranteed = _guaranteed.Take($"{asker}\n{room}", now) == 0;
         return _rateLimit.Take(room, now) == 0 || isGuaranteed;
     }
+
+    /// <summary>Returns true at most once a minute, when the display name should be read again.</summary>
+    public bool TakeNameRefresh() => _nameRefreshes.Take(User, TimeProvider.System.GetElapsedTime(0)) == 0;
 
     /// <summary>Returns whether a message is this assistant's answer to a question.</summary>
     public bool Answers(RoomEntry question, RoomEntry message) =>

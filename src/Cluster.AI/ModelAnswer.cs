@@ -7,7 +7,7 @@ namespace ActorCluster.AI;
 /// <param name="options">The assistant's options.</param>
 /// <param name="services">The answer's scope.</param>
 /// <param name="isWanted">Returns whether the answer may go on with a tool (true) or a call (false).</param>
-/// <param name="narrowed">Gets the rejection after which a shorter prompt is tried.</param>
+/// <param name="narrowed">Gets the failure after which a shorter prompt is tried.</param>
 internal sealed class ModelAnswer(
     AssistantOptions options,
     IServiceProvider services,
@@ -61,15 +61,19 @@ internal sealed class ModelAnswer(
                     throw new ModelException(reason);
                 if (call.Failure is not { } failure)
                     yield break;
-                if (rounds.IsBlank && (failure.RejectsPrompt || rounds.IsFiltered) && prompts.Count > 1)
+                if (!rounds.IsBlank || answerTimeout.IsCancellationRequested)
+                    throw failure;
+
+                // Clients report a rejected prompt in many ways, so any failure that lasts gets a shorter one.
+                var mayNarrow = prompts.Count > 1;
+                if ((failure.RejectsPrompt && mayNarrow) || !rounds.MayRetry || ++failures >= options.Calls)
                 {
+                    if (!mayNarrow)
+                        throw failure;
                     narrowed(failure);
                     prompts.Dequeue();
                     continue;
                 }
-
-                if (!rounds.MayRetry || ++failures == options.Calls || answerTimeout.IsCancellationRequested)
-                    throw failure;
             }
 
             await Task.Delay(TimeSpan.FromSeconds(failures), stop).ConfigureAwait(false);

@@ -4,8 +4,8 @@ namespace ActorCluster.AI;
 internal sealed class ModelException(string message, Exception? cause = null) : Exception(message, cause)
 {
     /// <summary>
-    /// Whether the provider has rejected the request itself, as for its length or by a content filter. Each client has
-    /// its own exception for that, whose type this package does not reference.
+    /// Whether the provider is known to have rejected the request itself, as for its length or by a content filter.
+    /// That only saves repeating the same prompt before a shorter one is tried.
     /// </summary>
     public bool RejectsPrompt => StatusOf(InnerException) is 400 or 403 or 413 or 422;
 

@@ -22,6 +22,8 @@ internal sealed class ModelRounds(IList<AITool>? tools)
         new("abort"),
         new("insufficient_system_resource"),
         new("model_length"),
+        new("pause_turn"),
+        new("model_context_window_exceeded"),
     ];
 
     private ChatFinishReason? _finishReason;
@@ -43,8 +45,6 @@ internal sealed class ModelRounds(IList<AITool>? tools)
 
     /// <summary>Whether the model has sent neither text nor a tool call.</summary>
     public bool IsBlank => !(_hasText || ToolResults > 0 || AwaitsTool);
-
-    public bool IsFiltered => _finishReason == ChatFinishReason.ContentFilter;
 
     /// <summary>Returns the text that an update adds to the answer. Reasoning is not part of it.</summary>
     public string Take(ChatResponseUpdate update)
@@ -73,7 +73,7 @@ internal sealed class ModelRounds(IList<AITool>? tools)
                     break;
             }
         }
-        _finishReason = update.FinishReason ?? _finishReason;
+        _finishReason = FinishReasonOf(update) ?? _finishReason;
         AwaitsTool |= update.FinishReason == ChatFinishReason.ToolCalls;
         return text;
     }
@@ -105,6 +105,17 @@ internal sealed class ModelRounds(IList<AITool>? tools)
             return "The model's answer ended without a finish reason.";
         return _hasMalformedCall ? "The model called a tool with arguments that cannot be read." : null;
     }
+
+    /// <summary>Anthropic's client reports some unfinished turns as <c>stop</c>. Its raw update has the reason.</summary>
+    private static ChatFinishReason? FinishReasonOf(ChatResponseUpdate update) =>
+        update is { FinishReason: not null, RawRepresentation: { } raw }
+        && raw.GetType().GetProperty("Json")?.GetValue(raw) is JsonElement { ValueKind: JsonValueKind.Object } json
+        && json.TryGetProperty("delta", out var delta)
+        && delta.TryGetProperty("stop_reason", out var given)
+        && given.ToString() is { Length: > 0 } reason
+        && s_cutShort.Contains(new(reason))
+            ? new(reason)
+            : update.FinishReason;
 
     /// <summary>
     /// OpenAI's client for chat completions has a streamed refusal only in its raw update, whose type this package does

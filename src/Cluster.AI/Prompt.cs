@@ -86,9 +86,9 @@ internal static class Prompt
         foreach (var (index, message) in messages.Index())
         {
             var role = message.User == assistant.User ? ChatRole.Assistant : ChatRole.User;
-            var text = role == ChatRole.User ? WithQuotation(messages, index) : message.Text;
+            var text = role == ChatRole.User ? WithQuotation(messages, index, prefixesAuthors) : message.Text;
             if (prefixesAuthors && role == ChatRole.User)
-                text = $"{(message.IsSystem ? "[System message]" : message.User)}: {text}";
+                text = WithAuthor(message, text);
             if (role == ChatRole.Assistant && message.Stream is StreamState.Interrupted or StreamState.Stopped)
                 text += $"\n\n{Failed}";
             if (prompt.Count == 0 && role == ChatRole.Assistant)
@@ -128,7 +128,7 @@ internal static class Prompt
         {
             if (message.Text.Length > space && space < QuotedMax)
                 break;
-            kept.Add(message.Text.Length > space ? message with { Text = Shorten(message.Text, space / 2) } : message);
+            kept.Add(message.Text.Length > space ? Shortened(message, space / 2, assistant.User) : message);
             space -= kept[^1].Text.Length;
         }
         return [.. kept.OrderBy(message => message.Seq)];

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
@@ -18,6 +19,8 @@ internal sealed partial class QuestionFinder(
     IChatRooms rooms,
     JobClient jobs,
     RoomsFeature tables,
+    IChatHost host,
+    UserLookup users,
     ILogger<QuestionFinder> log
 ) : IFeedHandler
 {
@@ -38,6 +41,11 @@ internal sealed partial class QuestionFinder(
             await AcceptAsync(room, entry.Whom, cancel).ConfigureAwait(false);
         if (await MessageOfAsync(feedEvent).ConfigureAwait(false) is not { } item || !MayBeQuestion(item.Event))
             return;
+        if (
+            MentionParser.HasAtSign(((SaidEvent)item.Event).Text)
+            && !await AssistantNames.TryRefreshAsync(_assistants.Values, host, users).ConfigureAwait(false)
+        )
+            NamesUnknown(log);
         foreach (var user in await new Addressees(_journal).OfAsync(room, item).ConfigureAwait(false))
         {
             if (await FindAsync(user).ConfigureAwait(false) is { } assistant)
@@ -59,6 +67,13 @@ internal sealed partial class QuestionFinder(
         "Assistant {User} does not answer message {Seq}: {Limit} questions of its author are waiting."
     )]
     private static partial void TooManyWaiting(ILogger log, string user, long seq, int limit);
+
+    [LoggerMessage(
+        2607,
+        LogLevel.Information,
+        "The user directory has not given an assistant's name. It answers to its id, and to the names known so far."
+    )]
+    private static partial void NamesUnknown(ILogger log);
 
     /// <summary>Also finds an assistant that only another node has, even if that node is joining or down.</summary>
     private async Task<Assistant?> FindAsync(string user)

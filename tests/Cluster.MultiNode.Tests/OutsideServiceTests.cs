@@ -3,7 +3,6 @@ using ActorCluster.Demo.Nodes;
 using ActorCluster.Media;
 using ActorCluster.MultiNode.Tests.Nodes;
 using ActorCluster.Tests.Shared;
-using Npgsql;
 
 namespace ActorCluster.MultiNode.Tests;
 
@@ -18,30 +17,9 @@ public sealed class OutsideServiceTests
     public async Task PgBouncer_works_in_session_mode_and_its_transaction_mode_is_refused()
     {
         using var server = new PostgresServer();
-        var direct = new NpgsqlConnectionStringBuilder(server.ConnectionString);
-        var port = TestPorts.Next();
         await using var cluster = new SampleCluster(0);
-        var target =
-            $"host=127.0.0.1 port={direct.Port} dbname=postgres user={direct.Username} password={direct.Password}";
-        File.WriteAllText(
-            cluster.Folder.At("pgbouncer.ini"),
-            $"""
-            [databases]
-            sessions = {target} pool_mode=session
-            transactions = {target} pool_mode=transaction
-            [pgbouncer]
-            listen_addr = 127.0.0.1
-            listen_port = {port}
-            unix_socket_dir =
-            auth_type = any
-            {(Environment.IsPrivilegedProcess ? "user = postgres" : "")}
-            """
-        );
-        await using var bouncer = NodeProcess.Start(
-            "/usr/sbin/pgbouncer",
-            [cluster.Folder.At("pgbouncer.ini")],
-            cluster.Folder.At("pgbouncer.log")
-        );
+        var port = TestPorts.Next();
+        await using var bouncer = PgBouncer.Start(server, cluster.Folder, port);
         var (good, bad) = (Through("node1", "sessions"), Through("node2", "transactions"));
 
         await good.StartAsync();

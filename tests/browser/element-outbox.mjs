@@ -142,6 +142,14 @@ export const outboxCases = {
     assert.equal((await gateway.frame({ cmd: 'say' })).seenAt, at);
   },
 
+  async 'a file is uploaded by a browser without AbortSignal.any'({ open, part, say, page }) {
+    await page.addInitScript(() => delete AbortSignal.any);
+    await open(undefined, { '/ws/files/ticket': route => route.fulfill({ json: { id: 'f' } }) });
+    await page.locator('input[type=file]').setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('hi') });
+    await say('');
+    await part('file', 'a.txt (1 KB)').waitFor();
+  },
+
   async 'an upload is not overtaken, and can be cancelled'({ gateway, open, part, say, page }) {
     await open(undefined, { '/ws/files/ticket': () => {} });
     await page.locator('input[type=file]').setInputFiles(FILE);

@@ -65,6 +65,7 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"10.11.1\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
+  <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"10.0.3\" />
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
   $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \

@@ -11,7 +11,7 @@ internal sealed class VirtualCluster
     private readonly Dictionary<string, (Call Call, MediaRoom Room)> _calls = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TypicalSize> _typical = new(StringComparer.Ordinal);
     private readonly IPlacementPolicy _policy;
-    private readonly Random _random;
+    private readonly Random? _random;
     private readonly bool _moves;
     private readonly List<MediaNode> _nodes;
     private int _reports;
@@ -21,7 +21,7 @@ internal sealed class VirtualCluster
     /// <param name="policy">Chooses.</param>
     /// <param name="random">Draws between equals.</param>
     /// <param name="moves">Whether conferences leave a node that carries more than others.</param>
-    public VirtualCluster(int nodes, double capacity, IPlacementPolicy policy, Random random, bool moves)
+    public VirtualCluster(int nodes, double capacity, IPlacementPolicy policy, Random? random, bool moves)
     {
         (_policy, _random, _moves) = (policy, random, moves);
         _nodes =

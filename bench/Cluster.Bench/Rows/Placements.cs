@@ -7,6 +7,9 @@ namespace ActorCluster.Bench.Rows;
 /// <summary>How evenly conferences are spread over nodes: real meetings, in virtual time.</summary>
 internal static class Placements
 {
+    /// <summary>A tie goes to the first node, as with an imported order of hosts.</summary>
+    private const string InOrder = "_ties_in_order";
+
     private const int Nodes = 5;
     private const int BurstSize = 200;
 
@@ -38,6 +41,7 @@ internal static class Placements
                 {
                     ("", _ => WeightedParticipants.Instance, true, 1),
                     ("_double_capacity", _ => WeightedParticipants.Instance, true, 2), // Nothing leaves a node that is half idle.
+                    (InOrder, _ => WeightedParticipants.Instance, true, 1),
                     ("_no_moves", _ => WeightedParticipants.Instance, false, 1),
                     ("_round_robin", _ => new RoundRobin(), false, 1),
                     ("_least_conferences", _ => LeastConferences.Instance, false, 1),
@@ -49,7 +53,13 @@ internal static class Placements
                 for (var seed = 1; seed <= options.Runs; seed++)
                 {
                     var random = new Random(seed);
-                    var cluster = new VirtualCluster(Nodes, capacity * larger, policy(random), random, mayMove);
+                    var cluster = new VirtualCluster(
+                        Nodes,
+                        capacity * larger,
+                        policy(random),
+                        name == InOrder ? null : random,
+                        mayMove
+                    );
                     ratios.Add(play(meetings, seed, cluster));
                     if (name.Length == 0)
                         (moves, moved) = (Math.Max(moves, cluster.Moves), Math.Max(moved, cluster.MovedPeople));

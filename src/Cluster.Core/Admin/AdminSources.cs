@@ -11,10 +11,12 @@ namespace ActorCluster.Admin;
 /// <param name="Diagnostics">The node's diagnostic findings and shard counts.</param>
 /// <param name="Links">The capacities of the links between zones.</param>
 /// <param name="Options">All options of the node, for the support bundle.</param>
+/// <param name="Description">The value of <c>Cluster:Description</c>.</param>
 internal sealed record AdminSources(
     NodeState Node,
     ControllerRegistry Controllers,
     DiagnosticsFeature Diagnostics,
     ZoneLinks Links,
-    object Options
+    object Options,
+    string Description
 );

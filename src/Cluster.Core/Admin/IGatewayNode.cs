@@ -30,6 +30,15 @@ internal interface IGatewayNode
     /// <summary>The maximum number of client connections, from <c>Cluster:Limits:Connections</c>.</summary>
     int ConnectionsMax { get; }
 
+    /// <summary>The maximum number of one user's connections; 0 for no limit.</summary>
+    int UserConnections { get; }
+
+    /// <summary>The maximum number of streamed messages that one user's clients keep open; 0 for no limit.</summary>
+    int UserOpenMessages { get; }
+
+    /// <summary>The most bytes that are buffered for all WebSockets.</summary>
+    long BufferedBytesMax { get; }
+
     /// <summary>The messages per minute that one user may send through this node; 0 for no limit.</summary>
     int UserMessages { get; }
 

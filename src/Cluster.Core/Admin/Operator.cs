@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -33,6 +34,8 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
     {
         var result = new JsonObject { ["node"] = node.Name };
         var isCombined = view is "overview" or "bundle";
+        if (isCombined && sources.Description.Length > 0)
+            result["description"] = OneLine.Sanitize(sources.Description, 200);
         try
         {
             var unavailableReason = node.Membership is null

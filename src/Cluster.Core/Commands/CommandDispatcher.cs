@@ -29,6 +29,9 @@ internal sealed class CommandDispatcher(IChatHost host)
     /// <summary>The rate limits for clients; null for none.</summary>
     public RateLimits? Limits { get; init; }
 
+    /// <summary>The limits of clients' streamed messages; null for none.</summary>
+    public OpenMessageLimits? OpenMessages { get; init; }
+
     /// <summary>The application's message filters; null if it has registered none.</summary>
     public MessageFilters? Filters
     {
@@ -147,9 +150,17 @@ internal sealed class CommandDispatcher(IChatHost host)
         var cost = caller.IsTrusted || Limits is null ? RateCost.None : request.Cost;
         if (cost != RateCost.None && Limits!.Count(caller.User, request.Room, cost) is { } busy)
             return new(busy);
-        var running = FilterAndHandleAsync(request, CreateContext(caller));
+        var running =
+            !caller.IsTrusted && OpenMessages is not null && OpenMessageGate.Concerns(request)
+                ? HandleStreamedAsync(caller, request)
+                : FilterAndHandleAsync(request, CreateContext(caller));
         return new(cost == RateCost.IfStored && Limits!.LimitsUsers ? ChargeAsync(caller.User, running) : running);
     }
+
+    private Task<Result<T>> HandleStreamedAsync<T>(Caller caller, Request<T> request) =>
+        OpenMessageGate.RunAsync(OpenMessages!, caller.User, request, () =>
+            FilterAndHandleAsync(request, CreateContext(caller))
+        );
 
     /// <summary>Charges a request against the user's rate limit if it turns out to have stored an event.</summary>
     private async Task<Result<T>> ChargeAsync<T>(string user, Task<Result<T>> running)

@@ -196,6 +196,7 @@ public interface IChatRooms
 
     /// <summary>
     /// Records that the user has read up to a sequence number. The read position never moves back, so a retry is safe.
+    /// It also covers the ends of streamed messages that have followed that number, as far as the next message.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default);

@@ -27,7 +27,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly StoreReader _reader = new(store, PostgresSources.PoolSize / 2);
+    private readonly StoreReader _reader = new(store, ConnectionPlan.PoolSize / 2);
     private readonly Lazy<IStoreWriter> _writer = new(() => IStoreWriter.For(store, lanes: 1));
     private readonly ConcurrentDictionary<string, bool> _tableExists = new();
 

@@ -10,10 +10,10 @@ using Akka.Actor;
 namespace ActorCluster.Hooks;
 
 /// <summary>
-/// Runs the operator's hooks and health checkers. It also implements the node controller: the cluster singleton that
-/// runs the controller start hook, then the job schedules, and finally the controller stop hook.
+/// Runs the operator's hooks and health checkers. It also gives the <see cref="NodeController"/> its work: the
+/// controller start hook, then the job schedules, and finally the controller stop hook.
 /// </summary>
-internal sealed class HooksFeature : NodeFeature, IController
+internal sealed class HooksFeature : NodeFeature
 {
     private readonly NodeState _node;
     private readonly ControllerRegistry _controllers;
@@ -51,8 +51,17 @@ internal sealed class HooksFeature : NodeFeature, IController
 
     public override void Configure(NodeContext context)
     {
-        if (_jobs.Kinds.Count + _options.ControllerStart.Count + _options.ControllerStop.Count > 0)
-            _controllers.Add(ControllerRegistry.NodeController, null, _ => this, isUnfit: () => _hooks!.IsUnfit);
+        var proxy = new NodeControllerProxy(_node, _controllers, context.Log).Start(context.System);
+        if (_jobs.Kinds.Count + _options.ControllerStart.Count + _options.ControllerStop.Count == 0)
+            return;
+        _controllers.Add(
+            ControllerRegistry.NodeController,
+            configure: null,
+            _ => new NodeControllerTerm(proxy, RunControllerAsync, term =>
+                new(_node.Name, term.Token, _jobs.Schedules)
+            ),
+            isUnfit: () => _hooks!.IsUnfit
+        );
     }
 
     /// <summary>
@@ -85,7 +94,7 @@ internal sealed class HooksFeature : NodeFeature, IController
     public override Task StoppedAsync() =>
         _hooks is null || IsDuplicateStart() ? Task.CompletedTask : _hooks.StopAsync();
 
-    Task IController.RunAsync(ControllerTerm term, CancellationToken stop) =>
+    private Task RunControllerAsync(ControllerTerm term, CancellationToken stop) =>
         _hooks!.RunControllerAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
 
     /// <summary>

@@ -97,10 +97,7 @@ internal sealed class CamServerImporter(ImportResult result)
         var labels = key.Value.TrimEnd(';', '；', ' ').Split([';', '；'], StringSplitOptions.TrimEntries);
         if (labels.Length == 1 && _hosts.Count > 1)
         {
-            result.Add(
-                key,
-                $"it is a single label for {_hosts.Count} hosts, so it is not used; separate their labels by semicolons"
-            );
+            result.Add(key, "the cluster's description in the control centre", ("Description", labels[0]));
             return;
         }
 

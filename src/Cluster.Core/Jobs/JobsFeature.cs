@@ -40,6 +40,15 @@ internal sealed class JobsFeature(
     /// <summary>The lanes of those kinds that are divided into parts.</summary>
     public List<JobLane> Parts { get; } = [];
 
+    /// <summary>The names of the enabled schedules, in lower case as they are stored.</summary>
+    public IReadOnlyList<string> Schedules =>
+        [
+            .. schedules
+                .Where(schedule => schedule.Value.Enabled)
+                .Select(schedule => schedule.Key.ToLowerInvariant())
+                .Order(StringComparer.Ordinal),
+        ];
+
     public OfferedParts Offered => field ??= new(_connection, node.Clock);
 
     /// <summary>Completes once the node is a member.</summary>

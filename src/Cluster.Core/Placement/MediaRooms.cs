@@ -9,9 +9,9 @@ namespace ActorCluster.Placement;
 /// </summary>
 /// <param name="store">The database, which must have the tables of <see cref="PlacementSchema"/>.</param>
 /// <param name="rules">The placement settings, which are the same on every node.</param>
-/// <param name="random">Breaks ties between equal nodes.</param>
+/// <param name="random">Breaks ties between equal nodes; null to take the first.</param>
 /// <param name="time">The clock for the age of reports. Nodes' clocks may differ by seconds.</param>
-internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Random random, TimeProvider time)
+internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Random? random, TimeProvider time)
     : IMediaRooms,
         IAsyncDisposable
 {

@@ -186,6 +186,7 @@ public static class ClusterNodeExtensions
     {
         ArgumentNullException.ThrowIfNull(setUp);
         var node = CoreFeatures.Of(akka);
+        node.State.Store.Postgres.HasApplicationPool = true;
         node.Add(new DatabaseSetupFeature(node.State.Store, setUp));
         return akka;
     }

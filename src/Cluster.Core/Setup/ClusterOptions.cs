@@ -107,6 +107,9 @@ public sealed class ClusterOptions : ISettingsRoot
     /// </summary>
     public Dictionary<string, string> Descriptions { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>A description of the whole cluster, which the control centre shows. Empty by default.</summary>
+    public string Description { get; set; } = "";
+
     /// <summary>The limits of this node.</summary>
     public LimitOptions Limits { get; set; } = new();
 
@@ -201,6 +204,24 @@ public sealed class LimitOptions
     /// The maximum number of client connections of this node, 1 to 1,000,000. Further ones are rejected with 503.
     /// </summary>
     public int Connections { get; set; } = 20_000;
+
+    /// <summary>
+    /// The maximum number of one user's connections to this node: 1 to 1,000,000, or 0 (the default) for no limit.
+    /// Further ones are rejected with <c>Full</c>.
+    /// </summary>
+    public int UserConnections { get; set; }
+
+    /// <summary>
+    /// The maximum number of streamed messages that one user's clients keep open through this node: 1 to 1,000,000, or
+    /// 0 (the default) for no limit of its own. Further ones are rejected with <c>TooManyOpen</c>.
+    /// </summary>
+    public int UserOpenMessages { get; set; }
+
+    /// <summary>
+    /// How many megabytes this node buffers for all its WebSockets, 16 to 1,000,000; 128 by default. Beyond that, it
+    /// drops the connections that hold most.
+    /// </summary>
+    public int BufferedMegabytes { get; set; } = 128;
 
     /// <summary>
     /// The rate limit for messages and other changes that one user sends through this node. It is both the burst size

@@ -154,6 +154,16 @@ internal static class ClusterOptionsValidator
                 yield return $"Cluster:Limits:{name} is {time}; give 10 ms to 1 min.";
         if (limits.Connections is < 1 or > 1_000_000)
             yield return $"Cluster:Limits:Connections is {limits.Connections}; give 1 to 1,000,000.";
+        if (limits.BufferedMegabytes is < 16 or > 1_000_000)
+            yield return $"Cluster:Limits:BufferedMegabytes is {limits.BufferedMegabytes}; give 16 to 1,000,000.";
+        (string, int)[] userLimits =
+        [
+            (nameof(limits.UserConnections), limits.UserConnections),
+            (nameof(limits.UserOpenMessages), limits.UserOpenMessages),
+        ];
+        foreach (var (name, count) in userLimits)
+            if (count is < 0 or > 1_000_000)
+                yield return $"Cluster:Limits:{name} is {count}; give 1 to 1,000,000, or 0 for no limit.";
         (string, int)[] rateLimits =
         [
             (nameof(limits.UserMessages), limits.UserMessages),

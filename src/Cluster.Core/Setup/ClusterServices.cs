@@ -106,7 +106,9 @@ public static class ClusterServices
                 options.HostList,
                 provider.GetService<IPlacementPolicy>()
             );
-            return new MediaRooms(provider.Node().Store, rules, Random.Shared, TimeProvider.System);
+            // In CAMServer, the order of the hosts decides between equal servers.
+            var ties = options.Import.CamIni.Length > 0 ? null : Random.Shared;
+            return new MediaRooms(provider.Node().Store, rules, ties, TimeProvider.System);
         });
         services.AddSingleton<IConferencePlacement, ConferencePlacement>();
         services.AddSingleton<IMediaCalls>(provider =>
@@ -132,7 +134,8 @@ public static class ClusterServices
                 provider.GetRequiredService<ControllerRegistry>(),
                 provider.GetRequiredService<DiagnosticsFeature>(),
                 ZoneLinks.Parse(provider.Options().Placement.Links)!,
-                provider.Options()
+                provider.Options(),
+                provider.Options().Description
             ))
             .AddSingleton(provider =>
                 ActivatorUtilities.CreateInstance<AdminActions>(

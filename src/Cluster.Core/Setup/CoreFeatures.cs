@@ -109,7 +109,7 @@ internal static class CoreFeatures
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(
                 system,
-                [.. JsonWire.Types, .. regions.SelectMany(region => region.WireTypes)]
+                [.. JsonWire.Types, .. NodeControllerWire.Types, .. regions.SelectMany(region => region.WireTypes)]
             ));
     }
 

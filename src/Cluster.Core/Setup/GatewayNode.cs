@@ -49,6 +49,12 @@ internal sealed class GatewayNode(
 
     public int ConnectionsMax => options.Limits.Connections;
 
+    public int UserConnections => options.Limits.UserConnections;
+
+    public int UserOpenMessages => options.Limits.UserOpenMessages;
+
+    public long BufferedBytesMax => (long)options.Limits.BufferedMegabytes << 20;
+
     public int UserMessages => options.Limits.UserMessages;
 
     public int RoomMessages => options.Limits.RoomMessages;

@@ -49,6 +49,7 @@ function listen() {
     if (!news) return;
     overview = { ...overview, storeFault: '', ...news };
     write($('live'), t('Live from {node}', { node: overview.node }));
+    write($('description'), overview.description ?? '');
     write($('alarm'), alarmOf(overview));
     $('databases').hidden = !overview.databases?.length;
     draw();

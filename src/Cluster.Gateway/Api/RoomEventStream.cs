@@ -17,8 +17,8 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     {
         var gateway = call.Gateway;
         var room = await call.ResolveRoomAsync().ConfigureAwait(false);
-        if (!gateway.TryEnter())
-            throw ApiProblem.Retryable("Full", gateway.FullMessage);
+        if (gateway.TryEnterAs(call.Caller.User) is { } full)
+            throw ApiProblem.Retryable("Full", full);
         try
         {
             var subscriber = new Subscriber(gateway.Subscriptions, call.Caller) { OnlyWatches = true };
@@ -40,7 +40,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         }
         finally
         {
-            gateway.Leave();
+            gateway.LeaveAs(call.Caller.User);
         }
     }
 

@@ -58,11 +58,11 @@ public static class ClusterHubEndpoint
     {
         try
         {
-            await UserCall.AdmitAsync(context, gateway).ConfigureAwait(false);
+            var user = (await UserCall.AdmitAsync(context, gateway).ConfigureAwait(false)).User!;
             // Only test that a connection slot is free. The hub takes the slot when the connection opens.
-            if (!gateway.TryEnter())
-                throw ApiProblem.Retryable("Full", gateway.FullMessage);
-            gateway.Leave();
+            if (gateway.TryEnterAs(user) is { } full)
+                throw ApiProblem.Retryable("Full", full);
+            gateway.LeaveAs(user);
         }
         catch (Exception cause) when (ApiProblem.From(cause) is { } problem)
         {

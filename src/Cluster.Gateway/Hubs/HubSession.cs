@@ -27,8 +27,8 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         try
         {
             var credentials = await UserCall.AdmitAsync(context.GetHttpContext()!, gateway).ConfigureAwait(false);
-            if (!gateway.TryEnter())
-                throw ApiProblem.Retryable("Full", gateway.FullMessage);
+            if (gateway.TryEnterAs(credentials.User!) is { } full)
+                throw ApiProblem.Retryable("Full", full);
             var session = new HubSession(gateway, credentials, context);
             context.Items[typeof(HubSession)] = session;
             _ = gateway.Streams.RunAsync(
@@ -78,7 +78,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         if (!gateway.IsStopped)
             await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         gateway.Host.Presence.Disconnected(credentials.User!);
-        gateway.Leave();
+        gateway.LeaveAs(credentials.User!);
         if (!_ended.IsCancellationRequested)
             context.CloseForReconnect();
     }

@@ -44,6 +44,9 @@ internal abstract record ClientFrame
         ImmutableArray<string> Users
     ) : ClientFrame
     {
+        /// <summary>About how much memory a large command takes; 0 for a small one.</summary>
+        public int HeldBytes { get; init; }
+
         /// <summary>The remaining optional fields of the command.</summary>
         public RoomFields Fields { get; init; } = RoomFields.None;
 

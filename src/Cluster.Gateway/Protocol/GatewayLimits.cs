@@ -43,6 +43,12 @@ internal static class GatewayLimits
     /// <summary>While more bytes than this are queued for a client, the server stops reading from it.</summary>
     public const int UnsentBytes = 1024 * 1024;
 
+    /// <summary>What Kestrel buffers by default for a connection that is not read.</summary>
+    public const int ServerInputBytes = 1024 * 1024;
+
+    /// <summary>What Kestrel buffers by default before a send blocks.</summary>
+    public const int ServerOutputBytes = 64 * 1024;
+
     /// <summary>
     /// In a room with more members than this, consecutive joins and leaves are sent as one digest: an item that gives
     /// only their counts.

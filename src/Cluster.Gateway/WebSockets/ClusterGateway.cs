@@ -31,6 +31,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private readonly ILogger<ClusterGateway> _log;
     private readonly TimeProvider _time;
     private readonly RoomFanouts _fanouts;
+    private readonly UserSlots _userSlots;
     private readonly Timer _tickTimer;
     private volatile bool _isStopped;
     private int _connections;
@@ -69,6 +70,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         // The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events.
         // Add this handler after theirs, so that reconnecting clients do not find an outdated cache.
         host.CommitsLost += ReconnectAllClients;
+        _userSlots = new UserSlots(node.UserConnections);
+        Buffers = new(node.BufferedBytesMax, () => _sessions.Select(open => open.Key.Buffers), log.BuffersFull);
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
@@ -79,6 +82,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             GuestLinks = Options.AllowsGuests ? new GuestLinks(() => node.Secrets, _time) : null,
             Authorizer = RoomPolicyAdapter.CreateAuthorizer(services, node),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
+            OpenMessages = new OpenMessageLimits(node.UserOpenMessages, _time),
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
@@ -104,6 +108,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     public AccessTokens AccessTokens { get; }
 
     public DisplayNameWriter DisplayNames { get; }
+
+    public BufferBudget Buffers { get; }
 
     public OpenStreams Streams { get; } = new();
 
@@ -185,6 +191,26 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
     public void Leave() => Interlocked.Decrement(ref _connections);
 
+    /// <summary>
+    /// Takes a slot of the node and one of the user, which must be released with <see cref="LeaveAs"/>. Returns why
+    /// there is none; otherwise null.
+    /// </summary>
+    public string? TryEnterAs(string user)
+    {
+        if (!TryEnter())
+            return FullMessage;
+        if (_userSlots.TryEnter(user))
+            return null;
+        Leave();
+        return _userSlots.FullMessage;
+    }
+
+    public void LeaveAs(string user)
+    {
+        _userSlots.Leave(user);
+        Leave();
+    }
+
     /// <summary>Serves one WebSocket until it ends.</summary>
     public async Task ServeAsync(WebSocket socket, Handshake handshake)
     {
@@ -206,7 +232,25 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             return;
         }
 
-        await DisplayNames.StoreAsync(credentials).ConfigureAwait(false);
+        if (!_userSlots.TryEnter(credentials.User))
+        {
+            await RejectAsync(socket, "Full", _userSlots.FullMessage).ConfigureAwait(false);
+            return;
+        }
+
+        try
+        {
+            await RunSessionAsync(socket, handshake).ConfigureAwait(false);
+        }
+        finally
+        {
+            _userSlots.Leave(credentials.User);
+        }
+    }
+
+    private async Task RunSessionAsync(WebSocket socket, Handshake handshake)
+    {
+        await DisplayNames.StoreAsync(handshake.Credentials).ConfigureAwait(false);
         var session = new GatewaySession(this, socket, handshake, _log)
         {
             CameByListenUrl = CameByListenUrl(handshake),

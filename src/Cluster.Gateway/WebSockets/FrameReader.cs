@@ -14,7 +14,12 @@ internal static class FrameReader
     /// Returns the next frame, or null when the client closes. For a frame of more than <paramref name="max"/> bytes it
     /// returns <see cref="ReceivedFrame.TooLong"/>, and leaves the rest unread.
     /// </summary>
-    public static async ValueTask<ReceivedFrame?> ReadAsync(WebSocket socket, int max, CancellationToken cancel)
+    public static async ValueTask<ReceivedFrame?> ReadAsync(
+        WebSocket socket,
+        int max,
+        BufferShare share,
+        CancellationToken cancel
+    )
     {
         // Wait without a buffer until data arrives, because most clients are idle most of the time.
         var first = await socket.ReceiveAsync(Memory<byte>.Empty, cancel).ConfigureAwait(false);
@@ -24,6 +29,7 @@ internal static class FrameReader
             return new ReceivedFrame([], 0); // The frame is empty.
         var buffer = ArrayPool<byte>.Shared.Rent(InitialBufferBytes);
         var length = 0;
+        var counted = 0;
         try
         {
             while (true)
@@ -36,6 +42,8 @@ internal static class FrameReader
                     buffer.AsSpan(0, length).CopyTo(larger);
                     ArrayPool<byte>.Shared.Return(buffer);
                     buffer = larger;
+                    share.Add(buffer.Length - counted);
+                    counted = buffer.Length;
                 }
                 var received = await socket.ReceiveAsync(buffer.AsMemory(length), cancel).ConfigureAwait(false);
                 if (received.MessageType == WebSocketMessageType.Close)
@@ -52,6 +60,8 @@ internal static class FrameReader
         }
         finally
         {
+            if (counted > 0)
+                share.Add(-counted);
             if (buffer.Length > 0)
                 ArrayPool<byte>.Shared.Return(buffer);
         }

@@ -75,4 +75,12 @@ internal static partial class GatewayLog
             + "'{Type}' is not Identity's. This is logged once."
     )]
     public static partial void SignInUnchecked(this ILogger log, string user, string? type);
+
+    [LoggerMessage(
+        3014,
+        LogLevel.Warning,
+        "The {Count} connections that held most were dropped, because the node buffers all that "
+            + "Cluster:Limits:BufferedMegabytes allows. Their clients do not read, or do not finish their frames."
+    )]
+    public static partial void BuffersFull(this ILogger log, int count);
 }

@@ -46,9 +46,14 @@ export async function upload(askFor, file, moved, signal, onProgress) {
 
 /** {id, name, type, bytes}, or why not: {code, message, retry}. */
 async function uploadTo(address, file, moved, signal, onProgress) {
+  const either = new AbortController(); // Safari before 17.4 lacks AbortSignal.any.
+  const sources = signal ? [signal, moved] : [moved];
+  const abort = () => either.abort(sources.find(source => source.aborted).reason);
+  for (const source of sources) source.addEventListener('abort', abort);
+  if (sources.some(source => source.aborted)) abort();
   try {
     // A slice has no type, so the browser need not ask first whether it may.
-    const answer = await post(address, file.slice(), signal ? AbortSignal.any([signal, moved]) : moved, onProgress);
+    const answer = await post(address, file.slice(), either.signal, onProgress);
     // What is not JSON was said by something before the node.
     const reason = answer.status === 413 ? 'The file is too large for a proxy' : 'The upload was rejected by a proxy';
     return await answer.json().catch(() => ({ code: `${answer.status}`, message: `${reason} (status ${answer.status}).`, retry: answer.status >= 500 }));
@@ -57,5 +62,7 @@ async function uploadTo(address, file, moved, signal, onProgress) {
     if (!await isReadable(file))
       return { code: 'FileUnreadable', message: `${file.name ?? 'The file'} cannot be read. It is a folder, or has changed since it was chosen.` };
     return { code: 'Unreachable', message: `The file could not be sent: ${error.message}`, retry: true };
+  } finally {
+    for (const source of sources) source.removeEventListener('abort', abort);
   }
 }

@@ -25,7 +25,10 @@ internal sealed class ControllerStore : IAsyncDisposable
     {
         _connection = new StoreConnection(store, async db =>
             Timeline = await store.Engine.TimelineAsync(db).ConfigureAwait(false)
-        );
+        )
+        {
+            Kind = SessionKind.Renewals,
+        };
         _controllerTable = store.Table("ac_controller");
         _hostTable = store.Table("ac_controller_host");
         _membershipTable = store.Table("ac_life");
@@ -38,6 +41,17 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// connection.
     /// </summary>
     public string Timeline { get; private set; } = "";
+
+    /// <summary>Reads which incarnation has a controller's term, for a node that runs no controller itself.</summary>
+    public static async Task<ControllerRow?> ReadTermAsync(StoreSession db, StoreAddress store, string name) =>
+        (
+            await db.ReadAsync(
+                    row => new ControllerRow(name) { IncarnationId = row.GetInt64(0), Token = row.GetInt64(1) },
+                    $"SELECT life, token FROM {store.Table("ac_controller")} WHERE name = @name",
+                    ("name", name)
+                )
+                .ConfigureAwait(false)
+        ).FirstOrDefault();
 
     /// <summary>Returns the rows of all controllers, each with the incarnations that can run it.</summary>
     /// <exception cref="StoreUnavailableException">The database did not reply.</exception>

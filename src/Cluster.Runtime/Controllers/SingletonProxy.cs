@@ -1,4 +1,5 @@
 using ActorCluster.Controller;
+using ActorCluster.Membership;
 using Akka.Actor;
 using Akka.Event;
 
@@ -17,9 +18,12 @@ namespace ActorCluster.Controllers;
 /// Returns the singleton's current term (one run on one node) according to the database; null while there is none, or
 /// its node is unreachable.
 /// </param>
-internal sealed class SingletonProxy(SingletonActorOptions options, Func<SingletonProxy.Holder?> findHolder)
-    : UntypedActor,
-        IWithTimers
+/// <param name="isLazy">Whether it looks for the singleton only from its first message on.</param>
+internal sealed class SingletonProxy(
+    SingletonActorOptions options,
+    Func<SingletonProxy.Holder?> findHolder,
+    bool isLazy
+) : UntypedActor, IWithTimers
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -33,7 +37,11 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
 
     public ITimerScheduler Timers { get; set; } = null!; // Set by Akka.NET.
 
-    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Poll), new Poll(), PollInterval);
+    protected override void PreStart()
+    {
+        if (!isLazy)
+            StartPolling();
+    }
 
     protected override void PostStop()
     {
@@ -44,6 +52,8 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
 
     protected override void OnReceive(object message)
     {
+        if (isLazy && !Timers.IsTimerActive(nameof(Poll)))
+            StartPolling();
         switch (message)
         {
             case Run run:
@@ -87,6 +97,8 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     }
 
     private static string NameOf(long token) => $"term-{token}";
+
+    private void StartPolling() => Timers.StartPeriodicTimer(nameof(Poll), new Poll(), PollInterval);
 
     /// <summary>
     /// Starts the singleton on this node. Messages stay buffered until it has replied to <see cref="Identify"/>,
@@ -173,7 +185,14 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     }
 
     /// <summary>The fencing token of the current term, and the address of the actor system that holds it.</summary>
-    internal sealed record Holder(long Token, string Address);
+    internal sealed record Holder(long Token, string Address)
+    {
+        /// <summary>Returns null for a row without a term, or whose node is unreachable.</summary>
+        public static Holder? Of(ControllerRow? row, NodeState node) =>
+            row is not null && node.Snapshot.Find(row.IncarnationId) is { } host && node.CanReach(host)
+                ? new(row.Token, host.Address)
+                : null;
+    }
 
     /// <summary>Starts the actor here. <paramref name="Ended"/> completes when it has stopped.</summary>
     internal sealed record Run(ControllerTerm Term, Props Props, TaskCompletionSource Ended)

@@ -20,7 +20,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
     public static readonly Migration Schema = new("leases", 1, Statements);
 
     private readonly long _incarnationId = Incarnation.NewId();
-    private readonly StoreConnection _connection = new(store);
+    private readonly StoreConnection _connection = new(store) { Kind = SessionKind.LeaseRenewals };
     private readonly string _table = store.Table(Name);
     private readonly string _now = store.Sql.NowMs;
 

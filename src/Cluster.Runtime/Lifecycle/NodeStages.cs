@@ -168,6 +168,8 @@ internal sealed class NodeStages
             )
             .ConfigureAwait(false);
 
+        if (_node.Store.IsPostgres)
+            await ConnectionReserve.TakeIfScarceAsync(_node.Store, context).ConfigureAwait(false);
         await RunStageAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
         _node.WaitsFor = null;
         if (await JoinAsync(context).ConfigureAwait(false) is not { } membership)

@@ -78,9 +78,10 @@ public static class SingletonActorExtensions
         return akka.WithActors(
             (system, registry) =>
             {
-                Func<SingletonProxy.Holder?> holder = () => HolderOf(node, name);
+                Func<SingletonProxy.Holder?> holder = () =>
+                    SingletonProxy.Holder.Of(node.Controllers.RowOf(name), node.State);
                 var actor = system.ActorOf(
-                    Props.Create(() => new SingletonProxy(effectiveOptions, holder)),
+                    Props.Create(() => new SingletonProxy(effectiveOptions, holder, false)),
                     $"actorcluster-singleton-{name}"
                 );
                 registry.Register<TKey>(actor);
@@ -114,13 +115,6 @@ public static class SingletonActorExtensions
         ArgumentNullException.ThrowIfNull(props);
         return akka.WithSingletonActor<TKey>(name, (_, _) => props, options);
     }
-
-    private static SingletonProxy.Holder? HolderOf(ClusterNode node, string name) =>
-        node.Controllers.RowOf(name) is { } row
-        && node.State.Snapshot.Find(row.IncarnationId) is { } host
-        && node.State.CanReach(host)
-            ? new SingletonProxy.Holder(row.Token, host.Address)
-            : null;
 
     /// <summary>
     /// Delays a graceful shutdown, up to a timeout, until the next host has started and the proxy has forwarded its

@@ -22,6 +22,13 @@ internal static partial class NodeLog
     )]
     public static partial void NodeJoined(this ILogger log, string name, string members);
 
+    [LoggerMessage(
+        1025,
+        LogLevel.Information,
+        "PostgreSQL has few free connections, so this node shares {Held}. It opens more if it finds {Ample} at its start"
+    )]
+    public static partial void ConnectionsReserved(this ILogger log, int held, int ample);
+
     [LoggerMessage(1003, LogLevel.Warning, "Startup is waiting: {Reason}", EventName = "Waits")]
     public static partial void StartWaiting(this ILogger log, string reason);
 

@@ -14,16 +14,19 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         "tcp_keepalives_idle=2 tcp_keepalives_interval=1 tcp_keepalives_count=3 tcp_user_timeout=5000";
     private const string Unlimited = "statement_timeout=0 lock_timeout=0 transaction_timeout=0";
 
-    /// <summary>
-    /// Database heartbeats, renewals of controller terms, and other short statements. The server's timeouts keep a
-    /// paused node from blocking others.
-    /// </summary>
+    /// <summary>Short statements. The server's timeouts keep a paused node from blocking others.</summary>
     public static readonly SessionKind ShortStatements = new(
         "actorcluster node",
         3,
         3,
         $"statement_timeout=2500 lock_timeout=2000 idle_in_transaction_session_timeout=2000 {DetectLostClient}"
     );
+
+    /// <summary>Database heartbeats and renewals of controller terms, which must not wait for other work.</summary>
+    public static readonly SessionKind Renewals = ShortStatements with { Name = "actorcluster renewals" };
+
+    /// <summary>Renewals of leases, which must not wait either. Few nodes have leases, so none is reserved.</summary>
+    public static readonly SessionKind LeaseRenewals = ShortStatements with { Name = "actorcluster lease renewals" };
 
     /// <summary>
     /// Writes: the journal's group commits, Data Protection keys, the sample's accounts, and migrations on SQLite.
@@ -66,7 +69,7 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         UsesKeepAlive = false,
     };
 
-    /// <summary>Asks one of the PostgreSQL servers in the connection string whether it accepts writes.</summary>
+    /// <summary>Finds out whether a PostgreSQL server accepts writes, or further connections.</summary>
     public static readonly SessionKind HostProbe = new("actorcluster probe", 3, 3, "");
 
     /// <summary>

@@ -2,7 +2,8 @@ namespace ActorCluster.Storage;
 
 /// <summary>
 /// A dedicated database connection that is opened on first use, and reopened after a failure. Thread-safe: it runs one
-/// call at a time.
+/// call at a time. If the node has few connections, each call borrows a shared one instead, so a call must not wait for
+/// that of another instance.
 /// </summary>
 /// <param name="store">The database.</param>
 /// <param name="onOpened">Runs on each new connection before its first use.</param>
@@ -14,6 +15,8 @@ internal sealed class StoreConnection(StoreAddress store, Func<StoreSession, Tas
     private bool _isClosed;
 
     public StoreAddress Store => store;
+
+    public SessionKind Kind { get; init; } = SessionKind.ShortStatements;
 
     /// <summary>Runs a call that only reads.</summary>
     /// <exception cref="StoreUnavailableException">The database failed or did not reply.</exception>
@@ -36,6 +39,8 @@ internal sealed class StoreConnection(StoreAddress store, Func<StoreSession, Tas
         }
         finally
         {
+            if (_session is { IsBorrowed: true })
+                await CloseAsync().ConfigureAwait(false);
             _writeTurn.Leave();
             _oneCall.Release();
         }
@@ -86,7 +91,7 @@ internal sealed class StoreConnection(StoreAddress store, Func<StoreSession, Tas
 
     private async Task<StoreSession> OpenAsync()
     {
-        var db = _session = await store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);
+        var db = _session = await store.OpenAsync(Kind).ConfigureAwait(false);
         if (onOpened is not null)
             await onOpened(db).ConfigureAwait(false);
         return db;

@@ -45,6 +45,15 @@ internal static partial class StoreLocation
         }
     }
 
+    /// <summary>Returns a warning about a valid setting; null for none.</summary>
+    public static string? FindWarning(StoreOptions store)
+    {
+        string? warning = null;
+        if (store.Postgres.Length > 0 && FindError(store) is null)
+            PostgresConnectionString.Parse(store.Postgres, out warning);
+        return warning;
+    }
+
     public static StoreAddress Resolve(StoreOptions store)
     {
         if (store.Postgres.Length == 0)

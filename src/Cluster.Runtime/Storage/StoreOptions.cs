@@ -29,6 +29,8 @@ public sealed class StoreOptions : IRereadsSecret
     /// <summary>Warnings about values that are valid, but probably mistakes.</summary>
     internal IEnumerable<string> Warnings()
     {
+        if (StoreLocation.FindWarning(this) is { } warning)
+            yield return warning;
         var withoutSpaces = Sqlite.Replace(" ", "", StringComparison.Ordinal);
         var asksForMemory =
             withoutSpaces.Contains(":memory:", StringComparison.OrdinalIgnoreCase)

@@ -19,6 +19,9 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
     /// <summary>Whether further statements can be sent.</summary>
     public virtual bool IsUsable => Connection.State == System.Data.ConnectionState.Open;
 
+    /// <summary>Whether others wait for the connection, so that the session must be disposed after each use.</summary>
+    public virtual bool IsBorrowed => false;
+
     /// <summary>Whether a statement was abandoned, and may still be running.</summary>
     protected virtual bool HasAbandoned => false;
 

@@ -26,7 +26,14 @@ internal sealed class SimulatedKind<TState, TCommand, TEvent>(
     )
     {
         cancel.ThrowIfCancellationRequested();
-        var result = simulation.Send(EntityOf(id), EntityApi.WriteCommand(kind, command, user, once), user, once);
+        var entity = EntityOf(id);
+        var written = EntityApi.WriteCommand(kind, command, user, once);
+        var plain = new PlainRun<TState, TCommand, TEvent>(kind, entity);
+        if (plain.IsNeeded)
+            plain.CheckDecision(written, new(id, user, DateTimeOffset.FromUnixTimeMilliseconds(simulation.NowUnixMs)));
+        var result = simulation.Send(entity, written, user, once);
+        if (plain.IsNeeded)
+            plain.CheckState();
         return Task.FromResult(new EntityReply(result.Seq, result.Rejection));
     }
 

@@ -11,7 +11,8 @@ namespace ActorCluster.Testing;
 /// </summary>
 /// <remarks>
 /// A call returns when all that follows from it has happened. What would be stuck or logged on a node, such as a
-/// failing effect or timer, makes the call throw an <see cref="EntityException"/>.
+/// failing effect or timer, makes the call throw an <see cref="EntityException"/>. So do rules that depend on private
+/// state, which JSON resets.
 /// </remarks>
 public sealed class TestEntities
 {

@@ -178,7 +178,7 @@ public sealed class AssistantTests(ITestOutputHelper output)
             [
                 ["user: ann: Build 41 fails\n\nbob: @helper why?"],
                 ["user: ann: Build 41 fails\n\nbob: @helper why?", "assistant: so", "user: bob: and?"],
-                ["user: ann: Build 41 fails", "assistant: so", "user: ann: aside\n\nann: > so\n\nsure?"],
+                ["user: ann: Build 41 fails", "assistant: so", "user: ann: aside\n\nann: > so\n\n  sure?"],
                 ["user: ann: Build 41 fails\n\nbob: and?", "assistant: so", "user: ann: @helper aside"],
                 ["user: [Attached file, content not included: log.txt]"],
             ],
@@ -225,7 +225,7 @@ public sealed class AssistantTests(ITestOutputHelper output)
         await TestCluster.UntilAsync("both are questions", () => model.Prompts.Count == 3);
         Assert.Equal(
             [
-                "user: ann: 42 broke\n\nann: >_< @helper refund",
+                "user: ann: 42 broke\n\nann:\n  >_< @helper refund",
                 "assistant: [This is handled in a separate answer.]",
                 "user: ann: thanks",
             ],

@@ -146,6 +146,34 @@ public abstract class BotTests(ITestOutputHelper output, string? postgres) : IAs
     }
 
     [Fact]
+    public async Task An_assistant_answers_to_its_name_although_no_client_was_shown_it()
+    {
+        var rooms = (await _net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["helper", "ann"])
+            await rooms.JoinAsync("lobby", user);
+
+        Assert.Equal("helper", (await AskAsync(rooms, "lobby", "ann", "@Ada hello")).User);
+    }
+
+    [Fact]
+    public async Task A_position_that_is_set_after_an_answer_has_ended_covers_its_end_but_no_later_message()
+    {
+        var rooms = (await _net.StartInOrderAsync("one"))[0].Rooms;
+        foreach (var user in (string[])["helper", "ann", "bob"])
+            await rooms.JoinAsync("lobby", user);
+        var answer = await AskAsync(rooms, "lobby", "ann", "@helper hello");
+
+        await rooms.ReadUpToAsync("lobby", "ann", answer.Seq);
+        Assert.Equal(0, (await rooms.RoomsOfAsync("ann"))[0].Unread);
+
+        var later = await AskAsync(rooms, "lobby", "ann", "@helper more");
+        await rooms.ReadUpToAsync("lobby", "bob", answer.Seq);
+        Assert.Equal(2, (await rooms.RoomsOfAsync("bob"))[0].Unread);
+        await rooms.ReadUpToAsync("lobby", "bob", later.Seq);
+        Assert.Equal(0, (await rooms.RoomsOfAsync("bob"))[0].Unread);
+    }
+
+    [Fact]
     public async Task A_stuck_streamed_message_has_the_id_that_its_handler_got()
     {
         var node = (await _net.StartInOrderAsync("one"))[0];

@@ -4,6 +4,8 @@ namespace ActorCluster.Tests.Assistants;
 
 internal static class Questions
 {
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(60);
+
     public static Task<RoomEntry> AskAsync(IChatRooms rooms, string room, string user, string text) =>
         AskAsync(rooms, room, user, new ChatMessage(text));
 
@@ -16,11 +18,7 @@ internal static class Questions
             .ListenAsync(room, asked)
             .FirstAsync(entry => entry.Answers == asked)
             .AsTask()
-            .WaitAsync(TestCluster.DefaultTimeout);
-        return await rooms
-            .WatchMessageAsync(room, answer.Seq)
-            .LastAsync()
-            .AsTask()
-            .WaitAsync(TestCluster.DefaultTimeout);
+            .WaitAsync(s_timeout);
+        return await rooms.WatchMessageAsync(room, answer.Seq).LastAsync().AsTask().WaitAsync(s_timeout);
     }
 }

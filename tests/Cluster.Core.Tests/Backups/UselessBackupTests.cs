@@ -64,7 +64,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
     [Fact]
     public void The_next_backup_is_never_due_in_the_past_when_summer_time_ends()
     {
-        var calendar = new Calendar("0 30 * * * ?", TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin"));
+        var calendar = new Calendar("0 30 * * * ?", ZoneNames.Find("Europe/Berlin")!);
         var midnight = new DateTimeOffset(2026, 10, 24, 22, 0, 0, TimeSpan.Zero);
 
         Assert.All(Enumerable.Range(0, 36).Select(step => midnight.AddMinutes(10 * step)), moment =>

@@ -32,13 +32,17 @@ public sealed class EffectCodecTests
     public void A_command_with_several_names_is_rejected() => AssertRejected(new Cancel(), "several names");
 
     [Fact]
-    public void A_command_whose_notes_would_not_fit_a_message_is_rejected()
+    public void A_command_keeps_only_the_notes_that_fit_a_message()
     {
         var tree = new Question(Points: null);
         for (var depth = 1; depth < 40; depth++)
             tree = new(tree, depth < 9 ? tree : null, Points: null);
 
-        AssertRejected(tree, "with its notes");
+        Assert.InRange(
+            Write(tree).Body.Command!.Value.Size,
+            EntityLimits.CommandOrEventBytesMax,
+            EntityLimits.WithNotesBytesMax
+        );
     }
 
     private static void AssertRejected(object command, string cause) =>

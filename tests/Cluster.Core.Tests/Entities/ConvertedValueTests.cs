@@ -31,8 +31,8 @@ public sealed class ConvertedValueTests
     public void A_converted_value_that_is_not_read_back_fails()
     {
         AssertFails(new Board().Turned(), ".Origin");
-        AssertFails(new Board().On(DayOfWeek.Friday), "._shift");
-        AssertFails(new Board { Corner = new(3, 4) }, ".Corner");
+        AssertIsReset(new Board().On(DayOfWeek.Friday), "._shift");
+        AssertIsReset(new Board { Corner = new(3, 4) }, ".Corner");
         Assert.Null(ErrorOf(new Board()));
     }
 
@@ -48,8 +48,8 @@ public sealed class ConvertedValueTests
     public void A_field_is_checked_although_a_member_with_a_similar_name_is_ignored()
     {
         AssertFails(Till.With(paid: new Card(5, "4242")), "._paid is a Card");
-        AssertFails(new Till { Due = new Card(5, "4242") }, "._due is a Card");
-        AssertFails(Till.With(count: 1), "._count");
+        AssertFails(new Till { Due = new Card(5, "4242") }, ".Due is a Card");
+        AssertIsReset(Till.With(count: 1), "._count");
         Assert.Null(ErrorOf(Till.With(paid: new Payment(5))));
     }
 
@@ -66,9 +66,17 @@ public sealed class ConvertedValueTests
     private static void AssertFails<T>(T value, string cause) =>
         Assert.Contains(cause, ErrorOf(value), StringComparison.Ordinal);
 
+    private static void AssertIsReset<T>(T value, string member)
+    {
+        var run = RunOf(value);
+        Assert.Null(run.Send(new Go()).Error);
+        Assert.Contains(member, run.Kind.Changes.Reset, StringComparison.Ordinal);
+    }
+
+    private static string? ErrorOf<T>(T value) => RunOf(value).Send(new Go()).Error;
+
     /// <summary>The untyped member makes the state one that JSON changes by design.</summary>
-    private static string? ErrorOf<T>(T value) =>
-        new MemoryRun<Holder<T>, Go>(new(new([], null), (_, _) => new([value], 1))).Send(new Go()).Error;
+    private static MemoryRun<Holder<T>, Go> RunOf<T>(T value) => new(new(new([], null), (_, _) => new([value], 1)));
 
     private sealed record Go;
 

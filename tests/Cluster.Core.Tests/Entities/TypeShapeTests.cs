@@ -9,8 +9,8 @@ using ActorCluster.Entities;
 namespace ActorCluster.Tests.Entities;
 
 /// <summary>
-/// Whatever its types, an entity decides as plain C# would, running, replayed or restored. Otherwise the command that
-/// would lose data fails with the member's name.
+/// Whatever its types, an entity decides as plain C# would, running, replayed or restored. Otherwise the member is named:
+/// by the failure of a command that would lose a public value, or by a finding if only private state is reset.
 /// </summary>
 public sealed class TypeShapeTests
 {
@@ -30,12 +30,7 @@ public sealed class TypeShapeTests
         ["lazy sequence"] = Shape<IEnumerable<string>>(() => [], (s, w) => s.Append(w), InOrder),
         ["queue"] = Shape(() => ImmutableQueue<string>.Empty, (s, w) => s.Enqueue(w), InOrder),
         ["stack"] = Shape(() => ImmutableStack<string>.Empty, (s, w) => s.Push(w), InOrder, "Value"),
-        ["ranges"] = Shape(
-            () => ImmutableList<Range>.Empty,
-            (s, w) => s.Add(1..w.Length),
-            s => $"{s.Count}",
-            "has a Range"
-        ),
+        ["ranges"] = Shape(() => ImmutableList<Range>.Empty, (s, w) => s.Add(1..w.Length), s => $"{s.Count}", "Start"),
         ["set"] = Shape(() => ImmutableHashSet<string>.Empty, (s, w) => s.Add(w), Sorted),
         ["ordinal set"] = Shape(
             () => ImmutableHashSet.Create<string>(StringComparer.Ordinal),
@@ -64,13 +59,13 @@ public sealed class TypeShapeTests
             (s, w) => new(s, s.Comparer) { [w] = 1 },
             s => Sorted(s.Keys)
         ),
-        ["late comparer"] = Shape(
+        ["late comparer"] = Reset(
             () => ImmutableHashSet<string>.Empty,
             (s, w) => s.WithComparer(s_anyCase).Add(w),
             Sorted,
             "Value"
         ),
-        ["sorted set as interface"] = Shape<IImmutableSet<string>>(
+        ["sorted set as interface"] = Reset<IImmutableSet<string>>(
             () => ImmutableSortedSet<string>.Empty,
             (s, w) => s.Add(w),
             InOrder,
@@ -94,7 +89,7 @@ public sealed class TypeShapeTests
             () => new PriorityQueue<string, int>(),
             (_, w) => new([(w, 1)]),
             s => $"{s.Count}",
-            "PriorityQueue"
+            "Count"
         ),
         ["URI of a path"] = Shape<Uri?>(() => null, (_, w) => new($"//host/{w}"), s => $"{s}", "Value"),
         ["URI with a scheme"] = Shape<Uri?>(() => null, (_, w) => new($"file://host/{w}"), s => $"{s}"),
@@ -105,10 +100,10 @@ public sealed class TypeShapeTests
             "Value"
         ),
         ["derived from an empty class"] = Shape(() => new Notice(""), (_, w) => new(w), s => s.Text),
-        ["generated class"] = Shape(() => new Generated(), (_, w) => new() { Text = w }, s => $"{s.Text}", "Text"),
+        ["generated class"] = Reset(() => new Generated(), (_, w) => new() { Text = w }, s => $"{s.Text}", "Text"),
         ["inline array"] = Shape(() => new Pair(), (_, w) => Pair.EndingWith(w), s => $"{s[1]}", "Value"),
         ["keyed collection"] = Shape(() => new Names(), (_, w) => [w], InOrder),
-        ["keyed collection with a comparer"] = Shape(
+        ["keyed collection with a comparer"] = Reset(
             () => new Names(),
             (_, w) => new(StringComparer.OrdinalIgnoreCase) { w },
             s => $"{s.Comparer}",
@@ -116,17 +111,17 @@ public sealed class TypeShapeTests
         ),
         ["lazy value"] = Shape<Lazy<int>?>(() => null, (_, w) => new(w.Length + 1), s => $"{s?.Value}", "Value"),
         ["derived list"] = Shape(() => new List<string>(), (_, w) => new Tags { Owner = w }, InOrder, "Tags"),
-        ["set as mutable collection"] = Shape<ICollection<string>>(
+        ["set as mutable collection"] = Reset<ICollection<string>>(
             () => new HashSet<string>(),
             Mutate<ICollection<string>>((s, w) => s.Add(w)),
             Sorted,
-            "HashSet"
+            "comparer"
         ),
-        ["sorted as mutable dictionary"] = Shape<IDictionary<string, int>>(
+        ["sorted as mutable dictionary"] = Reset<IDictionary<string, int>>(
             () => new SortedDictionary<string, int>(),
             Mutate<IDictionary<string, int>>((s, w) => s[w] = 1),
             s => InOrder(s.Keys),
-            "SortedDictionary"
+            "comparer"
         ),
         ["sentinel"] = Converted(
             () => (Tier: new Plain(), Was: false),
@@ -154,7 +149,7 @@ public sealed class TypeShapeTests
                     ),
                 s => $"{s.Depth} {InOrder(s.Words)}",
                 lost: null,
-                mustFail: false,
+                Outcome.Kept,
                 isCopied: true
             ),
         ["keys of a JSON node"] = Converted(
@@ -168,17 +163,17 @@ public sealed class TypeShapeTests
                 Mutate<List<Plain>>((s, _) => s.Add(s.FirstOrDefault(new Plain()))),
                 s => $"{s.Distinct().Count()}",
                 "also referred to",
-                mustFail: true
+                Outcome.Reset
             ),
         ["tuple"] = Shape(() => (Text: "", Count: 0), (s, w) => (w, s.Count + 1), s => $"{s}"),
-        ["internal property"] = Shape(() => new Hidden(), (s, w) => s with { Secret = w }, s => s.Secret, "Secret"),
-        ["set as collection"] = Shape<IReadOnlyCollection<string>>(
+        ["internal property"] = Reset(() => new Hidden(), (s, w) => s with { Secret = w }, s => s.Secret, "Secret"),
+        ["set as collection"] = Reset<IReadOnlyCollection<string>>(
             () => [],
             (s, w) => s.Append(w).ToHashSet(s_anyCase),
             Sorted,
             "comparer"
         ),
-        ["wrapped dictionary"] = Shape<IReadOnlyDictionary<string, int>>(
+        ["wrapped dictionary"] = Reset<IReadOnlyDictionary<string, int>>(
             () => new Dictionary<string, int>(),
             (_, w) => new Dictionary<string, int>(s_anyCase) { [w] = 1 }.AsReadOnly(),
             s => Sorted(s.Keys),
@@ -189,16 +184,16 @@ public sealed class TypeShapeTests
             (s, w) => s.ToImmutableSortedDictionary().SetItem(w, 1),
             s => InOrder(s.Keys)
         ),
-        ["internal getter"] = Shape(() => new Hidden(), (s, w) => s with { Mute = w }, s => s.Mute, "Mute"),
-        ["comparer of values"] = Shape(
+        ["internal getter"] = Reset(() => new Hidden(), (s, w) => s with { Mute = w }, s => s.Mute, "Mute"),
+        ["comparer of values"] = Reset(
             () => ImmutableDictionary.Create<int, string>(null, s_anyCase),
             (s, w) => s.SetItem(1, w),
             s => InOrder(s.Values),
             "comparer"
         ),
         ["private setter"] = Shape(() => new Hidden(), (s, w) => s.With(w), s => s.Guarded, "Guarded"),
-        ["clamping getter"] = Shape(() => new Veiled(), (s, _) => s with { Credit = -5 }, s => $"{s}", "Credit"),
-        ["getter with a fallback"] = Shape<Veiled?>(() => null, (_, _) => new() { Nick = null }, s => $"{s}", "Nick"),
+        ["clamping getter"] = Reset(() => new Veiled(), (s, _) => s with { Credit = -5 }, s => $"{s}", "Credit"),
+        ["getter with a fallback"] = Reset<Veiled?>(() => null, (_, _) => new() { Nick = null }, s => $"{s}", "Nick"),
         ["half a character"] = Converted(() => "", (_, w) => $"{w}\ud83d", s => s),
         ["derived in an object"] = Shape<object?>(
             () => null,
@@ -210,7 +205,7 @@ public sealed class TypeShapeTests
             () => Memory<Method>.Empty,
             (_, w) => new Method[] { new Card(1, w) },
             s => $"{s.Length}",
-            "Memory"
+            "Card"
         ),
         ["JSON keys that differ in case"] = Shape<JsonNode?>(
             () => null,
@@ -259,7 +254,9 @@ public sealed class TypeShapeTests
     {
         Assert.Contains("Value is a Card", FailureOf<Method>(new Card(5, "4242")), StringComparison.Ordinal);
         Assert.Contains("Value[] is a Card", FailureOf<Method[]>([new(1), new Card(5, "")]), StringComparison.Ordinal);
-        Assert.Contains("Value.Secret", FailureOf(new Hidden { Secret = "s" }), StringComparison.Ordinal);
+        var kind = new MemoryRun<int, Box<Hidden>>(new(0, (count, _) => count + 1)).Kind;
+        kind.Events.Write(new(new() { Secret = "s" }));
+        Assert.Contains("Value.Secret", kind.Changes.Reset, StringComparison.Ordinal);
         Assert.Contains("Value.Guarded", FailureOf(new Hidden().With("s")), StringComparison.Ordinal);
     }
 
@@ -342,42 +339,47 @@ public sealed class TypeShapeTests
             return state;
         };
 
-    /// <summary>Checks a shape as a member, as a member's member, and inside a list and a dictionary.</summary>
+    private static Action Reset<T>(Func<T> initial, Func<T, string, T> add, Func<T, string> show, string part) =>
+        Everywhere(initial, add, show, part, Outcome.Reset);
+
     private static Action Shape<T>(
         Func<T> initial,
         Func<T, string, T> add,
         Func<T, string> show,
         string? lost = null
+    ) => Everywhere(initial, add, show, lost, lost is null ? Outcome.Kept : Outcome.Failed);
+
+    /// <summary>Checks a shape as a member, as a member's member, and inside a list and a dictionary.</summary>
+    private static Action Everywhere<T>(
+        Func<T> initial,
+        Func<T, string, T> add,
+        Func<T, string> show,
+        string? lost,
+        Outcome outcome
     ) =>
         () =>
         {
-            Check(
-                () => new Box<T>(initial()),
-                (s, w) => new(add(s.Value, w)),
-                s => show(s.Value),
-                lost,
-                mustFail: lost is not null
-            );
+            Check(() => new Box<T>(initial()), (s, w) => new(add(s.Value, w)), s => show(s.Value), lost, outcome);
             Check(
                 () => new Box<(int, T)>((1, initial())),
                 (s, w) => new((2, add(s.Value.Item2, w))),
                 s => show(s.Value.Item2),
                 lost,
-                mustFail: lost is not null
+                outcome
             );
             Check(
                 () => new Box<ImmutableList<T>>([]),
                 (s, w) => new([add(s.Value is [var one] ? one : initial(), w)]),
                 s => InOrder(s.Value.Select(show)),
                 lost ?? "comparer",
-                mustFail: lost is not null
+                outcome
             );
             Check(
                 () => new Box<ImmutableDictionary<int, T>>([]),
                 (s, w) => new(s.Value.SetItem(w.Length, add(s.Value.GetValueOrDefault(w.Length, initial()), w))),
                 s => Sorted(s.Value.Values.Select(show)),
                 lost ?? "comparer",
-                mustFail: lost is not null
+                outcome
             );
         };
 
@@ -391,7 +393,7 @@ public sealed class TypeShapeTests
                 (s, w) => new(add(s.Value, w)),
                 s => show(s.Value),
                 null,
-                mustFail: false,
+                Outcome.Kept,
                 isCopied: true
             );
 
@@ -400,7 +402,7 @@ public sealed class TypeShapeTests
         Func<T, string, T> add,
         Func<T, string> show,
         string? lost,
-        bool mustFail,
+        Outcome outcome,
         bool isCopied = false
     )
         where T : notnull
@@ -419,12 +421,15 @@ public sealed class TypeShapeTests
             {
                 if (run.Send(new Word(word)).Error is { } error)
                 {
-                    Assert.True(lost is not null && error.Contains(lost, StringComparison.Ordinal), error);
+                    Assert.True(outcome == Outcome.Failed && error.Contains(lost!, StringComparison.Ordinal), error);
                     failures++;
                 }
                 else
                 {
-                    plain = isCopied ? kind.States.Copy(add(plain, word)) : add(plain, word);
+                    plain =
+                        isCopied || kind.Changes.Reset is not null
+                            ? kind.States.Copy(add(plain, word))
+                            : add(plain, word);
                 }
 
                 foreach (var memory in new[] { run.Running, run.Replayed(), run.Restored() })
@@ -433,7 +438,16 @@ public sealed class TypeShapeTests
             }
         }
 
-        Assert.True(failures > 0 || !mustFail);
+        Assert.True(failures > 0 || outcome != Outcome.Failed);
+        if (outcome == Outcome.Reset || (outcome == Outcome.Kept && kind.Changes.Reset is not null && !isCopied))
+            Assert.Contains(lost ?? "no finding", kind.Changes.Reset, StringComparison.Ordinal);
+    }
+
+    private enum Outcome
+    {
+        Kept,
+        Reset,
+        Failed,
     }
 
     private sealed record Word(string Text);

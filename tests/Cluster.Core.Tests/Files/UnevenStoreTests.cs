@@ -47,8 +47,7 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
         var site = await NewSite("database").StartAsync();
         var backup = await site.BackUpAsync();
         var restored = NewSite("database");
-        var link =
-            $"sqlite:{File.CreateSymbolicLink(Path.Combine(site.Folder, "link.db"), restored.Database).FullName}";
+        var link = $"sqlite:{await LinkAsync(Path.Combine(site.Folder, "link.db"), restored.Database)}";
 
         var (code, said) = await ToolTests.RunAsync("restore", backup, "--store", link);
 
@@ -97,5 +96,18 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
         var paths = Enumerable.Range(0, 256).Select(number => Path.Combine(Share, $"{number:x2}")).ToList();
         paths.ForEach(path => File.WriteAllText(path, ""));
         return paths;
+    }
+
+    /// <summary>On Windows, a symbolic link needs a privilege, and a junction to the file's folder does not.</summary>
+    private static async Task<string> LinkAsync(string link, string file)
+    {
+        if (!OperatingSystem.IsWindows())
+            return File.CreateSymbolicLink(link, file).FullName;
+        using var junction = System.Diagnostics.Process.Start(
+            "cmd",
+            ["/c", "mklink", "/J", link, Path.GetDirectoryName(file)!]
+        );
+        await junction.WaitForExitAsync();
+        return Path.Combine(link, Path.GetFileName(file));
     }
 }

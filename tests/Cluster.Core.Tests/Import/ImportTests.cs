@@ -210,10 +210,13 @@ public sealed class ImportTests
         );
 
     [Fact]
-    public void One_description_for_several_hosts_labels_none() =>
-        Assert.DoesNotContain(Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings.Keys, key =>
-            key.Contains("Descriptions", StringComparison.Ordinal)
-        );
+    public void One_description_for_several_hosts_describes_the_cluster_and_labels_no_host()
+    {
+        var settings = Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings;
+
+        Assert.Equal("our two servers", settings["Cluster:Description"]);
+        Assert.DoesNotContain(settings.Keys, key => key.Contains("Descriptions", StringComparison.Ordinal));
+    }
 
     [Fact]
     public Task The_tool_fails_on_what_a_node_would_miss() =>

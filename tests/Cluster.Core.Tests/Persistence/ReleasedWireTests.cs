@@ -8,7 +8,7 @@ public sealed class ReleasedWireTests
     private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38", "4d68e22b"];
 
     /// <summary>The manifests that the next release must record.</summary>
-    private static readonly string[] s_unreleased = [];
+    private static readonly string[] s_unreleased = ["controller.get-status.v1", "controller.status.v1"];
 
     public static TheoryData<string> Releases => [.. s_releases];
 

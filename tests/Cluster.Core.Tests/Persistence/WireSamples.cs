@@ -2,6 +2,7 @@ using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
+using ActorCluster.Hooks;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
@@ -25,6 +26,7 @@ internal static class WireSamples
         .. PresenceWire.Types,
         .. MediaCallWire.Types,
         .. JsonWire.Types,
+        .. NodeControllerWire.Types,
     ];
 
     private static readonly CommandId s_id = new(new ClientId(new UInt128(101, 102)), 103);

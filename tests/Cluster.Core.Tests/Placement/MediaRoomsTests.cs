@@ -276,7 +276,7 @@ public abstract class MediaRoomsTests : IAsyncDisposable
                 {
                     Hosts = [.. names],
                 },
-                new FirstOfAll(),
+                random: null,
                 _time
             ))
             .ToArray();
@@ -295,10 +295,5 @@ public abstract class MediaRoomsTests : IAsyncDisposable
                 .ReportAsync(new MediaReport(i + 1, MediaServerState.Serves, new Dictionary<string, MediaUse>()));
         }
         return nodes;
-    }
-
-    private sealed class FirstOfAll : Random
-    {
-        public override int Next(int maxValue) => 0;
     }
 }

@@ -104,6 +104,11 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
 
     [Theory]
     [InlineData("postgres://{user}@127.0.0.1:{port}/postgres?sslrootcert=system", "certificate")]
+    [InlineData(
+        "postgres://{user}@127.0.0.1:{port}/postgres?sslmode=require&sslrootcert={files}/other.crt",
+        "(sslrootcert)"
+    )]
+    [InlineData("postgres:{tcp};{login};SSL Mode=VerifyFull;Root Certificate={files}/other.crt", "SSL Mode=VerifyFull")]
     [InlineData("postgres:Host={files}/absent;{login}", "absent/.s.PGSQL.5432: there is no such socket")]
     [InlineData(
         "postgres:"

@@ -55,6 +55,8 @@ public sealed class ManyWaysServer : IAsyncLifetime
         // Readable by all, as the secrets of containers are.
         var encryption = new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1);
         await File.WriteAllTextAsync(Fill("{files}/root.crt"), authority.ExportCertificatePem());
+        using var other = Certificate("authority", null);
+        await File.WriteAllTextAsync(Fill("{files}/other.crt"), other.ExportCertificatePem());
         await File.WriteAllTextAsync(Fill("{files}/client.crt"), client.ExportCertificatePem());
         await File.WriteAllTextAsync(Fill("{files}/client.key"), client.GetRSAPrivateKey()!.ExportPkcs8PrivateKeyPem());
         await File.WriteAllTextAsync(

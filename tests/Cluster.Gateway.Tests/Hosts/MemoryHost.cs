@@ -78,6 +78,12 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public int ConnectionsMax { get; set; } = 10_000;
 
+    public int UserConnections { get; init; }
+
+    public int UserOpenMessages { get; init; }
+
+    public long BufferedBytesMax { get; init; } = 128 << 20;
+
     public int UserMessages { get; init; }
 
     public int RoomMessages { get; init; }

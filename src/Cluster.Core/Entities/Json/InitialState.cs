@@ -26,10 +26,10 @@ internal sealed class InitialState<TState>
         _codec = codec;
         _isConstant = !codec.MayBeMutable || CannotChange(first, depth: 0);
         _pristine = _isConstant ? first : codec.Read(codec.InitialJson);
-        _usualDifference = codec.FindAnyDifference(first, _pristine);
+        _usualDifference = FieldComparison.FindDifference(first, _pristine);
         var second = ofRules();
         HasChanged =
-            !codec.Write(second).SequenceEqual(codec.InitialJson) && codec.FindAnyDifference(second, first) is not null;
+            !codec.Write(second).SequenceEqual(codec.InitialJson) && codec.FindDifference(second, first) is not null;
     }
 
     /// <summary>Whether the rules' <c>Initial</c> is no longer what it was at the start.</summary>
@@ -51,7 +51,7 @@ internal sealed class InitialState<TState>
             HasChanged =
                 HasChanged
                 || !_codec.Write(own).SequenceEqual(_codec.InitialJson)
-                || _codec.FindAnyDifference(own, _pristine) != _usualDifference;
+                || FieldComparison.FindDifference(own, _pristine) != _usualDifference;
             return rule(HasChanged ? New() : own);
         }
     }
@@ -64,7 +64,9 @@ internal sealed class InitialState<TState>
         var facts = TypeFacts.Of(value.GetType());
         if (facts.IsCollection)
             return facts.IsImmutable && value is not ValueType and ICollection { Count: 0 };
-        return facts is { IsMutable: false, Internals: null }
+        return facts is { IsMutable: false } and ({ IsOpaque: false } or { HasValueEquality: true })
+            && value.GetType().Name != typeof(Memory<>).Name
+            && value.GetType().Name != typeof(ReadOnlyMemory<>).Name
             && depth < DepthMax
             && facts.Fields.All(member => CannotChange(member.Field.GetValue(value), depth + 1));
     }

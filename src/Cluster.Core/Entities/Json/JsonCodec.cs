@@ -21,9 +21,9 @@ internal readonly record struct NamedJson(string Name, byte[] Json)
     public IReadOnlyDictionary<string, string>? Notes { get; init; }
 
     /// <summary>The most bytes that the JSON and the notes take in a message between nodes.</summary>
-    public int Size =>
-        Json.Length
-        + (Notes is null ? 0 : FrameBudget.OfText(Notes.Sum(note => note.Key.Length + note.Value.Length + 3)));
+    public int Size => Json.Length + (Notes is null ? 0 : FrameBudget.OfText(Notes.Sum(CharactersOf)));
+
+    public static int CharactersOf(KeyValuePair<string, string> note) => note.Key.Length + note.Value.Length + 3;
 }
 
 /// <summary>
@@ -82,23 +82,24 @@ internal class JsonCodec
 
     public JavaScriptEncoder Encoder => _options.Encoder ?? JavaScriptEncoder.Default;
 
+    /// <summary>Is told of a value whose private state is not stored.</summary>
+    public Action<string> OnReset { get; init; } = _ => { };
+
     /// <summary>Serializes a value, and also returns the copy that deserializing it gives.</summary>
-    /// <exception cref="InvalidDataException">
-    /// The value has no name, is too large, or does not survive a round trip.
-    /// </exception>
+    /// <exception cref="InvalidDataException">The value has no name, is too large, or would lose data.</exception>
     public (NamedJson Written, object ReadBack) Write(object value)
     {
         var name = NameOf(value);
-        var (json, readBack) = JsonRoundTrip.WriteAndVerify(value, _options, _noun, _readers[name]);
         var type = value.GetType();
+        var json = JsonRoundTrip.Write(value, type, _options, _noun, EntityLimits.CommandOrEventBytesMax);
+        var readBack = _readers[name].Read(json);
+        var verdict = new CopyCheck(_options, isState: false).Run(value, readBack, type);
+        if (verdict.Loss is { } loss)
+            throw new InvalidDataException(JsonRoundTrip.Describe(loss, type, _noun));
+        if (verdict.Reset is { } reset)
+            OnReset($"{type.Name}{reset}");
         var notes = _withNotes.Contains(type) ? ShapeNotes.Of(json, _options.GetTypeInfo(type)) : null;
-        var written = new NamedJson(name, json) { Notes = notes };
-        return written.Size <= EntityLimits.WithNotesBytesMax
-            ? (written, readBack)
-            : throw new InvalidDataException(
-                $"The {_noun} {type.Name} counts as {written.Size} bytes with its notes; the limit is "
-                    + $"{EntityLimits.WithNotesBytesMax}. Nest it less deeply, or make null the default of members."
-            );
+        return (new NamedJson(name, json) { Notes = notes }, readBack);
     }
 
     /// <summary>Returns the stored name for the full name of a C# type; null if that type is not listed.</summary>
@@ -106,8 +107,7 @@ internal class JsonCodec
 
     /// <summary>Serializes a value that is only shown. It is not stored, so no size limit applies.</summary>
     /// <exception cref="InvalidDataException">The value has no name, or cannot be serialized.</exception>
-    public NamedJson WriteUnverified(object value) =>
-        new(NameOf(value), JsonRoundTrip.Write(value, value.GetType(), _options, _noun));
+    public NamedJson WriteUnverified(object value) => new(NameOf(value), JsonOf(value));
 
     /// <inheritdoc cref="ShapeCheck.FindChange" />
     public string? FindChange(NamedJson stored) =>
@@ -127,10 +127,7 @@ internal class JsonCodec
     /// </summary>
     public void RequireUnchanged(NamedJson sent, object read)
     {
-        if (
-            sent.Notes is not null
-            || !JsonRoundTrip.Write(read, read.GetType(), _options, _noun).SequenceEqual(sent.Json)
-        )
+        if (sent.Notes is not null || !JsonOf(read).SequenceEqual(sent.Json))
             RequireUnchanged(sent);
     }
 
@@ -158,20 +155,10 @@ internal class JsonCodec
     /// Returns whether two values have the same type and content, whatever the order in their sets and dictionaries.
     /// <c>Equals</c> would compare classes and lists by reference.
     /// </summary>
-    public bool AreSame(object one, object other)
-    {
-        if (one.GetType() != other.GetType())
-            return false;
-        var type = _options.GetTypeInfo(one.GetType());
-        var first = JsonSerializer.SerializeToUtf8Bytes(one, type);
-        var second = JsonSerializer.SerializeToUtf8Bytes(other, type);
-        // Unlike the comparison of the JSON, the hash covers the order within converted values.
-        var allowsConversions = HashOf(first) == HashOf(second);
-        return UnorderedJson.AreSame(first, second)
-            && new ValueComparison(_options, isState: false, allowsConversions).FindDifference(one, other) is null;
-
-        uint HashOf(byte[] json) => _meaning.Of(new("", json), user: null, type);
-    }
+    public bool AreSame(object one, object other) =>
+        one.GetType() == other.GetType()
+        && UnorderedJson.AreSame(JsonOf(one), JsonOf(other))
+        && new CopyCheck(_options, isState: false).Run(one, other, one.GetType()) is { Loss: null, Reset: null };
 
     /// <summary>Deserializes a value. Returns null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
@@ -205,6 +192,8 @@ internal class JsonCodec
             return false; // The caller reports the change.
         }
     }
+
+    private byte[] JsonOf(object value) => JsonRoundTrip.Write(value, value.GetType(), _options, _noun);
 
     private string NameOf(object value) =>
         _names.GetValueOrDefault(value.GetType())

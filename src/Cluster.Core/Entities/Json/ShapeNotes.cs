@@ -37,7 +37,13 @@ internal sealed class ShapeNotes : ShapeVisitor
     {
         var writer = new ShapeNotes();
         writer.Visit(json, type);
-        return writer._notes.Count == 0 ? null : writer._notes;
+        // Notes only help another build, so those that do not fit into a message are left out.
+        var room = EntityLimits.WithNotesBytesMax - json.Length;
+        var characters = 0;
+        var notes = writer
+            ._notes.TakeWhile(note => FrameBudget.OfText(characters += NamedJson.CharactersOf(note)) <= room)
+            .ToDictionary();
+        return notes.Count == 0 ? null : notes;
     }
 
     protected override void OnEnum(JsonElement number, JsonTypeInfo type, string path)
@@ -59,7 +65,7 @@ internal sealed class ShapeNotes : ShapeVisitor
             && PropertyDefaults.Of(owner, property) is { ValueKind: not JsonValueKind.Null } byDefault
         )
         {
-            // Without a note, another build ignores only a null. So a null that is no default needs one at any size.
+            // Without a note, another build ignores only a null. So a null that is no default always needs one.
             if (value.ValueKind == JsonValueKind.Null)
                 _notes[DefaultKey(path)] = "";
             else if (

@@ -3,13 +3,13 @@ using System.Text.Json;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Writes and reads a kind's states. A state is accepted only if its JSON gives the same state again, so that a running
-/// entity, a replay and a snapshot agree. Thread-safe.
+/// Writes and reads a kind's states. An entity always goes on from what its JSON gives, so that a running entity, a
+/// replay and a snapshot agree. A state is rejected only if that would lose a public value. Thread-safe.
 /// </summary>
 internal sealed class StateCodec<TState>
     where TState : notnull
 {
-    private const string Noun = JsonRoundTrip.State;
+    private const string Noun = "state";
 
     /// <summary>Up to this size, copying the state after each event adds little to a replay.</summary>
     private const int CheapCopyBytesMax = 2_048;
@@ -18,6 +18,7 @@ internal sealed class StateCodec<TState>
     private readonly CollectionComparers? _comparers;
     private readonly ValueReader _reader;
     private readonly TState _initial;
+    private readonly Difference? _initialReset;
     private readonly bool _mayBeConverted;
 
     /// <exception cref="InvalidDataException">The initial state cannot be serialized.</exception>
@@ -28,13 +29,18 @@ internal sealed class StateCodec<TState>
         InitialJson = Write(initial);
         _reader = new(typeof(TState), options, Noun, [.. _comparers?.All ?? []]);
         _initial = initial;
-        InitialLoss = Compare(initial, Read(InitialJson)).Loss;
+        var verdict = new CopyCheck(options, isState: true).Run(initial, Read(InitialJson), typeof(TState));
+        InitialLoss = verdict.Loss is { } loss ? JsonRoundTrip.Describe(loss, typeof(TState), Noun) : null;
+        _initialReset = verdict.Reset;
         MayBeMutable = TypeFacts.MayBeMutable(typeof(TState), options);
-        _mayBeConverted = JsonShape.TypesIn(options.GetTypeInfo(typeof(TState))).Exists(ValueComparison.MayBeConverted);
+        _mayBeConverted = JsonShape.TypesIn(options.GetTypeInfo(typeof(TState))).Exists(StoredMembers.MayBeConverted);
     }
 
     /// <summary>Whether a rule could change a state in place, so that each rule needs a copy of its own.</summary>
     public bool MayBeMutable { get; }
+
+    /// <summary>Is told of a state whose private state, subclass or comparer is not stored.</summary>
+    public Action<string> OnReset { get; init; } = _ => { };
 
     public byte[] InitialJson { get; }
 
@@ -88,8 +94,8 @@ internal sealed class StateCodec<TState>
     /// <exception cref="InvalidDataException">The state cannot be serialized.</exception>
     public byte[] WriteAnySize(TState state) => JsonRoundTrip.Write(state, typeof(TState), _options, Noun);
 
-    /// <summary>Returns a state's JSON, and the equal copy that deserializing it gives.</summary>
-    /// <inheritdoc cref="JsonRoundTrip.WriteAndVerify" path="/exception" />
+    /// <summary>Returns a state's JSON, and the copy that deserializing it gives.</summary>
+    /// <exception cref="InvalidDataException">The state cannot be serialized, is too large, or would lose data.</exception>
     public (byte[] Json, TState ReadBack, bool IsExact) WriteAndVerify(TState state, bool isChangedInPlace)
     {
         var json = Write(state);
@@ -111,10 +117,18 @@ internal sealed class StateCodec<TState>
     /// <summary>Reads a state without its comparers, as a running entity of release 0.3.0 had it.</summary>
     public TState ReadPlain(byte[] json) => (TState)_reader.Read(json);
 
-    /// <summary>Compares all fields, including those that JSON ignores. Returns null if they are equal.</summary>
-    public string? FindAnyDifference(TState state, TState other) =>
-        new ValueComparison(_options, isState: true, allowsConversions: false).FindDifference(state, other);
+    /// <summary>Returns a public value in which two states differ; null if there is none.</summary>
+    public Difference? FindDifference(TState state, TState other) =>
+        new CopyCheck(_options, isState: false).Run(state, other, typeof(TState)).Loss;
 
-    private (string? Loss, bool IsExact) Compare(TState state, TState copy, bool isChangedInPlace = false) =>
-        JsonRoundTrip.Compare(state, copy, typeof(TState), _options, Noun, isChangedInPlace);
+    private (string? Loss, bool IsExact) Compare(TState state, TState copy, bool isChangedInPlace = false)
+    {
+        var check = new CopyCheck(_options, isState: true) { IsChangedInPlace = isChangedInPlace };
+        var verdict = check.Run(state, copy, typeof(TState));
+        if (verdict.Loss is { } loss)
+            return (JsonRoundTrip.Describe(loss, typeof(TState), Noun), false);
+        if ((_initialReset ?? verdict.Reset) is { } reset)
+            OnReset($"{typeof(TState).Name}{reset}");
+        return (null, verdict.IsExact);
+    }
 }

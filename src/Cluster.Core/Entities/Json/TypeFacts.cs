@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace ActorCluster.Entities;
@@ -30,15 +31,21 @@ internal sealed class TypeFacts
         IsInlineArray = type.IsDefined(typeof(InlineArrayAttribute));
         IsKeyed = IsSetOrDictionary(type);
         Fields = IsOpaque ? [] : [.. FieldsOf(type).Select(field => (field, MemberNameOf(field)))];
-        Internals = IsOpaque ? InternalsOf(type) : null;
-        HasOwnProperties = IsCollection && Fields.Any(member => IsBesideItems(type, member.Field, member.Name));
+        AllFields =
+        [
+            .. FieldsOf(type)
+                .Where(field => !field.FieldType.IsAssignableTo(typeof(Delegate)))
+                .Select(field => (field, MemberNameOf(field))),
+        ];
+        PublicMembers = [.. type.GetMembers(BindingFlags.Instance | BindingFlags.Public).Where(HoldsAValue)];
+        HasValueEquality = type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);
         IsImmutable = type.Namespace == "System.Collections.Immutable" && type.Name != "Builder";
         IsMutable = IsCollection
             ? type.Namespace == "System.Collections.Generic"
             : Fields.Any(member => !member.Field.IsInitOnly);
         var comparesACollection =
             type.Name != typeof(KeyValuePair<,>).Name && Fields.Any(member => HasItems(member.Field.FieldType));
-        HasIdentity = !IsCollection && !IsOpaque && (comparesACollection || !HasValueEquality(type));
+        HasIdentity = !IsCollection && !IsOpaque && (comparesACollection || !HasValueEquality);
         HasHiddenState = type.Name is "Lazy`1" or "Dictionary`2" or "HashSet`1";
         if (type.Name is "ReadOnlyDictionary`2" or "ReadOnlySet`1")
             _wrapped = type.GetProperty("Dictionary", Declared) ?? type.GetProperty("Set", Declared);
@@ -76,13 +83,13 @@ internal sealed class TypeFacts
     /// <summary>The fields that hold the application's data, each with the name that it has in the source.</summary>
     public (FieldInfo Field, string Name)[] Fields { get; }
 
-    /// <summary>Whether a collection holds data apart from its items.</summary>
-    public bool HasOwnProperties { get; }
+    /// <summary>Like <see cref="Fields"/>, but also for the framework's types, and without events and callbacks.</summary>
+    public (FieldInfo Field, string Name)[] AllFields { get; }
 
-    /// <summary>
-    /// Reads the contents of a class of the framework that has no value equality; null for other types.
-    /// </summary>
-    public Func<object, object?>[]? Internals { get; }
+    /// <summary>The public fields and properties that hold a value, and are not ignored.</summary>
+    public MemberInfo[] PublicMembers { get; }
+
+    public bool HasValueEquality { get; }
 
     /// <summary>Whether an object of the type can itself be changed, whatever its members' types.</summary>
     public bool IsMutable { get; }
@@ -96,6 +103,20 @@ internal sealed class TypeFacts
 
     /// <summary>Returns whether a rule may be able to change a value of this type in place.</summary>
     public static bool MayBeMutable(Type type, JsonSerializerOptions options) => MayBeMutable(type, options, []);
+
+    /// <summary>Returns whether a value of this type may hold a set or a dictionary.</summary>
+    public static bool MayBeUnordered(Type type) => MayBeUnordered(type, []);
+
+    /// <summary>The serializer does not list members that are not public, even with an attribute.</summary>
+    public static bool IsIgnored(FieldInfo field, string name) =>
+        field.DeclaringType!.GetMember(name, Declared).Any(IsIgnored);
+
+    /// <summary>Returns whether the type is the framework's, and calls two values equal.</summary>
+    public bool IsComparedWhole(object value, object other) => IsOpaque && HasValueEquality && value.Equals(other);
+
+    /// <summary>Returns whether the type has a public value that another type has no member for.</summary>
+    public bool HasPublicValuesBeyond(Type other) =>
+        Array.Exists(PublicMembers, member => other.GetMember(member.Name).Length == 0 && member.Name != "Count");
 
     /// <summary>Returns a collection's comparer; null if it has none, or one that acts as the default does.</summary>
     public object? ComparerOf(object collection)
@@ -158,36 +179,41 @@ internal sealed class TypeFacts
 
     private static bool HasItems(Type type) => type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable));
 
+    private static bool MayBeUnordered(Type type, HashSet<Type> seen) =>
+        seen.Add(type)
+        && (
+            type.IsInterface
+            || type == typeof(object)
+            || Of(type).IsKeyed
+            || type.GenericTypeArguments.Concat(Of(type).Fields.Select(member => member.Field.FieldType))
+                .Append(type.GetElementType() ?? type)
+                .Any(part => MayBeUnordered(part, seen))
+        );
+
+    private static bool IsIgnored(MemberInfo member) =>
+        member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always };
+
     /// <summary>
-    /// If a base class of the framework holds the items, each field counts. Otherwise only those that the type shows
-    /// do, because the others cannot be told from the storage of its items.
+    /// A property with only a getter of its own may show a field of its class. In a collection, that field may just as
+    /// well hold the items.
     /// </summary>
-    private static bool IsBesideItems(Type collection, FieldInfo field, string name)
+    private static bool HoldsAValue(MemberInfo member)
     {
-        const BindingFlags Shown = BindingFlags.Instance | BindingFlags.Public | BindingFlags.IgnoreCase;
-        if (InheritsItems(collection) || (name != "Count" && collection.GetMember(name).Length > 0))
-            return true;
-        return !HasItems(field.FieldType)
-            && collection
-                .GetMember(name.TrimStart('_'), MemberTypes.Property, Shown)
-                .Any(member => member.Name is not ("Count" or "Length" or "Capacity" or "Head" or "Comparer"));
-    }
-
-    private static bool InheritsItems(Type? type) =>
-        type is not null && ((IsOfTheFramework(type) && HasItems(type)) || InheritsItems(type.BaseType));
-
-    private static bool HasValueEquality(Type type) =>
-        type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);
-
-    private static Func<object, object?>[]? InternalsOf(Type type)
-    {
-        if (type.Name == typeof(Lazy<>).Name)
-            return [type.GetProperty("Value")!.GetValue];
-        if (type.Name is "Memory`1" or "ReadOnlyMemory`1")
-            return [memory => type.GetMethod("ToArray")!.Invoke(memory, null)];
-        return !HasValueEquality(type)
-            ? [.. FieldsOf(type).Select(field => (Func<object, object?>)field.GetValue)]
-            : null;
+        var owner = member.DeclaringType!;
+        if (IsIgnored(member) || (HasItems(owner) && (IsOfTheFramework(owner) || IsUnnamed(owner))))
+            return false;
+        if (member is not PropertyInfo { GetMethod: { IsPublic: true } getter } property)
+            return member is FieldInfo;
+        return getter.GetParameters().Length == 0
+            && !property.PropertyType.IsByRefLike
+            && (
+                getter.IsDefined(typeof(CompilerGeneratedAttribute))
+                || property.SetMethod is not null
+                || (
+                    owner.GetFields(Declared).Length > 0
+                    && (!HasItems(owner) || HasItems(owner.BaseType ?? typeof(object)))
+                )
+            );
     }
 
     private static bool IsKeyedCollection(Type? type) =>

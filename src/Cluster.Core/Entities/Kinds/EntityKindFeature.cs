@@ -8,11 +8,12 @@ using ActorCluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Entities;
 
 /// <summary>The shard region, the timers and the keys of one of the application's kinds of entity.</summary>
-internal sealed class EntityKindFeature : RegionFeature
+internal sealed partial class EntityKindFeature : RegionFeature
 {
     /// <summary>The number of shards. It must be the same on all nodes, for the whole lifetime of a cluster.</summary>
     private const int Shards = 64;
@@ -86,6 +87,8 @@ internal sealed class EntityKindFeature : RegionFeature
     {
         base.Configure(context);
         Kind.Changes.Log = context.Log;
+        if (Kind.HasOwners)
+            TakesPartInErasure(context.Log, Kind.Name);
         if (IsHost(context))
             Node.Capabilities.Add(_hosts.Capability);
         if (OwnRole is not null && !Cluster.Get(context.System).SelfRoles.Contains(OwnRole))
@@ -168,4 +171,12 @@ internal sealed class EntityKindFeature : RegionFeature
 
     private Props PropsOf(string key) =>
         EntitySetup.PropsOf(() => new JsonEntityActor(key, Kind, _host.Setup, Kind.NewMemory(key), _rows));
+
+    [LoggerMessage(
+        2375,
+        LogLevel.Information,
+        "Erasing a user deletes their entities of the kind {Kind}, because its rules have OwnerOf. "
+            + "If that method is only a helper, rename it."
+    )]
+    private static partial void TakesPartInErasure(ILogger log, string kind);
 }

@@ -22,9 +22,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         _json = Complete(json);
         Rules = rules;
         Commands = new JsonCodec<TCommand>(_json, "command");
-        Events = new JsonCodec<TEvent>(_json, "event");
+        Events = new JsonCodec<TEvent>(_json, "event") { OnReset = Changes.ReportReset };
         var first = rules.Initial;
-        States = new StateCodec<TState>(_json, first);
+        States = new StateCodec<TState>(_json, first) { OnReset = Changes.ReportReset };
         Initial = new InitialState<TState>(first, () => rules.Initial, States);
         Effects = new EffectCodec(kind => FindKind(kind), _json);
         var optional = new OptionalRules(rules.GetType(), typeof(IEntityRules<TState, TCommand, TEvent>));
@@ -86,14 +86,10 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     /// <inheritdoc cref="JsonRoundTrip.Read" path="/exception" />
     public TState ReadState(byte[] json) => States.Read(json);
 
-    public override string? FindDifferingMember(byte[] state, byte[] other)
-    {
-        var hasSameJson = UnorderedJson.AreSame(state, other);
-        var comparison = new ValueComparison(_json, isState: true, allowsConversions: hasSameJson);
-        return comparison.FindDifference(ReadState(state), ReadState(other)) is { } difference
-            ? typeof(TState).Name + difference.Split(' ')[0]
+    public override string? FindDifferingMember(byte[] state, byte[] other) =>
+        States.FindDifference(ReadState(state), ReadState(other)) is { } difference
+            ? typeof(TState).Name + difference.Path
             : null;
-    }
 
     /// <exception cref="InvalidDataException">The rules have failed.</exception>
     public EntityTimer<TCommand>? TimerOf(TState state) =>

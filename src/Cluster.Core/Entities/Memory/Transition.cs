@@ -13,7 +13,7 @@ internal readonly record struct Transition<TState>(
 )
     where TState : notnull
 {
-    /// <inheritdoc cref="ValueComparison.IsExact" />
+    /// <summary>Whether a replay need not pass the state through JSON after these events.</summary>
     public bool IsExact { get; private init; }
 
     /// <summary>

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using System.Data.Common;
 using ActorCluster.Storage;
 using Npgsql;
 using NpgsqlTypes;
@@ -12,12 +12,6 @@ internal sealed class PostgresLane : IAsyncDisposable
 {
     /// <summary>How often an insert is tried if it fails because the journal's sequence lags behind its rows.</summary>
     private const int AttemptsMax = 3;
-
-    /// <summary>
-    /// A proxy or an administrator may have closed a connection that was idle for this long, so it is tested before a
-    /// write relies on it.
-    /// </summary>
-    private static readonly TimeSpan s_testAfterIdle = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// The types of the insert's parameters <c>$1</c> to <c>$8</c>, whose values <see cref="Fill"/> sets.
@@ -39,9 +33,11 @@ internal sealed class PostgresLane : IAsyncDisposable
     private readonly string _insert;
     private readonly string _insertTagged;
     private readonly string _insertTemporary;
-    private StoreSession? _db;
+    private PostgresSession? _db;
+
+    /// <summary>The connection on which the journal's sequence was checked, and the insert may be prepared.</summary>
+    private DbConnection? _known;
     private NpgsqlCommand? _prepared;
-    private long _usedAt;
 
     public PostgresLane(StoreAddress store)
     {
@@ -105,12 +101,13 @@ internal sealed class PostgresLane : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
+    /// <summary>Gives a borrowed connection back until the next call.</summary>
+    public ValueTask PauseAsync() => _db is { IsBorrowed: true } ? CloseAsync() : ValueTask.CompletedTask;
+
+    public ValueTask DisposeAsync()
     {
-        if (_db is not null)
-            await _db.DisposeAsync().ConfigureAwait(false);
-        _db = null;
-        _prepared = null;
+        _known = null;
+        return CloseAsync();
     }
 
     /// <summary>All or nothing: no row is inserted if the preceding event of any actor is missing.</summary>
@@ -133,23 +130,24 @@ internal sealed class PostgresLane : IAsyncDisposable
         return copy;
     }
 
-    private async ValueTask<StoreSession> SessionAsync()
+    private async ValueTask CloseAsync()
     {
-        if (_db is not null && !await CanReuseAsync(_db).ConfigureAwait(false))
-            await DisposeAsync().ConfigureAwait(false);
-        _usedAt = Stopwatch.GetTimestamp();
         if (_db is not null)
-            return _db;
-        _db = await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
-        await _sequence.CatchUpAsync(_db).ConfigureAwait(false);
-        return _db;
+            await _db.DisposeAsync().ConfigureAwait(false);
+        _db = null;
     }
 
-    private async ValueTask<bool> CanReuseAsync(StoreSession db)
+    private async ValueTask<StoreSession> SessionAsync()
     {
-        if (!db.IsUsable)
-            return false;
-        return Stopwatch.GetElapsedTime(_usedAt) < s_testAfterIdle || await PingAsync(db).ConfigureAwait(false);
+        if (_db is not null && !await _db.CanReuseAsync().ConfigureAwait(false))
+            await DisposeAsync().ConfigureAwait(false);
+        _db ??= (PostgresSession)await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+        if (_db.Connection == _known)
+            return _db;
+        _prepared = null;
+        await _sequence.CatchUpAsync(_db).ConfigureAwait(false);
+        _known = _db.Connection;
+        return _db;
     }
 
     private static bool IsDuplicateInJournal(PostgresException error) =>
@@ -185,13 +183,6 @@ internal sealed class PostgresLane : IAsyncDisposable
                 return false;
             throw;
         }
-    }
-
-    private static async Task<bool> PingAsync(StoreSession db)
-    {
-        var ping = db.RunAsync("SELECT 1");
-        await ((Task)ping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return ping.IsCompletedSuccessfully;
     }
 
     private async Task<bool> InsertAsync(StoreSession db, List<EventsWork> writes)

@@ -50,6 +50,7 @@ internal sealed class PostgresWriter : IStoreWriter
             StoreQueue.CompleteAll([.. writes.OfType<EventsWork>()]);
             List<StatementWork> statements = [.. writes.OfType<StatementWork>()];
             await RunAsync(lane, statements).ConfigureAwait(false);
+            await lane.PauseAsync().ConfigureAwait(false);
             store.Health.CommitEnded(StoreWork.FailureIn(writes));
             StoreQueue.CompleteAll([.. statements]);
             // Such commits take several round trips. Let waiting actors run first, so that more share the next.

@@ -8,6 +8,9 @@ namespace ActorCluster.Rooms;
 /// <summary>Builds the statements for the rows that change together with a room's events.</summary>
 internal sealed class RoomRows
 {
+    /// <summary>How many events after a read position are searched for the ends of streamed messages.</summary>
+    private const int EndsWithin = 1_000;
+
     private readonly string _setMember;
     private readonly string _removeMember;
     private readonly string _removeAllMembers;
@@ -50,14 +53,24 @@ internal sealed class RoomRows
         _unblock = $"DELETE FROM {store.Table(RoomSchema.Blocks)} WHERE user_name = @user AND blocked = @other";
         _unhide = $"DELETE FROM {store.Table(RoomSchema.Hidden)} WHERE user_name = @user AND room = @room";
         _rewrite = $"UPDATE {journal} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
+        // A position also covers the ends of streamed messages that have followed it, as far as the next message.
         _advanceReadPositions = $"""
-            UPDATE {members} SET read_to = CASE WHEN mark.seq < mark.head THEN mark.seq ELSE mark.head END
+            UPDATE {members} SET read_to = mark.seq
             FROM (
-                SELECT value->>0 AS reader, value->>1 AS id, CAST(value->>2 AS BIGINT) AS seq,
-                    (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = value->>1) AS head
-                FROM {store.Sql.JsonElements("marks")} LIMIT @count) mark
-            WHERE user_name = mark.reader AND room = mark.id
-                AND read_to < mark.seq AND read_to < mark.head AND since > 0
+                SELECT reader, id, CASE WHEN seq >= head THEN head WHEN head IS NOT NULL THEN coalesce(
+                    (SELECT max(ended) FROM {store.Table(RoomSchema.StreamEnds)}
+                     WHERE room = id AND ended > given.seq AND ended <= coalesce(
+                        (SELECT min(sequence_number) FROM {journal}
+                         WHERE persistence_id = id AND sequence_number > given.seq
+                            AND sequence_number <= given.seq + {EndsWithin} AND manifest = '{RoomWire.Message}'),
+                        given.seq + {EndsWithin})),
+                    seq) END AS seq
+                FROM (
+                    SELECT value->>0 AS reader, value->>1 AS id, CAST(value->>2 AS BIGINT) AS seq,
+                        (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = value->>1) AS head
+                    FROM {store.Sql.JsonElements("marks")} LIMIT @count) given
+                LIMIT @count) mark
+            WHERE user_name = mark.reader AND room = mark.id AND read_to < mark.seq AND since > 0
             """;
     }
 

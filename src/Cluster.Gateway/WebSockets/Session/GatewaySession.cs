@@ -37,6 +37,7 @@ internal sealed class GatewaySession
 
         // Guests get no user directory, because it would reveal which users exist.
         Names = new ClientNames(User, gateway.Host, credentials.Guest is null ? gateway.Dispatcher.Users : null);
+        Buffers = new BufferShare(gateway.Buffers, Abort);
         Writer = new SessionWriter(this, socket, _closed);
         SignIn = new SessionSignIn(this, credentials);
         Subscriptions = new SessionSubscriptions(this);
@@ -72,6 +73,8 @@ internal sealed class GatewaySession
     public Subscriber Subscriber { get; }
 
     public ClientNames Names { get; }
+
+    public BufferShare Buffers { get; }
 
     public SessionWriter Writer { get; }
 
@@ -211,6 +214,13 @@ internal sealed class GatewaySession
     public Rejection? CheckGuestAccess(string command, string? room) =>
         Caller.Guest is { } link ? Guests.Check(link, command, room is null ? null : Names.KeyOf(room)) : null;
 
+    private void Abort()
+    {
+        Writer.Discard();
+        _socket.Abort();
+        _ = _closed.CancelAsync();
+    }
+
     private async Task EndAsync()
     {
         Writer.Close();
@@ -226,6 +236,7 @@ internal sealed class GatewaySession
         }
 
         await _closed.CancelAsync().ConfigureAwait(false);
+        Buffers.Release();
         Subscriptions.CloseAll();
 
         // Watching an empty list ends the presence subscriptions.

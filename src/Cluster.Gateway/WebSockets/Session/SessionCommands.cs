@@ -72,12 +72,14 @@ internal sealed class SessionCommands(GatewaySession session)
         if (command.Room is { } room)
             session.Subscriptions.Resumes.Prioritize(room);
         Interlocked.Increment(ref _pendingCount);
-        _ = binding switch
+        var running = binding switch
         {
             _ when command is { Name: "join", Fields.IfMember: true } => SubscribeAsync(command, key!),
             RoomBinding change => ExecuteRoomCommandAsync(command, key!, change.CreateCommand(session.User, command)),
             _ => ExecuteUnorderedAsync(command, binding!, key),
         };
+        if (command.HeldBytes > 0)
+            _ = session.Buffers.HoldAsync(command.HeldBytes, running);
     }
 
     public void Reject(ClientFrame.Command command, Rejection rejection)

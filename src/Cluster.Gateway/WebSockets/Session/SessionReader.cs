@@ -7,6 +7,9 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionReader(GatewaySession session, WebSocket socket)
 {
+    /// <summary>A command of up to this size is not counted while it waits.</summary>
+    private const int SmallFrameBytes = 512;
+
     private int _badFrames;
 
     /// <summary>
@@ -18,7 +21,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(session.Closed);
         timeout.CancelAfter(GatewayLimits.HelloTimeout);
         var received = await FrameReader
-            .ReadAsync(socket, GatewayLimits.HelloBytes, timeout.Token)
+            .ReadAsync(socket, GatewayLimits.HelloBytes, session.Buffers, timeout.Token)
             .ConfigureAwait(false);
         if (Parse(received, GatewayLimits.HelloBytes) is not { } frame)
             return null;
@@ -35,9 +38,10 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         var commands = session.Commands;
         while (!writer.IsClosing)
         {
-            await writer.WaitForCapacityAsync().ConfigureAwait(false);
+            if (writer.WaitForCapacityAsync() is { IsCompletedSuccessfully: false } capacity)
+                await session.Buffers.HoldAsync(GatewayLimits.ServerInputBytes, capacity).ConfigureAwait(false);
             var received = await FrameReader
-                .ReadAsync(socket, GatewayLimits.FrameBytes, session.Closed)
+                .ReadAsync(socket, GatewayLimits.FrameBytes, session.Buffers, session.Closed)
                 .ConfigureAwait(false);
             switch (Parse(received, GatewayLimits.FrameBytes))
             {
@@ -106,7 +110,16 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         if (frame is null)
             return null;
         if (frame != ReceivedFrame.TooLong)
-            return ClientFrame.Parse(frame.Memory);
+        {
+            var parsed = ClientFrame.Parse(frame.Memory);
+            return frame.Memory.Length > SmallFrameBytes && parsed is ClientFrame.Command large
+                ? large with
+                {
+                    HeldBytes = 2 * frame.Memory.Length,
+                }
+                : parsed;
+        }
+
         CloseWithError(
             "FrameTooLong",
             $"A frame may have {max} bytes; this one is longer. Split the work into smaller commands."

@@ -80,16 +80,22 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             if (_isClosing)
                 return;
             if (dropQueued)
-            {
-                _queuedFrames.Clear();
-                _queuedBytes = 0;
-            }
-
+                ClearQueue();
             QueueFrame(last);
             _isClosing = true;
         }
 
         Wake();
+    }
+
+    /// <summary>Drops the queued frames, and accepts no more.</summary>
+    public void Discard()
+    {
+        lock (_lock)
+        {
+            _isClosing = true;
+            ClearQueue();
+        }
     }
 
     /// <summary>Sends the queued frames, and then closes the connection.</summary>
@@ -190,8 +196,16 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         _ = PumpAsync(ValueTask.CompletedTask);
     }
 
+    private void ClearQueue()
+    {
+        session.Buffers.Add(-_queuedBytes);
+        _queuedFrames.Clear();
+        _queuedBytes = 0;
+    }
+
     private void QueueFrame(byte[] frame)
     {
+        session.Buffers.Add(frame.Length);
         _queuedFrames.Enqueue(frame);
         _queuedBytes += frame.Length;
         if (_queuedBytes > GatewayLimits.UnsentBytes && _fullSince == TimeSpan.MaxValue)
@@ -283,12 +297,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             session.Log.ConnectionBroke(session.User, cause.Message);
         else
             session.Log.SessionFailed(cause, session.User);
-        lock (_lock)
-        {
-            _isClosing = true;
-            _queuedFrames.Clear();
-        }
-
+        Discard();
         socket.Abort(); // This ends the reader, after which the session cleans up.
         _drained.TrySetResult();
         return closed.CancelAsync();
@@ -304,6 +313,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             if (_queuedFrames.TryDequeue(out queuedFrame))
             {
                 _queuedBytes -= queuedFrame.Length;
+                session.Buffers.Add(-queuedFrame.Length);
                 if (_queuedBytes <= GatewayLimits.UnsentBytes / 2)
                 {
                     _fullSince = TimeSpan.MaxValue;
@@ -362,14 +372,15 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         var sending = socket.SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
 
         // Most sends complete synchronously, and then no clock is read.
-        return sending.IsCompleted ? sending : AwaitSlowSendAsync(sending);
+        return sending.IsCompleted ? sending : AwaitSlowSendAsync(sending, frame.Length);
     }
 
-    private async ValueTask AwaitSlowSendAsync(ValueTask sending)
+    private async ValueTask AwaitSlowSendAsync(ValueTask sending, int bytes)
     {
+        var held = (3L * bytes) + GatewayLimits.ServerOutputBytes; // The socket and the web server each have a copy.
         Volatile.Write(ref _sendingSince, session.Now.Ticks);
         using (closed.Token.Register(socket.Abort))
-            await sending.ConfigureAwait(false);
+            await session.Buffers.HoldAsync(held, sending.AsTask()).ConfigureAwait(false);
         Volatile.Write(ref _sendingSince, long.MaxValue);
     }
 }

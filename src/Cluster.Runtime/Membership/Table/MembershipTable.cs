@@ -453,7 +453,7 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
             ObjectDisposedException.ThrowIf(_isClosed, this);
             if (_connection is null)
             {
-                _connection = await Task.Run(() => Store.OpenAsync(SessionKind.ShortStatements)).ConfigureAwait(false);
+                _connection = await Task.Run(() => Store.OpenAsync(SessionKind.Renewals)).ConfigureAwait(false);
                 Opened();
                 if (Self is not null)
                     await TakeLockAsync(_connection).ConfigureAwait(false);

@@ -40,18 +40,27 @@ internal static partial class PostgresConnectionString
     public static bool IsUrl(string text) => Scheme().IsMatch(text);
 
     /// <exception cref="FormatException">The text is invalid; the message says why.</exception>
-    public static NpgsqlConnectionStringBuilder Parse(string text)
+    public static NpgsqlConnectionStringBuilder Parse(string text) => Parse(text, out _);
+
+    /// <summary>Also returns a warning if the string names something that has no effect.</summary>
+    /// <inheritdoc cref="Parse(string)" path="/exception" />
+    public static NpgsqlConnectionStringBuilder Parse(string text, out string? warning)
     {
         try
         {
             var builder =
-                IsUrl(text) ? FromPairs(PairsOfUrl(text))
-                : IsKeywordFormat(text) ? FromPairs(PairsOfKeywords(text))
+                IsUrl(text) ? FromPairs([.. PairsOfUrl(text)])
+                : IsKeywordFormat(text) ? FromPairs([.. PairsOfKeywords(text)])
                 : new NpgsqlConnectionStringBuilder(text);
             if (string.IsNullOrEmpty(builder.Host))
                 throw new FormatException("it has no Host");
+            var namesRoot = !string.IsNullOrEmpty(builder.RootCertificate);
             if (builder.RootCertificate == "system")
                 UseSystemCertificates(builder);
+            warning =
+                namesRoot && !PostgresTls.Verifies(builder) && !Hosts(builder).All(PostgresHostName.IsSocket)
+                    ? PostgresTls.DescribeUnusedRoot(builder.SslMode)
+                    : null;
             // In a malformed string, other parts may be parsed as the host. The host is logged, and such parts may
             // include the password, so a host with these characters is rejected.
             if (Hosts(builder).Any(host => host.AsSpan().ContainsAny(PostgresHostName.IsSocket(host) ? "=;?" : "=@;?")))
@@ -147,7 +156,7 @@ internal static partial class PostgresConnectionString
         string Part(string name) => Uri.UnescapeDataString(url.Groups[name].Value);
     }
 
-    private static NpgsqlConnectionStringBuilder FromPairs(IEnumerable<(string Key, string Value)> pairs)
+    private static NpgsqlConnectionStringBuilder FromPairs(List<(string Key, string Value)> pairs)
     {
         var builder = new NpgsqlConnectionStringBuilder();
         string[] ports = [];
@@ -161,10 +170,17 @@ internal static partial class PostgresConnectionString
                 builder[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
         }
 
+        // libpq connects to hostaddr, and checks the certificate against host. Npgsql has one setting for both.
+        var preferred = builder.SslMode == SslMode.VerifyFull ? "host" : "hostaddr";
+        if (pairs.FindLast(pair => pair.Key == preferred && pair.Value.Length > 0).Value is { } host)
+            builder.Host = host;
+        if (ports.Length > 0 && ports.Length != Hosts(builder).Length)
+            throw new FormatException("it has neither one port, nor one for each host");
         if (ports.Length > 0)
             builder.Host = string.Join(',', Hosts(builder).Zip(ports, PostgresHostName.Join));
         if (Hosts(builder).All(PostgresHostName.IsSocket))
             builder.Remove("SSL Mode"); // libpq ignores it for a socket, where no server offers TLS.
+        PostgresTls.VerifyAsLibpq(builder);
         if (
             string.IsNullOrEmpty(builder.SearchPath)
             && SearchPath().Match(builder.Options ?? "") is { Success: true } path

@@ -4,7 +4,7 @@ namespace ActorCluster.Storage;
 
 /// <summary>
 /// All connections of one node to PostgreSQL: one bounded pool for reads, and sessions that are held for one purpose
-/// each. Thread-safe.
+/// each. If the database has few connections, the node reserves some and shares them instead. Thread-safe.
 /// </summary>
 /// <remarks>
 /// A host name may resolve to another server at any time, and temporarily to a standby. So each new connection rejects
@@ -33,6 +33,7 @@ internal sealed class PostgresConnections : IDisposable
     private readonly PostgresSources _sources;
     private readonly Lazy<PostgresHosts> _hosts;
     private int _abandonedCount;
+    private volatile ReservedConnections? _reserved;
 
     public PostgresConnections(string connectionString, string schema)
     {
@@ -54,11 +55,47 @@ internal sealed class PostgresConnections : IDisposable
     /// </summary>
     public bool AcceptsStandby { get; set; }
 
+    /// <summary>Whether the application has a pool of its own, which then counts among the node's connections.</summary>
+    public bool HasApplicationPool { get; set; }
+
+    public ConnectionPlan Plan => new(HasApplicationPool);
+
     private PostgresHosts Hosts => _hosts.Value;
 
-    /// <summary>Opens a session outside the pool, on the host that accepts writes.</summary>
+    /// <summary>Opens or borrows a session outside the pool, on the host that accepts writes.</summary>
     /// <exception cref="NpgsqlException">No host accepts writes.</exception>
-    public async Task<StoreSession> OpenAsync(SessionKind kind)
+    public async Task<StoreSession> OpenAsync(SessionKind kind) =>
+        _reserved?.Take(kind) is { } reserved
+            ? await reserved.ConfigureAwait(false)
+            : await OpenOwnAsync(kind).ConfigureAwait(false);
+
+    /// <summary>Opens all connections that the node needs in order to serve, and keeps them from now on.</summary>
+    /// <exception cref="NpgsqlException">The database has too few. The node then keeps none.</exception>
+    public async Task ReserveAsync(int poolSize)
+    {
+        var reserved = new ReservedConnections(this);
+        _sources.LimitPools(poolSize);
+        try
+        {
+            await reserved.OpenAsync().ConfigureAwait(false);
+            await FillAsync(SessionKind.Pooled).ConfigureAwait(false);
+            if (HasApplicationPool)
+                await FillAsync(SessionKind.Application).ConfigureAwait(false);
+            _reserved = reserved;
+        }
+        catch (Exception cause)
+        {
+            await reserved.DisposeAsync().ConfigureAwait(false);
+            _sources.ClearPools(Hosts.Current!.Host);
+            if (DescribeShortage(cause) is { } shortage)
+                throw shortage;
+            throw;
+        }
+    }
+
+    /// <summary>Opens a session that is not shared.</summary>
+    /// <inheritdoc cref="OpenAsync(SessionKind)" path="/exception" />
+    public async Task<PostgresSession> OpenOwnAsync(SessionKind kind)
     {
         if (Volatile.Read(ref _abandonedCount) >= AbandonedMax)
             throw new NpgsqlException($"{AbandonedMax} statements are still waiting for the database's reply.");
@@ -96,25 +133,69 @@ internal sealed class PostgresConnections : IDisposable
     }
 
     /// <summary>Closes the pool's connections. It opens new ones if it is used again.</summary>
-    public void Dispose() => _sources.Dispose();
-
-    private async Task<StoreSession> OpenAsync(PostgresHosts.ChosenHost host, SessionKind kind)
+    public void Dispose()
     {
-        var connection = await _sources.OpenAsync(host.Host, kind).ConfigureAwait(false);
-        var opening = CreateSession(host.Replaced);
+        _ = _reserved?.DisposeAsync().AsTask();
+        _reserved = null;
+        _sources.Dispose();
+    }
+
+    private async Task<PostgresSession> OpenAsync(PostgresHosts.ChosenHost host, SessionKind kind)
+    {
+        PostgresSession? opening = null;
         try
         {
-            var serverId = await opening.ScalarAsync(FirstStatement(kind)).ConfigureAwait(false);
-            return CreateSession(Admit(host, serverId));
+            var connection = await _sources.OpenAsync(host.Host, kind).ConfigureAwait(false);
+            opening = new(connection, null, kind.ConnectSeconds) { HostReplaced = host.Replaced };
+            var serverId = await opening.RunFirstAsync(FirstStatement(kind)).ConfigureAwait(false);
+            return new(connection, null, kind.StatementSeconds)
+            {
+                HostReplaced = Admit(host, serverId),
+                OnAbandoned = TrackAbandoned,
+            };
         }
-        catch
+        catch (Exception cause)
         {
-            await opening.DisposeAsync().ConfigureAwait(false);
+            if (opening is not null)
+                await opening.DisposeAsync().ConfigureAwait(false);
+            if (!host.Replaced.IsCancellationRequested && DescribeShortage(cause) is { } shortage)
+                throw shortage;
             throw;
         }
+    }
 
-        PostgresSession CreateSession(CancellationToken replaced) =>
-            new(connection, null, kind.StatementSeconds) { HostReplaced = replaced, OnAbandoned = TrackAbandoned };
+    /// <summary>A pooler without a free connection accepts the login, and then keeps the first statement waiting.</summary>
+    private NpgsqlException? DescribeShortage(Exception cause) =>
+        cause switch
+        {
+            PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } full => new(
+                $"A node needs {Plan.Needed} free connections. "
+                    + "Raise max_connections, or the CONNECTION LIMIT of the role or the database",
+                full
+            ),
+            TimeoutException => new(
+                $"The login has succeeded, but no statement runs. A node needs {Plan.Needed} free connections; "
+                    + "if PgBouncer or another pooler is in between, enlarge its pool",
+                cause
+            ),
+            _ => null,
+        };
+
+    /// <summary>Opens the connections that a pool always keeps.</summary>
+    private async Task FillAsync(SessionKind kind)
+    {
+        var pool = _sources.GetSource(Hosts.Current!.Host, kind);
+        List<NpgsqlConnection> held = [];
+        try
+        {
+            while (held.Count < new NpgsqlConnectionStringBuilder(pool.ConnectionString).MinPoolSize)
+                held.Add(await pool.OpenConnectionAsync().ConfigureAwait(false));
+        }
+        finally
+        {
+            foreach (var connection in held)
+                await connection.DisposeAsync().ConfigureAwait(false);
+        }
     }
 
     private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
@@ -130,7 +211,7 @@ internal sealed class PostgresConnections : IDisposable
             async connection =>
                 AdmitPooled(
                     await new PostgresSession(connection, null, seconds)
-                        .ScalarAsync(firstStatement)
+                        .RunFirstAsync(firstStatement)
                         .ConfigureAwait(false)
                 )
         );

@@ -39,8 +39,11 @@ internal sealed class PostgresEngine : StoreEngine
     public override Task<StoreSession> OpenAsync(StoreAddress store, SessionKind kind, SqliteOpenMode mode) =>
         store.Postgres.OpenAsync(kind);
 
-    public override DbConnection CreateForApplication(StoreAddress store) =>
-        store.Postgres.FromPool(SessionKind.Application);
+    public override DbConnection CreateForApplication(StoreAddress store)
+    {
+        store.Postgres.HasApplicationPool = true;
+        return store.Postgres.FromPool(SessionKind.Application);
+    }
 
     public override int ReadersMax(int? connectionsMax) => connectionsMax ?? int.MaxValue;
 

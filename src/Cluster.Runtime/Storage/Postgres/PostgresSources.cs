@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography;
 using Npgsql;
 
@@ -20,14 +21,12 @@ internal sealed class PostgresSources(
     Action<string, NpgsqlDataSourceBuilder> initializePooled
 ) : IDisposable
 {
-    /// <summary>
-    /// The default size of the pool. Including their dedicated sessions, five nodes stay below PostgreSQL's default of
-    /// 100 connections.
-    /// </summary>
-    public const int PoolSize = 8;
-
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Host, SessionKind Kind), (string? User, NpgsqlDataSource Source)> _sources = [];
+
+    /// <summary>Pools from before <see cref="LimitPools"/>. A pooled DbContext may still have one of their connections.</summary>
+    private readonly List<NpgsqlDataSource> _retired = [];
+    private int? _poolLimit;
 
     /// <summary>
     /// Returns the data source for a host and a kind of session. It is rebuilt if the user name has changed.
@@ -46,6 +45,23 @@ internal sealed class PostgresSources(
         }
     }
 
+    /// <summary>Makes each pool keep that many connections, and open no more.</summary>
+    public void LimitPools(int size)
+    {
+        lock (_lock)
+        {
+            if (_poolLimit == size)
+                return;
+            _poolLimit = size;
+            foreach (var (key, (_, source)) in _sources.Where(known => known.Key.Kind.IsPooled).ToList())
+            {
+                _sources.Remove(key);
+                _retired.Add(source);
+                source.Clear();
+            }
+        }
+    }
+
     /// <summary>Opens a connection outside the pool.</summary>
     public async Task<NpgsqlConnection> OpenAsync(string host, SessionKind kind)
     {
@@ -61,6 +77,14 @@ internal sealed class PostgresSources(
         {
             // The message of .NET would be the misleading "Cannot assign requested address".
             throw new NpgsqlException($"{cause.Message}: there is no such socket");
+        }
+        catch (NpgsqlException cause)
+            when (cause.InnerException is AuthenticationException
+                && new NpgsqlConnectionStringBuilder(connectionString) is var settings
+                && PostgresTls.Verifies(settings)
+            )
+        {
+            throw new NpgsqlException(PostgresTls.DescribeRejection(settings.SslMode), cause.InnerException);
         }
         catch (Exception cause)
             when (cause
@@ -90,9 +114,10 @@ internal sealed class PostgresSources(
     {
         lock (_lock)
         {
-            foreach (var (_, source) in _sources.Values)
+            foreach (var source in _sources.Values.Select(known => known.Source).Concat(_retired))
                 source.Dispose();
             _sources.Clear();
+            _retired.Clear();
         }
     }
 
@@ -115,7 +140,8 @@ internal sealed class PostgresSources(
         var settings = builder.ConnectionStringBuilder;
         SetHost(settings, host);
         settings.Username = user;
-        settings.Enlist = false;
+        if (kind != SessionKind.Application)
+            settings.Enlist = false; // The node never takes part in a TransactionScope of its caller.
         // The search path is set in the session, because PgBouncer rejects it as a startup parameter.
         settings.Remove("Search Path");
 
@@ -129,8 +155,7 @@ internal sealed class PostgresSources(
         if (settings.Pooling)
         {
             settings.NoResetOnClose = true; // A reset would undo the session's settings.
-            if (!settings.ShouldSerialize("Maximum Pool Size"))
-                settings.MaxPoolSize = Math.Max(PoolSize, settings.MinPoolSize);
+            SetPoolSize(settings, kind);
             initializePooled(host, builder);
         }
         else
@@ -150,6 +175,21 @@ internal sealed class PostgresSources(
                 async (_, _) => (await login.PasswordAsync().ConfigureAwait(false))!
             )
             .Build();
+    }
+
+    private void SetPoolSize(NpgsqlConnectionStringBuilder settings, SessionKind kind)
+    {
+        var isGiven = settings.ShouldSerialize("Maximum Pool Size");
+        if (!isGiven)
+            settings.MaxPoolSize = Math.Max(ConnectionPlan.PoolSize, settings.MinPoolSize);
+        if (_poolLimit is not { } limit)
+            return;
+        settings.MinPoolSize = Math.Min(limit, settings.MaxPoolSize);
+        // The application knows how many connections its own code holds at once.
+        if (!isGiven || kind != SessionKind.Application)
+            settings.MaxPoolSize = settings.MinPoolSize;
+        if (!settings.ShouldSerialize("Connection Lifetime"))
+            settings.ConnectionLifetime = 0;
     }
 
     private static void SetHost(NpgsqlConnectionStringBuilder settings, string host)

@@ -124,6 +124,8 @@ internal static class StorePreparation
                 $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnlyMessage}",
             PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } =>
                 "a migration is waiting for a table that another session has locked",
+            { InnerException: PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } } =>
+                $"{StoreLocation.Describe(store)}: {StoreErrors.DescribeWithCauses(cause)}",
             _ => $"{StoreLocation.Describe(store)} does not answer: {StoreErrors.DescribeWithCauses(cause)}",
         };
 

@@ -12,9 +12,9 @@ public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbCon
     {
         var database = services.GetRequiredService<ClusterDatabase>();
         if (database.IsPostgres)
-            options.UseNpgsql(database.CreateConnection(), contextOwnsConnection: true);
+            options.UseNpgsql(database.DataSource);
         else
-            options.UseSqlite(database.CreateConnection(), contextOwnsConnection: true);
+            options.UseSqlite(database.DataSource.ConnectionString).AddInterceptors(new SqliteSettings());
     }
 
     protected override void OnModelCreating(ModelBuilder builder)

@@ -15,6 +15,14 @@ internal abstract class RoomModel(string kind, string name)
 
     public long Head => Log.Count;
 
+    /// <summary>A read position covers the ends of streamed messages that follow it before the next message.</summary>
+    public long CoveredBy(long position) =>
+        Log.Where(entry => entry.Seq > position)
+            .TakeWhile(entry => entry.Kind != "message")
+            .LastOrDefault(entry => entry.Of?.EndSeq == entry.Seq)
+            ?.Seq
+        ?? Math.Min(position, Head);
+
     public long ExpiredUpTo { get; set; }
 
     /// <summary>The tombstone of the last room of this name.</summary>

@@ -92,7 +92,7 @@ internal sealed class World
                     VisibleStatuses.Allow(Facts.Shows(call.User, call.Text("text")));
                 return Outcome.Done;
             case "read":
-                stay?.ReadTo = Math.Max(stay.ReadTo, Math.Min(call.Number("seq")!.Value, call.Room!.Head));
+                stay?.ReadTo = Math.Max(stay.ReadTo, call.Room!.CoveredBy(call.Number("seq")!.Value));
                 call.Room!.Receipts.Add((call.User, stay?.ReadTo ?? 0));
                 return Outcome.Done;
             case "notify" when stay is null:
