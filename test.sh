@@ -63,7 +63,7 @@ set_clock() { # Only once all is installed and restored: package servers' certif
 first_tier() {
   local name
   say "The first tier's tests"
-  start_tests Core Needs=None 3 &
+  start_tests Core Needs=None 5 &
   local core=$!
   for name in Design Client SignalR; do start_tests $name Needs=None 2; done &
   local small=$!

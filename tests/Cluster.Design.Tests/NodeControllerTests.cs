@@ -27,6 +27,18 @@ public sealed class NodeControllerTests(ITestOutputHelper output) : ThreeNodes(o
         Assert.True(after.Term > before.Term);
     }
 
+    [Fact]
+    public async Task A_node_that_has_no_jobs_can_ask_it_too()
+    {
+        var started = 0;
+        await using var cluster = new TestCluster(Output)
+        {
+            With = akka => _ = Interlocked.Increment(ref started) == 1 ? akka.WithJob<Report>("report") : akka,
+        };
+
+        Assert.Equal("ann", (await AskAllAsync(await StartAsync(cluster))).Node);
+    }
+
     /// <summary>All proxies must lead to the same term.</summary>
     private static async Task<NodeController.Status> AskAllAsync(TestNode[] nodes)
     {

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using ActorCluster.AI;
-using ActorCluster.ChatRooms;
 using Microsoft.Extensions.AI;
 using Xunit.Abstractions;
 using static ActorCluster.Tests.Assistants.Questions;

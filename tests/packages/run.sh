@@ -291,6 +291,22 @@ tool() {
     tool/actorcluster check --store "sqlite:$work/readers/FromPackages/data/cluster.db" && tool/actorcluster version --former
 }
 
+# A new advisory for a dependency fails the linter, but not the build, also that of the former engine.
+advisories() {
+  reserve_ports || return
+  node "$here/advisories.mjs" "$one" google.protobuf &
+  local protobuf=$(ls "$work/installed/google.protobuf" | tail -n 1) props
+  export NUGET_HTTP_CACHE_PATH=$PWD/http
+  echo "<configuration><auditSources><clear /><add key=\"made-up\" value=\"$one/index.json\" allowInsecureConnections=\"true\" /></auditSources></configuration>" >nuget.config
+  project Audited "<PackageReference Include=\"Google.Protobuf\" Version=\"$protobuf\" />" Microsoft.NET.Sdk && answers resources "$one/index.json" || return
+  cp "$root/Directory.Build.targets" . && [ ! -e "$root/classic/Directory.Build.targets" ] || return
+  for props in "$root/classic" "$root"; do
+    echo "<Project><Import Project=\"$props/Directory.Build.props\" /></Project>" >Directory.Build.props
+    dotnet restore Audited --force >log.audit 2>&1 && grep -q 'warning NU1901' log.audit || return
+  done
+  ! dotnet restore Audited --force -p:Lint=true >log.audit 2>&1 && grep -q 'error NU1901' log.audit
+}
+
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.
 without_lightningdb() { specs=$(cat cache/actorcluster.{runtime,core,gateway}/*/*.nuspec) && [[ $specs != *'id="LightningDB"'* ]]; }
 
@@ -344,7 +360,7 @@ report() {
   exit
 }
 
-mkdir readers/{net8,blazor} template production aspire mixed deployment
+mkdir readers/{net8,blazor} template production aspire mixed deployment advisories
 check template template "the template's server or its test failed."
 if [ -n "$is_long" ]; then
   finish_checks
@@ -378,6 +394,7 @@ check without_lightningdb . "ours demand a version of LightningDB."
 check exact_versions . "a package accepts another version of ours."
 check mixed_versions mixed "a mix of versions does not end in one line."
 check deployment deployment "the manual's steps install, or rebuild from, the wrong version."
+check advisories advisories "an advisory fails the build, or does not fail the linter."
 check bounded_akka . "ours accept Akka.NET 1.6."
 finish_checks
 check package_pages . "a package lacks tags, a description or a readme of its own, or its readme has a relative link or an image."

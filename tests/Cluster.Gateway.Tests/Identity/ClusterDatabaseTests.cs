@@ -2,7 +2,6 @@ using System.Transactions;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Shared;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
