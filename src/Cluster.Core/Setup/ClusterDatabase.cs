@@ -24,6 +24,7 @@ public sealed class ClusterDatabase
     /// Creates connections as <see cref="CreateConnection"/> does. Pass it to EF Core's <c>UseNpgsql</c>, which then
     /// gives each context a connection of its own. Its connection string has no password, and disposing it does nothing.
     /// </summary>
+    /// <remarks>Once it is used, the pool's search path is the cluster's schema and then <c>public</c>.</remarks>
     public DbDataSource DataSource { get; }
 
     /// <summary>Returns an unopened connection, which the caller must dispose.</summary>
@@ -47,6 +48,11 @@ public sealed class ClusterDatabase
                 }.ConnectionString
                 : store.ConnectionString;
 
-        protected override DbConnection CreateDbConnection() => store.Engine.CreateForApplication(store);
+        protected override DbConnection CreateDbConnection()
+        {
+            if (store.IsPostgres)
+                store.Postgres.ShowPublicToApplication();
+            return store.Engine.CreateForApplication(store);
+        }
     }
 }

@@ -191,6 +191,27 @@ public static class ClusterNodeExtensions
         return akka;
     }
 
+    /// <summary>
+    /// Configures the pool of <see cref="ClusterDatabase"/> on PostgreSQL, as with a search path, a size, enums or
+    /// dynamic JSON. The node's own connections are not affected, and on SQLite the settings are not used.
+    /// </summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
+    /// <param name="configure">
+    /// Is called several times. The node then sets the host, the login and the initializer of connections.
+    /// </param>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithDatabasePool(
+        this AkkaConfigurationBuilder akka,
+        Action<Npgsql.NpgsqlDataSourceBuilder> configure
+    )
+    {
+        ArgumentNullException.ThrowIfNull(configure);
+        var connections = CoreFeatures.Of(akka).State.Store.Postgres;
+        connections.HasApplicationPool = true;
+        connections.Application.Add(configure);
+        return akka;
+    }
+
     private static AkkaConfigurationBuilder Enable<T>(AkkaConfigurationBuilder akka, string? role)
         where T : RegionFeature
     {

@@ -21,7 +21,6 @@ internal sealed class DatabaseSetupFeature(StoreAddress store, Func<IServiceProv
         {
             await using var scope = context.Services.CreateAsyncScope();
             await setUp(scope.ServiceProvider, context.Stopping).ConfigureAwait(false);
-            return null;
         }
         catch (Exception cause) when (!context.Stopping.IsCancellationRequested)
         {
@@ -31,5 +30,13 @@ internal sealed class DatabaseSetupFeature(StoreAddress store, Func<IServiceProv
                 ? $"the application's tables cannot be set up yet: {reason}"
                 : throw new ClusterStartException($"The code of WithDatabaseSetup has failed: {reason}.", cause);
         }
+
+        if (store.IsPostgres)
+        {
+            await store.Postgres.Application.RejectHiddenTablesAsync(db).ConfigureAwait(false);
+            await store.Postgres.FillPoolsAsync().ConfigureAwait(false); // The first use of DataSource empties one.
+        }
+
+        return null;
     }
 }

@@ -17,6 +17,7 @@ internal static class ConnectionReserve
 
         async Task<string?> TryAsync(StoreSession db)
         {
+            await store.Postgres.Application.RejectHiddenTablesAsync(db).ConfigureAwait(false);
             var plan = store.Postgres.Plan;
             // Counting may occupy all free connections for a moment, so a node that waits does not repeat it.
             free ??= await FreeConnections.CountAsync(db, store.Postgres, plan.Ample).ConfigureAwait(false);
@@ -25,7 +26,7 @@ internal static class ConnectionReserve
             var poolSize = plan.PoolSizeFor(free.Value);
             free = 0; // If this attempt fails, the next ones ask for the fewest.
             await store.Postgres.ReserveAsync(poolSize).ConfigureAwait(false);
-            context.Log.ConnectionsReserved(plan.HeldWith(poolSize), plan.Ample);
+            context.Log.ConnectionsReserved(plan.HeldWith(poolSize), poolSize, plan.Ample);
             return null;
         }
     }

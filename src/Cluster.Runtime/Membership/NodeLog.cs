@@ -25,9 +25,11 @@ internal static partial class NodeLog
     [LoggerMessage(
         1025,
         LogLevel.Information,
-        "PostgreSQL has few free connections, so this node shares {Held}. It opens more if it finds {Ample} at its start"
+        "PostgreSQL has few free connections, so this node keeps {Held}, with {PoolSize} in each pool. The "
+            + "application's pool grows beyond that only by its Maximum Pool Size, and only while connections are free. "
+            + "A node opens more if it finds {Ample} at its start"
     )]
-    public static partial void ConnectionsReserved(this ILogger log, int held, int ample);
+    public static partial void ConnectionsReserved(this ILogger log, int held, int poolSize, int ample);
 
     [LoggerMessage(1003, LogLevel.Warning, "Startup is waiting: {Reason}", EventName = "Waits")]
     public static partial void StartWaiting(this ILogger log, string reason);

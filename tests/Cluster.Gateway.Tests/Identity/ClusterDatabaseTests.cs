@@ -2,6 +2,7 @@ using System.Transactions;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Shared;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
@@ -62,7 +63,7 @@ public abstract class ClusterDatabaseTests(string[] settings)
             Assert.Equal(["saved"], await OrdersAsync(services));
         });
 
-    protected static async Task<List<string>> OrdersAsync(IServiceProvider services)
+    internal static async Task<List<string>> OrdersAsync(IServiceProvider services)
     {
         await using var scope = services.CreateAsyncScope();
         return await scope.ServiceProvider.GetRequiredService<Shop>().Orders.Select(order => order.Id).ToListAsync();
@@ -71,12 +72,24 @@ public abstract class ClusterDatabaseTests(string[] settings)
     protected async Task RunAsync(string registration, Func<IServiceProvider, Task> test)
     {
         using var folder = new TempFolder();
+        var app = Build(folder, settings, registration);
+        await TestApp.RunAsync(app, () => test(app.Services));
+    }
+
+    internal static WebApplication Build(
+        TempFolder folder,
+        string[] settings,
+        string registration = "scoped",
+        Action<Npgsql.NpgsqlDataSourceBuilder>? pool = null
+    )
+    {
         var builder = TestApp.Builder(
             folder,
             akka =>
-                akka.WithDatabaseSetup(
-                    (services, cancel) => services.GetRequiredService<Shop>().Database.MigrateAsync(cancel)
-                ),
+                akka.WithDatabasePool(pool ?? (_ => { }))
+                    .WithDatabaseSetup(
+                        (services, cancel) => services.GetRequiredService<Shop>().Database.MigrateAsync(cancel)
+                    ),
             settings
         );
         _ = registration switch
@@ -85,8 +98,7 @@ public abstract class ClusterDatabaseTests(string[] settings)
             "factory" => builder.Services.AddDbContextFactory<Shop>(UseClusterDatabase),
             _ => builder.Services.AddDbContext<Shop>(UseClusterDatabase),
         };
-        var app = builder.Build();
-        await TestApp.RunAsync(app, () => test(app.Services));
+        return builder.Build();
     }
 
     private static void UseClusterDatabase(IServiceProvider services, DbContextOptionsBuilder options)
@@ -117,5 +129,13 @@ public abstract class ClusterDatabaseTests(string[] settings)
     {
         protected override void Up(MigrationBuilder migrationBuilder) =>
             migrationBuilder.Sql("""CREATE TABLE "Orders"("Id" TEXT PRIMARY KEY)""");
+    }
+
+    [DbContext(typeof(Shop))]
+    [Migration("20270102000000_Notes")]
+    public sealed class AddNotes : Migration
+    {
+        protected override void Up(MigrationBuilder migrationBuilder) =>
+            migrationBuilder.Sql("""ALTER TABLE "Orders" ADD "Note" TEXT""");
     }
 }

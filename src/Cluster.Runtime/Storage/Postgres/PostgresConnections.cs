@@ -39,13 +39,16 @@ internal sealed class PostgresConnections : IDisposable
     {
         _schema = schema;
         Login = new PostgresLogin(connectionString);
-        _sources = new PostgresSources(connectionString, Login, InitializePooled);
+        Application = new(schema);
+        _sources = new PostgresSources(connectionString, Login, Application, InitializePooled);
         _hosts = new(() =>
             new PostgresHosts(connectionString, host => _sources.OpenAsync(host, SessionKind.HostProbe))
         );
     }
 
     public PostgresLogin Login { get; }
+
+    public ApplicationPool Application { get; }
 
     public PostgresLookups Lookups { get; } = new();
 
@@ -78,9 +81,7 @@ internal sealed class PostgresConnections : IDisposable
         try
         {
             await reserved.OpenAsync().ConfigureAwait(false);
-            await FillAsync(SessionKind.Pooled).ConfigureAwait(false);
-            if (HasApplicationPool)
-                await FillAsync(SessionKind.Application).ConfigureAwait(false);
+            await FillPoolsAsync().ConfigureAwait(false);
             _reserved = reserved;
         }
         catch (Exception cause)
@@ -91,6 +92,24 @@ internal sealed class PostgresConnections : IDisposable
                 throw shortage;
             throw;
         }
+    }
+
+    /// <summary>Lets the application's connections see the schema <c>public</c>, also those that are reserved.</summary>
+    public void ShowPublicToApplication()
+    {
+        if (Application.SeesPublic)
+            return;
+        Application.SeesPublic = true;
+        if (Hosts.Current is { } current)
+            _sources.GetSource(current.Host, SessionKind.Application).Clear();
+    }
+
+    /// <summary>Opens the connections that the pools always keep.</summary>
+    public async Task FillPoolsAsync()
+    {
+        await FillAsync(SessionKind.Pooled).ConfigureAwait(false);
+        if (HasApplicationPool)
+            await FillAsync(SessionKind.Application).ConfigureAwait(false);
     }
 
     /// <summary>Opens a session that is not shared.</summary>
@@ -181,7 +200,6 @@ internal sealed class PostgresConnections : IDisposable
             _ => null,
         };
 
-    /// <summary>Opens the connections that a pool always keeps.</summary>
     private async Task FillAsync(SessionKind kind)
     {
         var pool = _sources.GetSource(Hosts.Current!.Host, kind);
@@ -198,20 +216,19 @@ internal sealed class PostgresConnections : IDisposable
         }
     }
 
-    private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
+    private void InitializePooled(string host, SessionKind kind, NpgsqlDataSourceBuilder pool)
     {
-        var firstStatement = FirstStatement(SessionKind.Pooled);
         var seconds = pool.ConnectionStringBuilder.Timeout;
         pool.UsePhysicalConnectionInitializer(
             connection =>
             {
-                using var command = new NpgsqlCommand(firstStatement, connection);
+                using var command = new NpgsqlCommand(FirstStatement(kind), connection);
                 AdmitPooled(command.ExecuteScalar());
             },
             async connection =>
                 AdmitPooled(
                     await new PostgresSession(connection, null, seconds)
-                        .RunFirstAsync(firstStatement)
+                        .RunFirstAsync(FirstStatement(kind))
                         .ConfigureAwait(false)
                 )
         );
@@ -225,7 +242,9 @@ internal sealed class PostgresConnections : IDisposable
             );
     }
 
-    private string FirstStatement(SessionKind kind) => $"{WritableServerIdSql}; {kind.SetupStatement(_schema)}";
+    private string FirstStatement(SessionKind kind) =>
+        $"{WritableServerIdSql}; "
+        + (kind == SessionKind.Application ? Application.SetupStatement() : kind.SetupStatement(_schema));
 
     /// <summary>
     /// Checks the result of <see cref="WritableServerIdSql"/> on a new connection. Returns a token that is cancelled

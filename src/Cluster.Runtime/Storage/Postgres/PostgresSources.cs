@@ -14,11 +14,13 @@ namespace ActorCluster.Storage;
 /// </remarks>
 /// <param name="connectionString">The connection string, with all hosts.</param>
 /// <param name="login">Provides the current user name and password.</param>
+/// <param name="application">The settings of the application's pool.</param>
 /// <param name="initializePooled">Sets up the statement that each new connection of a host's pool runs first.</param>
 internal sealed class PostgresSources(
     string connectionString,
     PostgresLogin login,
-    Action<string, NpgsqlDataSourceBuilder> initializePooled
+    ApplicationPool application,
+    Action<string, SessionKind, NpgsqlDataSourceBuilder> initializePooled
 ) : IDisposable
 {
     private readonly Lock _lock = new();
@@ -137,6 +139,8 @@ internal sealed class PostgresSources(
     private NpgsqlDataSource Build(string host, SessionKind kind, string? user)
     {
         var builder = new NpgsqlDataSourceBuilder(connectionString);
+        if (kind == SessionKind.Application)
+            application.Configure(builder);
         var settings = builder.ConnectionStringBuilder;
         SetHost(settings, host);
         settings.Username = user;
@@ -156,7 +160,7 @@ internal sealed class PostgresSources(
         {
             settings.NoResetOnClose = true; // A reset would undo the session's settings.
             SetPoolSize(settings, kind);
-            initializePooled(host, builder);
+            initializePooled(host, kind, builder);
         }
         else
         {

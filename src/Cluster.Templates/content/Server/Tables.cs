@@ -43,7 +43,12 @@ public static class Tables
 
         bool IsMissing(string name, string? schema) =>
             database.IsNpgsql()
-                ? HasNoRow($"SELECT 1 WHERE to_regclass({names.DelimitIdentifier(name, schema)}) IS NOT NULL")
+                ? HasNoRow( // A table of the same name in the schema public is another application's.
+                    $"""
+                    SELECT 1 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                    WHERE relname = CAST({name} AS name) AND nspname = coalesce(CAST({schema} AS name), current_schema())
+                    """
+                )
                 : HasNoRow($"SELECT 1 FROM sqlite_master WHERE name = {name}");
 
         bool HasNoRow(FormattableString query) => database.SqlQuery<int>(query).ToList() is [];
