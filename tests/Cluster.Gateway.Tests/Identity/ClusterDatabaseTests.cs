@@ -1,6 +1,7 @@
 using System.Transactions;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using ActorCluster.Tests.Shared;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.EntityFrameworkCore;
@@ -98,6 +99,7 @@ public abstract class ClusterDatabaseTests(string[] settings)
             "factory" => builder.Services.AddDbContextFactory<Shop>(UseClusterDatabase),
             _ => builder.Services.AddDbContext<Shop>(UseClusterDatabase),
         };
+        builder.Services.AddSingleton<TestHost>();
         return builder.Build();
     }
 
