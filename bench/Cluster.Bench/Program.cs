@@ -26,6 +26,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["stream-load"] = Streams.LoadAsync,
     ["stream-kill"] = StreamKills.RunAsync,
     ["overload"] = Overloads.RunAsync,
+    ["flood"] = Floods.RunAsync,
     ["backplane"] = Backplanes.RateAsync,
     ["backplane-slow"] = Backplanes.SlowClientAsync,
     ["backplane-groups"] = Memberships.RunAsync,

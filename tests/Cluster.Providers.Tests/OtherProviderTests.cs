@@ -53,7 +53,8 @@ public sealed class OtherProviderTests(ITestOutputHelper output)
     private static string ClaudeSays(string stopReason) =>
         $$$$"""
             event: message_start
-            data: {"type":"message_start","message":{"id":"m","type":"message","role":"assistant","model":"scripted","content":[],"usage":{"input_tokens":1,"output_tokens":1}}}
+            data: {"type":"message_start","message":{"id":"m","type":"message","role":"assistant","model":"scripted",
+            data: "content":[],"usage":{"input_tokens":1,"output_tokens":1}}}
 
             event: content_block_delta
             data: {"type":"content_block_delta","index":0,"delta":{"type":"text_delta","text":"so"}}

@@ -45,8 +45,23 @@ internal sealed record Dialect(
     /// <summary>Returns once the user is in the room.</summary>
     public async Task<WebSocket> ConnectAsync(Uri node, string user, string room)
     {
+        var socket = new ClientWebSocket();
+        try
+        {
+            await JoinAsync(socket, node, user, room).ConfigureAwait(false);
+            return socket;
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    private async Task JoinAsync(ClientWebSocket socket, Uri node, string user, string room)
+    {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        var (socket, buffer) = (new ClientWebSocket(), new byte[16_384]);
+        var buffer = new byte[16_384];
         await socket
             .ConnectAsync(new Uri($"ws://{node.Authority}{Path}?user={user}"), limit.Token)
             .ConfigureAwait(false);
@@ -65,6 +80,5 @@ internal sealed record Dialect(
                     .Contains(answer, StringComparison.Ordinal)
             ) { }
         }
-        return socket;
     }
 }

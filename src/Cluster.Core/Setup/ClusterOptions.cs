@@ -213,13 +213,14 @@ public sealed class LimitOptions
 
     /// <summary>
     /// The maximum number of streamed messages that one user's clients keep open through this node: 1 to 1,000,000, or
-    /// 0 (the default) for no limit of its own. Further ones are rejected with <c>TooManyOpen</c>.
+    /// 0 (the default) for no limit. Further ones are rejected with <c>TooManyOpen</c>.
     /// </summary>
     public int UserOpenMessages { get; set; }
 
     /// <summary>
-    /// How many megabytes this node buffers for all its WebSockets, 16 to 1,000,000; 128 by default. Beyond that, it
-    /// drops the connections that hold most.
+    /// How many megabytes this node buffers for all its clients, 16 to 1,000,000; 128 by default. Beyond that, it
+    /// drops the connections that hold most. Their open streamed messages may take as much again; beyond that, users
+    /// who have more than a few get <c>TooManyOpen</c>.
     /// </summary>
     public int BufferedMegabytes { get; set; } = 128;
 

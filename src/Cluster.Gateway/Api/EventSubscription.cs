@@ -16,12 +16,16 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
     private volatile Rejection? _endReason;
+    private long _heldBytes;
 
     /// <summary>The time of the last item that was yielded, in milliseconds since 1970; 0 if unknown.</summary>
     private long _lastItemAt = start.At;
 
     /// <summary>The unsent receipt of each member; null if the client wants none.</summary>
     private ConcurrentDictionary<string, long>? Receipts { get; init; }
+
+    /// <summary>Counts the items that wait for the client; null if there is no client.</summary>
+    private BufferShare? Buffers { get; init; }
 
     /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
@@ -37,6 +41,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     public static async IAsyncEnumerable<StreamEvent> StreamAsync(
         ClusterGateway gateway,
         Subscriber subscriber,
+        BufferShare buffers,
         string key,
         StreamPosition from,
         bool withReceipts,
@@ -50,6 +55,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         var subscription = new EventSubscription(subscriber, key, RoomFrames.AddressFor(subscriber.User, key), start)
         {
             Receipts = withReceipts ? [] : null,
+            Buffers = buffers,
         };
         subscription.Open();
         try
@@ -64,6 +70,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         }
         finally
         {
+            subscription.Hold(0);
             subscription.Close();
         }
     }
@@ -80,6 +87,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             stop.ThrowIfCancellationRequested();
             items.Clear();
             var outcome = await ReadAsync(items, ItemsPerRead).AsTask().WaitAsync(stop).ConfigureAwait(false);
+            Hold(items.Sum(item => (long)item.Size));
             foreach (var item in items.TakeWhile(_ => _endReason is null && !IsOutdated))
             {
                 if (TryAddToDigest(item, Now))
@@ -92,6 +100,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
                     _endReason ??= EndReasonFor(item.Event);
             }
 
+            Hold(0);
             foreach (var growth in TakeDraftUpdates().TakeWhile(_ => _endReason is null))
                 yield return new StreamEvent("grow", After, _lastItemAt, ServerFrames.Grow(growth));
             foreach (var user in Receipts?.Keys ?? [])
@@ -151,6 +160,12 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     {
         _endReason ??= reason;
         Wake();
+    }
+
+    private void Hold(long bytes)
+    {
+        Buffers?.Add(bytes - _heldBytes);
+        _heldBytes = bytes;
     }
 
     private StreamEvent EventOf(AudienceDigest digest) =>

@@ -9,7 +9,13 @@ namespace ActorCluster.Gateway;
 /// Streams a room's items (its events as clients receive them) as server-sent events. An event's id is the item's
 /// sequence number and time, so a client that reconnects to any node can continue after that event.
 /// </summary>
-internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, string room, CancellationToken stop)
+internal sealed class RoomEventStream(
+    ApiCall call,
+    Subscriber subscriber,
+    BufferShare buffers,
+    string room,
+    CancellationToken stop
+)
 {
     private readonly HttpResponse _response = call.Context.Response;
 
@@ -19,14 +25,19 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         var room = await call.ResolveRoomAsync().ConfigureAwait(false);
         if (gateway.TryEnterAs(call.Caller.User) is { } full)
             throw ApiProblem.Retryable("Full", full);
+
+        // Not disposed, because it has no timer, and the budget may cancel it while the stream ends.
+        var dropped = new CancellationTokenSource();
+        var buffers = gateway.Buffers.NewShare(call.Caller.User, () => _ = dropped.CancelAsync());
         try
         {
+            using var end = CancellationTokenSource.CreateLinkedTokenSource(dropped.Token, call.Context.RequestAborted);
             var subscriber = new Subscriber(gateway.Subscriptions, call.Caller) { OnlyWatches = true };
             await gateway
                 .Streams.RunAsync(
                     new OpenStream(call.Credentials, subscriber),
-                    stop => new RoomEventStream(call, subscriber, room, stop).RunAsync(),
-                    call.Context.RequestAborted
+                    stop => new RoomEventStream(call, subscriber, buffers, room, stop).RunAsync(),
+                    end.Token
                 )
                 .ConfigureAwait(false);
         }
@@ -40,6 +51,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         }
         finally
         {
+            buffers.Release();
             gateway.LeaveAs(call.Caller.User);
         }
     }
@@ -51,6 +63,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
             .StreamAsync(
                 call.Gateway,
                 subscriber,
+                buffers,
                 room,
                 PositionOf(call),
                 call.Input.Flag("withReceipts"),

@@ -29,4 +29,14 @@ internal static class HubConnections
         else
             context.Abort();
     }
+
+    /// <summary>
+    /// Ends the transport without waiting for a client that does not read. The client sees a network failure, and so
+    /// reconnects.
+    /// </summary>
+    public static void Break(this HubCallerContext context)
+    {
+        context.CloseForReconnect();
+        context.Features.Get<IConnectionLifetimeFeature>()?.Abort();
+    }
 }

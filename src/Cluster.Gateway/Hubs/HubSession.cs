@@ -14,6 +14,8 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
 
     public Subscriber Subscriber { get; } = new(gateway.Subscriptions, credentials.ToCaller());
 
+    public BufferShare Buffers { get; } = gateway.Buffers.NewShare(credentials.User!, context.Break);
+
     public HubAttendance Attendance =>
         LazyInitializer.EnsureInitialized(ref _attendance, () => new HubAttendance(Subscriber, _ended));
 
@@ -78,6 +80,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         if (!gateway.IsStopped)
             await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         gateway.Host.Presence.Disconnected(credentials.User!);
+        Buffers.Release();
         gateway.LeaveAs(credentials.User!);
         if (!_ended.IsCancellationRequested)
             context.CloseForReconnect();

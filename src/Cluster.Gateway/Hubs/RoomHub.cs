@@ -68,6 +68,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
             var events = EventSubscription.StreamAsync(
                 call.Gateway,
                 session.Subscriber,
+                session.Buffers,
                 room!,
                 from,
                 sent.Command.Fields.WithReceipts,

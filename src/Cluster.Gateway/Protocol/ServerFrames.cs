@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Chat;
@@ -16,7 +15,7 @@ internal static class ServerFrames
     private const int CachedBufferBytesMax = 32 * 1024;
 
     [ThreadStatic]
-    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Writer)? t_cachedWriter;
+    private static (PooledBytes Buffer, Utf8JsonWriter Writer)? t_cachedWriter;
 
     private static readonly JsonWriterOptions s_writerOptions = new()
     {
@@ -332,17 +331,18 @@ internal static class ServerFrames
         fields(writer);
         writer.WriteEndObject();
         writer.Flush();
-        var frame = buffer.WrittenSpan.ToArray();
+        var frame = buffer.Written.ToArray();
         writer.Reset();
-        buffer.ResetWrittenCount();
-        if (buffer.Capacity <= CachedBufferBytesMax)
-            t_cachedWriter = (buffer, writer);
+        if (buffer.Capacity > CachedBufferBytesMax)
+            buffer.Release();
+        buffer.Clear();
+        t_cachedWriter = (buffer, writer);
         return frame;
     }
 
-    private static (ArrayBufferWriter<byte>, Utf8JsonWriter) NewWriter()
+    private static (PooledBytes, Utf8JsonWriter) NewWriter()
     {
-        var buffer = new ArrayBufferWriter<byte>();
+        var buffer = new PooledBytes();
         return (buffer, new Utf8JsonWriter(buffer, s_writerOptions));
     }
 }

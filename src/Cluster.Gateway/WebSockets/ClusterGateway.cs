@@ -31,7 +31,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private readonly ILogger<ClusterGateway> _log;
     private readonly TimeProvider _time;
     private readonly RoomFanouts _fanouts;
-    private readonly UserSlots _userSlots;
+    private readonly ConcurrencyLimiter _userSlots;
+    private readonly string _userFullMessage;
     private readonly Timer _tickTimer;
     private volatile bool _isStopped;
     private int _connections;
@@ -70,8 +71,11 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         // The fanouts (the node's shared room subscriptions) handle this event too, by discarding their cached events.
         // Add this handler after theirs, so that reconnecting clients do not find an outdated cache.
         host.CommitsLost += ReconnectAllClients;
-        _userSlots = new UserSlots(node.UserConnections);
-        Buffers = new(node.BufferedBytesMax, () => _sessions.Select(open => open.Key.Buffers), log.BuffersFull);
+        _userSlots = new(perUser: node.UserConnections > 0 ? node.UserConnections : int.MaxValue, total: int.MaxValue);
+        _userFullMessage =
+            $"This user has {node.UserConnections} connections to this node, which is the limit "
+            + "(Cluster:Limits:UserConnections); close some, or try the next host.";
+        Buffers = new(node.BufferedBytesMax, log.BuffersFull, TimeProvider.System);
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
@@ -82,7 +86,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             GuestLinks = Options.AllowsGuests ? new GuestLinks(() => node.Secrets, _time) : null,
             Authorizer = RoomPolicyAdapter.CreateAuthorizer(services, node),
             Limits = new RateLimits(node.UserMessages, node.RoomMessages, _time),
-            OpenMessages = new OpenMessageLimits(node.UserOpenMessages, _time),
+            OpenMessages = new OpenMessageLimits(node.UserOpenMessages, node.BufferedBytesMax, _time),
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
@@ -199,10 +203,10 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     {
         if (!TryEnter())
             return FullMessage;
-        if (_userSlots.TryEnter(user))
-            return null;
-        Leave();
-        return _userSlots.FullMessage;
+        var full = TryEnterUser(user);
+        if (full is not null)
+            Leave();
+        return full;
     }
 
     public void LeaveAs(string user)
@@ -232,9 +236,9 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             return;
         }
 
-        if (!_userSlots.TryEnter(credentials.User))
+        if (TryEnterUser(credentials.User) is { } full)
         {
-            await RejectAsync(socket, "Full", _userSlots.FullMessage).ConfigureAwait(false);
+            await RejectAsync(socket, "Full", full).ConfigureAwait(false);
             return;
         }
 
@@ -246,6 +250,14 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         {
             _userSlots.Leave(credentials.User);
         }
+    }
+
+    /// <summary>Takes a slot of the user. Returns why there is none; otherwise null.</summary>
+    private string? TryEnterUser(string user)
+    {
+        if (Buffers.IsPaused(user))
+            return BufferBudget.PauseMessage;
+        return _userSlots.TryEnter(user) ? null : _userFullMessage;
     }
 
     private async Task RunSessionAsync(WebSocket socket, Handshake handshake)

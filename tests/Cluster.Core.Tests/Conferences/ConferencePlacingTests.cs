@@ -57,6 +57,29 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
     }
 
     [Fact]
+    public async Task With_the_settings_of_CAMServer_a_tie_goes_to_the_first_of_its_hosts()
+    {
+        string[] order = ["rome", "berlin"];
+        var ini = Path.Combine(Path.GetDirectoryName(_net.Store)!, "cam.ini");
+        await File.WriteAllTextAsync(ini, "cam.disableLANNetwork=true");
+        await using var imported = new TestNet(output)
+        {
+            Services = _net.Services,
+            With = akka => akka.WithConferences(),
+            Settings = (_, options) =>
+            {
+                options.Import.CamIni = ini;
+                options.Hosts = string.Join(',', order);
+            },
+        };
+        var node = (await StartAsync(imported, "berlin", "rome"))[0];
+
+        // Before each even conference, the nodes have the same load.
+        for (var i = 0; i < 16; i++)
+            Assert.Equal(order[i % 2], (await BeginAsync(node, $"meeting{i}", new() { Expected = 2 })).Node);
+    }
+
+    [Fact]
     [Trait(Needs.Name, Needs.Time)]
     public async Task A_pinned_conference_leaves_a_node_that_drains_when_its_time_is_over()
     {
@@ -106,9 +129,11 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         throw new TimeoutException($"{conference} was not placed after {after}.");
     }
 
-    private async Task<TestNode[]> StartAsync(params string[] names)
+    private Task<TestNode[]> StartAsync(params string[] names) => StartAsync(_net, names);
+
+    private static async Task<TestNode[]> StartAsync(TestNet net, params string[] names)
     {
-        var nodes = await _net.StartInOrderAsync(names);
+        var nodes = await net.StartInOrderAsync(names);
         await TestNet.UntilAsync(
             "all have reported a media server",
             () => nodes[0].Get<IConferencePlacement>().ExplainAsync("any").GetAwaiter().GetResult().Candidates,

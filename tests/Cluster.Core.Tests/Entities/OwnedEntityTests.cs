@@ -43,6 +43,9 @@ public abstract class OwnedEntityTests(ITestOutputHelper output, PostgresServer?
             )
         );
         Assert.Equal("Entity agent/bill was kept: No", erasure.Remains);
+        Assert.Single(Net.Notes, note =>
+            note.Contains("deletes their entities of the kind agent", StringComparison.Ordinal)
+        );
         Assert.True((await Entities.GetAsync("cart")).IsDeleted);
         Assert.Equal(
             ["invoice", "cup", "farewell"],

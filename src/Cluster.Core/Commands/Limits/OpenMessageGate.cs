@@ -3,7 +3,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Takes the requests that open, continue or end a streamed message through <see cref="OpenMessageLimits"/>.</summary>
+/// <summary>
+/// Takes the requests that open, continue or end a streamed message through <see cref="OpenMessageLimits"/>.
+/// </summary>
 internal static class OpenMessageGate
 {
     public static bool Concerns(Request request) =>
@@ -17,21 +19,26 @@ internal static class OpenMessageGate
     )
     {
         var room = request.Room!;
-        var (seq, isLast) = (Request)request switch
+        var (seq, text, isLast) = (Request)request switch
         {
-            AppendRequest piece => (limits.TryUse(user, room, piece.MessageSeq) ? piece.MessageSeq : 0, piece.IsLast),
-            RoomRequest { Command: EndStreamCommand end } => (end.MessageSeq, true),
-            _ => (limits.TryOpen(user, room), false),
+            AppendRequest piece => (piece.MessageSeq, piece.Text, piece.IsLast),
+            RoomRequest { Command: EndStreamCommand end } => (end.MessageSeq, "", true),
+            RoomRequest { Command: SayCommand first } => (limits.NextProvisionalSeq(), first.Text, false),
+            _ => throw new ArgumentException("The request concerns no streamed message.", nameof(request)),
         };
-        if (seq == 0 && request is not (AppendRequest { MessageSeq: 0 } or RoomRequest { Command: EndStreamCommand }))
-            return limits.Rejection;
-        var staysOpen = false;
+
+        // The end of a message is never held up, because it frees memory.
+        if (!isLast && limits.TryAdd(user, room, seq, text.Length) is { } rejection)
+            return rejection;
+
+        // After an exception, a message that has its number may still be open.
+        var staysOpen = seq > 0;
         try
         {
             var result = await handle().ConfigureAwait(false);
             if (seq < 0 && result.Value is RoomReply { Refusal: RoomRefusal.None } opened)
                 limits.Opened(user, room, seq, opened.Seq);
-            staysOpen = seq > 0 && (result.Rejection is null ? !isLast : MayBeOpenAfter(result.Rejection));
+            staysOpen &= result.Rejection is null ? !isLast : MayBeOpenAfter(result.Rejection);
             return result;
         }
         finally

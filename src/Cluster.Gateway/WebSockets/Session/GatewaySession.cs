@@ -37,7 +37,7 @@ internal sealed class GatewaySession
 
         // Guests get no user directory, because it would reveal which users exist.
         Names = new ClientNames(User, gateway.Host, credentials.Guest is null ? gateway.Dispatcher.Users : null);
-        Buffers = new BufferShare(gateway.Buffers, Abort);
+        Buffers = gateway.Buffers.NewShare(User, Abort);
         Writer = new SessionWriter(this, socket, _closed);
         SignIn = new SessionSignIn(this, credentials);
         Subscriptions = new SessionSubscriptions(this);

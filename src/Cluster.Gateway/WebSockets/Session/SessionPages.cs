@@ -8,6 +8,9 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class SessionPages(GatewaySession session)
 {
+    /// <summary>About what a query takes while it waits.</summary>
+    private const int QueryBytes = 2 * 1024;
+
     private readonly SemaphoreSlim _oneAtATime = new(1);
 
     public async Task QueryAsync(ClientFrame.Command command, UnorderedBinding query, Request request)
@@ -41,10 +44,26 @@ internal sealed class SessionPages(GatewaySession session)
     /// </remarks>
     public async Task<bool> TryReplyAsync(Func<Task<byte[]?>> read)
     {
+        session.Buffers.Add(QueryBytes);
         await _oneAtATime.WaitAsync(session.Closed).ConfigureAwait(false);
         try
         {
             await session.Writer.WaitForCapacityAsync().ConfigureAwait(false);
+            return await TryReplyInTurnAsync(read).ConfigureAwait(false);
+        }
+        finally
+        {
+            _oneAtATime.Release();
+            session.Buffers.Add(-QueryBytes);
+        }
+    }
+
+    private async Task<bool> TryReplyInTurnAsync(Func<Task<byte[]?>> read)
+    {
+        var turns = session.Buffers.User.PageReads;
+        await turns.WaitAsync(session.Closed).ConfigureAwait(false);
+        try
+        {
             if (session.Writer.IsClosing)
                 return true;
             if (await read().ConfigureAwait(false) is not { } page)
@@ -54,7 +73,7 @@ internal sealed class SessionPages(GatewaySession session)
         }
         finally
         {
-            _oneAtATime.Release();
+            turns.Release();
         }
     }
 }
