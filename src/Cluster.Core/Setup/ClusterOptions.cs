@@ -219,8 +219,8 @@ public sealed class LimitOptions
 
     /// <summary>
     /// How many megabytes this node buffers for all its clients, 16 to 1,000,000; 128 by default. Beyond that, it
-    /// drops the connections that hold most. Their open streamed messages may take as much again; beyond that, users
-    /// who have more than a few get <c>TooManyOpen</c>.
+    /// drops the connections that hold most. One user may hold half. Open streamed messages may take as much again;
+    /// beyond that, users who have more than a few get <c>TooManyOpen</c>.
     /// </summary>
     public int BufferedMegabytes { get; set; } = 128;
 

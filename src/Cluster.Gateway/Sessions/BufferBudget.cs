@@ -5,8 +5,8 @@ namespace ActorCluster.Gateway;
 /// that reads its frames and finishes its own holds next to nothing. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A user could reconnect and fill the budget again, faster than the runtime frees memory. So a user who holds most of
-/// a full budget loses every connection that holds bytes, and gets no new one for <see cref="Pause"/>.
+/// A user could reconnect and fill the budget again, faster than the runtime frees memory. So a user who holds more
+/// than half of it loses every connection that holds bytes, and gets no new one for <see cref="Pause"/>.
 /// </remarks>
 /// <param name="bytesMax">The limit.</param>
 /// <param name="onDropped">Is told how many connections one round has dropped.</param>
@@ -58,29 +58,30 @@ internal sealed class BufferBudget(long bytesMax, Action<int> onDropped, TimePro
             return _pausedAt.TryGetValue(user, out var at) && time.GetElapsedTime(at) < Pause;
     }
 
-    public void Add(long bytes)
+    public void Add(UserBuffers user, long bytes)
     {
+        var (all, own) = (Interlocked.Add(ref _bytes, bytes), user.Add(bytes));
+
         // On another thread, because the caller may hold its session's lock.
-        if (Interlocked.Add(ref _bytes, bytes) > bytesMax && Interlocked.Exchange(ref _isDropping, 1) == 0)
+        if ((all > bytesMax || own > bytesMax / 2) && Interlocked.Exchange(ref _isDropping, 1) == 0)
             ThreadPool.UnsafeQueueUserWorkItem(static budget => budget.DropLargest(), this, preferLocal: true);
     }
 
-    /// <summary>Frees at least a quarter of the budget, so that rounds are rare.</summary>
+    /// <summary>Frees at least a quarter of a full budget, so that rounds are rare.</summary>
     private void DropLargest()
     {
         List<BufferShare> holders;
         lock (_lock)
             holders = [.. _shares.Where(share => share.Bytes > 0).OrderByDescending(share => share.Bytes)];
-        var greedy = holders
-            .GroupBy(share => share.User)
-            .FirstOrDefault(own => own.Sum(share => Math.Max(0, share.Bytes)) > bytesMax / 2);
+        var greedy = holders.Select(share => share.User).FirstOrDefault(user => user.Bytes > bytesMax / 2);
         if (greedy is not null)
-            BeginPause(greedy.Key.Name);
+            BeginPause(greedy.Name);
 
+        var bytesKept = Bytes > bytesMax ? bytesMax / 4 * 3 : bytesMax;
         var dropped = 0;
-        foreach (var share in holders.OrderByDescending(share => share.User == greedy?.Key))
+        foreach (var share in holders.OrderByDescending(share => share.User == greedy))
         {
-            if (share.User != greedy?.Key && Bytes <= bytesMax / 4 * 3)
+            if (share.User != greedy && Bytes <= bytesKept)
                 break;
             share.Drop();
             dropped++;

@@ -23,7 +23,7 @@ internal sealed class BufferShare(BufferBudget budget, UserBuffers user, Action 
     {
         var after = Interlocked.Add(ref _bytes, bytes);
         if (after > Released / 2 && Rounded(after) - Rounded(after - bytes) is var change and not 0)
-            budget.Add(change);
+            budget.Add(user, change);
     }
 
     /// <summary>Counts bytes until a task has ended.</summary>
@@ -45,7 +45,7 @@ internal sealed class BufferShare(BufferBudget budget, UserBuffers user, Action 
     {
         budget.Remove(this);
         if (Interlocked.Exchange(ref _bytes, Released) is var held and > Released / 2)
-            budget.Add(-Rounded(held));
+            budget.Add(user, -Rounded(held));
     }
 
     public void Drop()

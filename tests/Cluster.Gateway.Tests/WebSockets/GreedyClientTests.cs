@@ -51,12 +51,12 @@ public sealed class GreedyClientTests
     }
 
     [Fact]
-    public async Task The_user_who_holds_most_loses_what_holds_bytes_and_is_paused_for_a_while()
+    public async Task A_user_who_holds_more_than_half_loses_what_holds_bytes_and_is_paused_for_a_while()
     {
         var (time, round, dropped) = (new FakeTimeProvider(), new TaskCompletionSource(), new List<string>());
         var budget = new BufferBudget(Budget, _ => round.SetResult(), time);
 
-        foreach (var (user, eighths) in new[] { ("ada", 3), ("eve", 0), ("eve", 2), ("eve", 2), ("eve", 2) })
+        foreach (var (user, eighths) in new[] { ("ada", 1), ("eve", 0), ("eve", 2), ("eve", 2), ("eve", 2) })
             budget.NewShare(user, () => dropped.Add(user)).Add(Budget / 8 * eighths);
         await round.Task.WaitAsync(TimeSpan.FromSeconds(30));
 
