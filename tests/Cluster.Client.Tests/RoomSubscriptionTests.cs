@@ -12,6 +12,19 @@ public class RoomSubscriptionTests
         Assert.True(room.HasGap); // What came too early is asked for.
     }
 
+    [Theory]
+    [InlineData(7)] // The stream has reached the tombstone.
+    [InlineData(5)]
+    public void After_a_join_of_a_rooms_successor_commands_are_for_the_successor(long cursor)
+    {
+        var room = Following(cursor);
+        room.RecordItemTime(cursor, atUnixMs: 70);
+
+        room.Activate(7);
+
+        Assert.Equal((8, 0), (room.Seen.SeqInRoom, room.Seen.At));
+    }
+
     [Fact]
     public void Items_in_order_are_passed_on_as_they_came()
     {

@@ -80,6 +80,11 @@ const cases = {
     assert.deepEqual(seen(), [5, undefined]);
     socket.tell({ op: 'items', room: 'desk', items: [{ seq: 5, kind: 'created', at: 70 }] });
     assert.deepEqual(seen(), [5, 70]);
+
+    // The room's successor is joined before the stream has left the deleted room.
+    client.join('desk');
+    socket.answer({ seq: 7, after: 6, head: 7 });
+    assert.deepEqual(seen(), [7, undefined]);
   },
 
   async 'a list is completed with the known entries that the server confirms'() {

@@ -48,6 +48,10 @@ public sealed partial class LayerTests
             .Build()
     );
 
+    private static readonly Lazy<Architecture> s_tests = new(() =>
+        new ArchLoader().LoadAssembly(typeof(LayerTests).Assembly).Build()
+    );
+
     [Fact]
     public void No_type_uses_a_later_layer() =>
         Assert.All(Violations(s_product.Value, LayersOfTheSources()), violation => Assert.Fail(violation));
@@ -79,10 +83,9 @@ public sealed partial class LayerTests
     [InlineData(nameof(InAPattern))]
     public void A_planted_dependency_is_found(string planted)
     {
-        var tests = new ArchLoader().LoadAssembly(typeof(LayerTests).Assembly).Build();
         var (lower, upper) = ($"{typeof(LayerTests).Namespace}.{planted}", typeof(UpperLayer).FullName!);
 
-        Assert.Equal([$"{lower} uses {upper}"], Violations(tests, new() { [lower] = 0, [upper] = 1 }));
+        Assert.Equal([$"{lower} uses {upper}"], Violations(s_tests.Value, new() { [lower] = 0, [upper] = 1 }));
     }
 
     [Fact]

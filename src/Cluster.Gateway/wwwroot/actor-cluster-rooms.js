@@ -58,13 +58,15 @@ export const itemOf = raw => ({
 class FollowedRoom {
   constructor(name, heldMax) {
     Object.assign(this, { name, heldMax, cursor: 0, head: 0, following: false, held: [], fill: null, fillWaiting: false, fillRefusals: 0, seen: null });
+    this.rejoined = null; // The position in the reply to a join that found the stream running.
     this.drafts = new Map(); // The texts so far of the open messages, by sequence number.
   }
 
   get hasGap() { return this.following && this.head > this.cursor; }
 
   /** The stream begins behind `seq`, or goes on where it is. */
-  follow(seq) {
+  follow(seq, at) {
+    this.rejoined = this.following ? { seq, at } : null;
     if (!this.following) this.cursor = Math.max(this.cursor, seq);
     this.following = true;
   }
@@ -86,7 +88,7 @@ class FollowedRoom {
 
   /** What was delivered after this sequence is not the room's history. */
   rewind(after) {
-    Object.assign(this, { cursor: after, seen: null });
+    Object.assign(this, { cursor: after, seen: null, rejoined: null });
     this.interrupt();
   }
 
@@ -160,11 +162,12 @@ export class RoomStreams {
     if ((fields.seq || fields.reply || fields.upTo) && cursorAt > 0) fields.asOf ??= { seq: cursor, at: cursorAt };
   }
 
-  /** A cursor without an item may still stand on the tombstone of the name's previous room. */
+  /** After a join, the cursor may still be in the name's previous room, and a position without an item may be its tombstone. */
   seenIn(room) {
-    const { following, cursor, cursorAt } = this.rooms.get(room) ?? {};
+    const { following, cursor, cursorAt, rejoined } = this.rooms.get(room) ?? {};
     if (!following || this.commands.isOpening(room)) return {};
-    return cursorAt > 0 ? { seenSeq: cursor, seenAt: cursorAt } : { seenSeq: cursor + 1 };
+    const { seq, at } = rejoined?.seq >= cursor ? rejoined : { seq: cursor, at: cursorAt };
+    return at > 0 ? { seenSeq: seq, seenAt: at } : { seenSeq: seq + 1 };
   }
 
   /** Lets the server reject a command that would do harm in a later room of the same name. */
@@ -179,9 +182,9 @@ export class RoomStreams {
   /** A join whose fate is unknown follows nothing; a leave's room is followed until the server says otherwise. */
   startAnew() { for (const room of [...this.rooms.values()]) if (!room.following) this.rooms.delete(room.name); }
 
-  opened(name, after) {
+  opened(name, after, at) {
     const room = this.roomOf(name);
-    room.follow(after);
+    room.follow(after, at);
     this.fillGap(room);
   }
 

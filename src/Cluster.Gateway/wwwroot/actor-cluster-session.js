@@ -272,7 +272,7 @@ export class ClientSession {
     const command = this.commands.find(frame.id);
     if (!command) return; // A repeat's answer: the first one counted. Or that of a ping.
     this.commands.settle(command);
-    if (opensRoom(command)) this.rooms.opened(command.room, frame.after ?? frame.seq ?? 0);
+    if (opensRoom(command)) this.rooms.opened(command.room, frame.after ?? frame.seq ?? 0, frame.at);
     else if (command.kind === 'leave') this.rooms.left(command.room);
     if (opensRoom(command) && frame.at) this.rooms.saw(command.room, [{ seq: frame.after, at: frame.at }]);
     if (command.kind === 'history') this.rooms.saw(command.room, frame.items ?? []);

@@ -444,11 +444,9 @@ internal sealed class ClientSession
     {
         _commands.Remove(command);
         if (command.OpensRoom)
-            _rooms.OnJoined(command.Room, _frame.After ?? _frame.Seq);
+            _rooms.OnJoined(command.Room, _frame.After ?? _frame.Seq, _frame.After is null ? 0 : _frame.AtUnixMs);
         else if (command.Kind == CommandKind.Leave)
             _rooms.OnLeft(command.Room);
-        if (command.OpensRoom)
-            _rooms.RecordItemTime(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
         if (command.Kind == CommandKind.Fill)
         {
             _rooms.OnFillReply(command, _frame.TakeItems(), _frame.Head, effects);

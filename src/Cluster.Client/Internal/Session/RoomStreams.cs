@@ -14,9 +14,7 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
 
     /// <summary>Returns null unless the room is streamed, and no join may lead into its successor.</summary>
     public SeenPosition? SeenIn(string room) =>
-        _rooms.GetValueOrDefault(room) is { IsActive: true } stream && !commands.IsOpening(room)
-            ? new(stream.Cursor, stream.CursorAt)
-            : null;
+        _rooms.GetValueOrDefault(room) is { IsActive: true } stream && !commands.IsOpening(room) ? stream.Seen : null;
 
     /// <summary>
     /// Adds the room's cursor to a command, if it fits. The server can then tell whether a rollback has given the
@@ -54,10 +52,10 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// <summary>
     /// Starts a room's stream after <paramref name="after"/>, when a create or join command has succeeded.
     /// </summary>
-    public void OnJoined(string name, long after)
+    public void OnJoined(string name, long after, long atUnixMs)
     {
         var room = GetOrAdd(name);
-        room.Activate(after);
+        room.Activate(after, atUnixMs);
         FillGap(room);
     }
 

@@ -8,6 +8,7 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
 {
     private readonly PriorityQueue<RoomItem, long> _buffered = new();
     private (long Seq, long AtUnixMs) _lastKnownItemTime;
+    private SeenPosition? _rejoined;
 
     public string Name { get; } = name;
 
@@ -25,6 +26,12 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     /// been reused.
     /// </summary>
     public long CursorAt => _lastKnownItemTime.Seq == Cursor ? _lastKnownItemTime.AtUnixMs : 0;
+
+    /// <summary>
+    /// What identifies the room that the user is in. After a join, the cursor may still be in the previous room of that
+    /// name.
+    /// </summary>
+    public SeenPosition Seen => _rejoined?.Seq >= Cursor ? _rejoined : new(Cursor, CursorAt);
 
     /// <summary>The highest sequence number received, whether or not it was delivered.</summary>
     public long Head { get; private set; }
@@ -44,11 +51,15 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     public bool HasGap => IsActive && Head > Cursor;
 
     /// <summary>Starts delivering after <paramref name="seq"/>. An active subscription keeps its cursor.</summary>
-    public void Activate(long seq)
+    /// <param name="seq">The position in the reply to the join.</param>
+    /// <param name="atUnixMs">The time of its item; 0 if the reply has none.</param>
+    public void Activate(long seq, long atUnixMs = 0)
     {
+        _rejoined = IsActive ? new(seq, atUnixMs) : null;
         if (!IsActive)
             Cursor = Math.Max(Cursor, seq);
         IsActive = true;
+        RecordItemTime(seq, atUnixMs);
     }
 
     /// <summary>Moves the cursor forward over items that the server omits.</summary>
@@ -66,6 +77,7 @@ internal sealed class RoomSubscription(string name, int bufferedMax)
     {
         Cursor = after;
         _lastKnownItemTime = default;
+        _rejoined = null;
         Interrupt();
     }
 

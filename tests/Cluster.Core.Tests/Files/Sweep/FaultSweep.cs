@@ -30,8 +30,10 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     private string? _restoredDatabase;
     private string _backup = "";
 
-    public static TheoryData<string> Commands =>
+    public static IEnumerable<string> Names =>
         ["upload", "deletion", "erasure", "move", "move back", "backup", "restore", "put-back"];
+
+    public static TheoryData<string> Commands => [.. Names];
 
     private IEnumerable<RoomFile> All => _files.Select(sent => sent.File);
 
