@@ -30,6 +30,28 @@ public sealed class FewConnectionsTests
         await RunAsync($"{server.ConnectionString};Username=nodes;Password=nodes", "CONNECTION LIMIT");
     }
 
+    [Fact]
+    public async Task Three_nodes_share_a_limit_that_would_be_ample_for_two()
+    {
+        using var server = new PostgresServer();
+        server.Execute(
+            "CREATE ROLE nodes LOGIN PASSWORD 'nodes' CONNECTION LIMIT 45; GRANT CREATE ON DATABASE postgres TO nodes"
+        );
+        await using var cluster = new SampleCluster(
+            3,
+            postgres: $"{server.ConnectionString};Username=nodes;Password=nodes"
+        );
+
+        await cluster.StartAsync();
+
+        await Task.WhenAll(
+            Enumerable.Range(0, 30).Select(user => WorkAsync(cluster[user % 3], $"user{user}", round: 0))
+        );
+        Assert.All([0, 1, 2], node =>
+            Assert.Contains("few free connections", cluster[node].Log, StringComparison.Ordinal)
+        );
+    }
+
     private static async Task RunAsync(string postgres, string advice)
     {
         await using var cluster = new SampleCluster(3, postgres: postgres);

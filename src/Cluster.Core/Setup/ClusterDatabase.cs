@@ -24,7 +24,10 @@ public sealed class ClusterDatabase
     /// Creates connections as <see cref="CreateConnection"/> does. Pass it to EF Core's <c>UseNpgsql</c>, which then
     /// gives each context a connection of its own. Its connection string has no password, and disposing it does nothing.
     /// </summary>
-    /// <remarks>Once it is used, the pool's search path is the cluster's schema and then <c>public</c>.</remarks>
+    /// <remarks>
+    /// Once it is used, the pool finds and creates tables where your connection string leads, usually in <c>public</c>.
+    /// It uses the cluster's schema if you have tables there, or call <c>WithTablesInClusterSchema</c>.
+    /// </remarks>
     public DbDataSource DataSource { get; }
 
     /// <summary>Returns an unopened connection, which the caller must dispose.</summary>
@@ -51,7 +54,7 @@ public sealed class ClusterDatabase
         protected override DbConnection CreateDbConnection()
         {
             if (store.IsPostgres)
-                store.Postgres.ShowPublicToApplication();
+                store.Postgres.BeginDataSource();
             return store.Engine.CreateForApplication(store);
         }
     }

@@ -212,6 +212,17 @@ public static class ClusterNodeExtensions
         return akka;
     }
 
+    /// <summary>
+    /// Makes <see cref="ClusterDatabase.DataSource"/> create your tables in the cluster's schema on PostgreSQL, so that
+    /// backups include them. Call it only if your tables are not in another schema already.
+    /// </summary>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithTablesInClusterSchema(this AkkaConfigurationBuilder akka)
+    {
+        CoreFeatures.Of(akka).State.Store.Postgres.Application.PrefersClusterSchema = true;
+        return akka;
+    }
+
     private static AkkaConfigurationBuilder Enable<T>(AkkaConfigurationBuilder akka, string? role)
         where T : RegionFeature
     {

@@ -12,7 +12,7 @@ internal static class ConnectionReserve
     /// <summary>Waits until the database has the connections that the node needs.</summary>
     public static Task TakeIfScarceAsync(StoreAddress store, NodeContext context)
     {
-        int? free = null;
+        (int Free, int Limit)? counted = null;
         return StorePreparation.RetryAsync(store, TryAsync, context.ReportDatabaseWait, context.Stopping);
 
         async Task<string?> TryAsync(StoreSession db)
@@ -20,13 +20,14 @@ internal static class ConnectionReserve
             await store.Postgres.Application.RejectHiddenTablesAsync(db).ConfigureAwait(false);
             var plan = store.Postgres.Plan;
             // Counting may occupy all free connections for a moment, so a node that waits does not repeat it.
-            free ??= await FreeConnections.CountAsync(db, store.Postgres, plan.Ample).ConfigureAwait(false);
-            if (free >= plan.Ample)
+            counted ??= await FreeConnections.CountAsync(db, store.Postgres, plan.AmpleLimit).ConfigureAwait(false);
+            var (free, limit) = counted.Value;
+            if (plan.IsAmple(free, limit))
                 return null;
-            var poolSize = plan.PoolSizeFor(free.Value);
-            free = 0; // If this attempt fails, the next ones ask for the fewest.
+            var poolSize = plan.PoolSizeFor(free);
+            counted = (0, 0); // If this attempt fails, the next ones ask for the fewest.
             await store.Postgres.ReserveAsync(poolSize).ConfigureAwait(false);
-            context.Log.ConnectionsReserved(plan.HeldWith(poolSize), poolSize, plan.Ample);
+            context.Log.ConnectionsReserved(plan.HeldWith(poolSize), poolSize, plan.AmpleLimit);
             return null;
         }
     }

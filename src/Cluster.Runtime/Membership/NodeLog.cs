@@ -27,7 +27,7 @@ internal static partial class NodeLog
         LogLevel.Information,
         "PostgreSQL has few free connections, so this node keeps {Held}, with {PoolSize} in each pool. The "
             + "application's pool grows beyond that only by its Maximum Pool Size, and only while connections are free. "
-            + "A node opens more if it finds {Ample} at its start"
+            + "A node opens more if {Ample} are free at its start"
     )]
     public static partial void ConnectionsReserved(this ILogger log, int held, int poolSize, int ample);
 

@@ -88,14 +88,17 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     /// <summary>
     /// The first statement of a PostgreSQL session. It skips settings that the server's version does not have.
     /// </summary>
-    public string SetupStatement(string schema)
+    public string SetupStatement(string schema) => SetupStatementWith($"'{schema}'");
+
+    /// <summary>The same, with an SQL expression for the search path.</summary>
+    public string SetupStatementWith(string searchPathSql)
     {
         var values = $"idle_session_timeout=0 {Settings}"
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(setting => setting.Split('='));
         return $"""
             SELECT set_config(name, value, false)
-            FROM (VALUES ('search_path', '{schema}'), ('default_transaction_isolation', 'read committed'),
+            FROM (VALUES ('search_path', {searchPathSql}), ('default_transaction_isolation', 'read committed'),
                 {string.Join(", ", values.Select(pair => $"('{pair[0]}', '{pair[1]}')"))}) settings(name, value)
             WHERE current_setting(name, true) IS NOT NULL
             """;

@@ -59,12 +59,14 @@ internal static partial class StoreLocation
         if (store.Postgres.Length == 0)
             return ForSqliteFile(FileOf(store.Sqlite));
         var text = PostgresConnectionString.Parse(store.Postgres);
-        var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
+        var isNamed = !string.IsNullOrEmpty(text.SearchPath);
+        var schema = isNamed ? text.SearchPath! : DefaultSchema;
         text.SearchPath = schema;
         if (text.Host!.Contains(',', StringComparison.Ordinal))
             text.TargetSessionAttributes ??= "read-write"; // A standby accepts connections too, but no writes.
         var address = new StoreAddress(true, text.ConnectionString, schema);
         address.Postgres.Login.File = store.PostgresFile;
+        address.Postgres.Application.PrefersClusterSchema = isNamed;
         return address;
     }
 

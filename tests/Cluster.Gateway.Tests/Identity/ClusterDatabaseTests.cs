@@ -81,13 +81,15 @@ public abstract class ClusterDatabaseTests(string[] settings)
         TempFolder folder,
         string[] settings,
         string registration = "scoped",
-        Action<Npgsql.NpgsqlDataSourceBuilder>? pool = null
+        Action<Npgsql.NpgsqlDataSourceBuilder>? pool = null,
+        bool inClusterSchema = false
     )
     {
         var builder = TestApp.Builder(
             folder,
             akka =>
-                akka.WithDatabasePool(pool ?? (_ => { }))
+                (inClusterSchema ? akka.WithTablesInClusterSchema() : akka)
+                    .WithDatabasePool(pool ?? (_ => { }))
                     .WithDatabaseSetup(
                         (services, cancel) => services.GetRequiredService<Shop>().Database.MigrateAsync(cancel)
                     ),

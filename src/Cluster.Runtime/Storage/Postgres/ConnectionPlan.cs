@@ -24,10 +24,19 @@ internal readonly record struct ConnectionPlan(bool HasApplicationPool)
     /// <summary>The fewest connections with which a node starts.</summary>
     public int Needed => HeldWith(PoolSizeMin) + WhileStarting;
 
-    /// <summary>From this many free connections on, two nodes can open all that they may want.</summary>
-    public int Ample => 2 * (UsualSessions + (Pools * PoolSize));
+    /// <summary>The most connections that a node usually opens.</summary>
+    public int Wanted => UsualSessions + (Pools * PoolSize);
+
+    /// <summary>The limit under which three nodes could not open all that they want.</summary>
+    public int AmpleLimit => 3 * Wanted;
 
     private int Pools => HasApplicationPool ? 2 : 1;
+
+    /// <summary>
+    /// Returns whether a node may open connections on demand. The limit matters too, because nodes that are starting or
+    /// idle leave connections free that they will want later.
+    /// </summary>
+    public bool IsAmple(int free, int limit) => free >= 2 * Wanted && limit >= AmpleLimit;
 
     /// <summary>Returns the size of each pool if connections are scarce, which leaves room for two more nodes.</summary>
     public int PoolSizeFor(int free) => Math.Clamp(((free / 3) - SharedSessions) / Pools, PoolSizeMin, PoolSize);

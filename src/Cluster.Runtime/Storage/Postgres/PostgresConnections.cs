@@ -94,15 +94,19 @@ internal sealed class PostgresConnections : IDisposable
         }
     }
 
-    /// <summary>Lets the application's connections see the schema <c>public</c>, also those that are reserved.</summary>
-    public void ShowPublicToApplication()
+    /// <summary>Gives the application's connections the search path of <c>DataSource</c>, also reserved ones.</summary>
+    public void BeginDataSource()
     {
-        if (Application.SeesPublic)
+        if (Application.UsesDataSource)
             return;
-        Application.SeesPublic = true;
+        Application.UsesDataSource = true;
         if (Hosts.Current is { } current)
             _sources.GetSource(current.Host, SessionKind.Application).Clear();
     }
+
+    /// <summary>Lets the application's pool know the types that migrations have created, on any node.</summary>
+    public Task ReloadApplicationTypesAsync() =>
+        _sources.GetSource(Hosts.Current!.Host, SessionKind.Application).ReloadTypesAsync();
 
     /// <summary>Opens the connections that the pools always keep.</summary>
     public async Task FillPoolsAsync()

@@ -146,6 +146,7 @@ internal sealed class PostgresSources(
         settings.Username = user;
         if (kind != SessionKind.Application)
             settings.Enlist = false; // The node never takes part in a TransactionScope of its caller.
+        settings.Multiplexing = false; // Each connection has settings of its own.
         // The search path is set in the session, because PgBouncer rejects it as a startup parameter.
         settings.Remove("Search Path");
 

@@ -33,6 +33,7 @@ return await ClusterHost.RunAsync(args, args =>
     });
     builder.Services.AddAkka("chat", akka =>
         akka.WithClusterReplica(builder.Configuration)
+            .WithTablesInClusterSchema()
             .WithDatabaseSetup(Tables.CreateMissingAsync)
             .WithPresence()
             .WithChatRooms()
