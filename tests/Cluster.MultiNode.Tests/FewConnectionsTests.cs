@@ -48,7 +48,7 @@ public sealed class FewConnectionsTests
             Enumerable.Range(0, 30).Select(user => WorkAsync(cluster[user % 3], $"user{user}", round: 0))
         );
         Assert.All([0, 1, 2], node =>
-            Assert.Contains("few free connections", cluster[node].Log, StringComparison.Ordinal)
+            Assert.Contains("keeps 11, with 7 in each pool", cluster[node].Log, StringComparison.Ordinal)
         );
     }
 

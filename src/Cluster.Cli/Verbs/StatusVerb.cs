@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using ActorCluster.Common;
 using ActorCluster.Diagnostics;
 using ActorCluster.Leases;
 using ActorCluster.Storage;
@@ -82,11 +83,20 @@ internal static class StatusVerb
         output.Show(status, printer =>
         {
             printer.Line($"{status["store"]}: {members.Count(m => (string?)m!["status"] == "up")} up");
+            foreach (var member in members)
+                member!["roles"] = WithoutCapabilities($"{member["roles"]}");
             foreach (var (title, rows) in status)
                 printer.Table(title, rows);
         });
         return runningIncarnations.Count > 0 || !store.Tables.Contains("ac_life") ? 0 : 1;
     }
+
+    /// <summary>The column also has what a node announces to others, which only JSON shows.</summary>
+    private static string WithoutCapabilities(string roles) =>
+        string.Join(
+            ',',
+            CommaList.Split(roles).Where(role => !role.StartsWith("actorcluster:", StringComparison.Ordinal))
+        );
 
     /// <summary>
     /// Returns the background tasks of the nodes that are up, and the tasks that no node hosts. A killed node's rows

@@ -22,18 +22,18 @@ public sealed class ClusterDatabase
 
     /// <summary>
     /// Creates connections as <see cref="CreateConnection"/> does. Pass it to EF Core's <c>UseNpgsql</c>, which then
-    /// gives each context a connection of its own. Its connection string has no password, and disposing it does nothing.
+    /// gives each context a connection of its own. Disposing it does nothing.
     /// </summary>
     /// <remarks>
-    /// Once it is used, the pool finds and creates tables where your connection string leads, usually in <c>public</c>.
-    /// It uses the cluster's schema if you have tables there, or call <c>WithTablesInClusterSchema</c>.
+    /// On PostgreSQL, it needs <c>WithTablesInSchema</c> or <c>WithTablesInClusterSchema</c>. Its connection string has
+    /// no password, unless the node's has <c>Persist Security Info</c>.
     /// </remarks>
     public DbDataSource DataSource { get; }
 
     /// <summary>Returns an unopened connection, which the caller must dispose.</summary>
     /// <remarks>
-    /// On PostgreSQL, it follows failovers and changed passwords as the node does. Its search path is the cluster's
-    /// schema, so backups include the tables that it creates. Its pool does not reset sessions: use <c>SET LOCAL</c>.
+    /// On PostgreSQL, it follows failovers and changed passwords as the node does. Its search path is by default the
+    /// cluster's schema, so backups include the tables that it creates. Its pool does not reset sessions: use <c>SET LOCAL</c>.
     /// It takes part in a <c>TransactionScope</c>. Do not put it into options that several contexts share, as those of
     /// <c>AddDbContextPool</c> and <c>AddDbContextFactory</c>: use <see cref="DataSource"/>.
     /// </remarks>
@@ -42,20 +42,26 @@ public sealed class ClusterDatabase
 
     private sealed class Source(StoreAddress store) : DbDataSource
     {
-        public override string ConnectionString =>
-            store.IsPostgres
-                ? new NpgsqlConnectionStringBuilder(store.ConnectionString)
-                {
-                    Password = null,
-                    SslPassword = null,
-                }.ConnectionString
-                : store.ConnectionString;
+        public override string ConnectionString => store.IsPostgres ? DescribePool() : store.ConnectionString;
 
-        protected override DbConnection CreateDbConnection()
+        protected override DbConnection CreateDbConnection() =>
+            !store.IsPostgres || store.Postgres.Application.KnowsTables
+                ? store.Engine.CreateForApplication(store)
+                : throw new InvalidOperationException(
+                    "ClusterDatabase.DataSource must know where your tables are. If they exist outside the cluster's "
+                        + "schema, call WithTablesInSchema(\"public\") or name their schema there. For new tables, and "
+                        + "for those that CreateConnection has made, call WithTablesInClusterSchema()."
+                );
+
+        private string DescribePool()
         {
-            if (store.IsPostgres)
-                store.Postgres.BeginDataSource();
-            return store.Engine.CreateForApplication(store);
+            var settings = new NpgsqlConnectionStringBuilder(store.ConnectionString)
+            {
+                SearchPath = store.Postgres.Application.SearchPath,
+            };
+            if (!settings.PersistSecurityInfo)
+                settings.Password = settings.SslPassword = null;
+            return settings.ConnectionString;
         }
     }
 }

@@ -197,8 +197,9 @@ public static class ClusterNodeExtensions
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
     /// <param name="configure">
-    /// Is called several times. The node then sets the host, the login and the initializer of connections.
+    /// Is called several times. The node then sets the host, the login and the initializer, and turns multiplexing off.
     /// </param>
+    /// <exception cref="ArgumentException"><c>NoResetOnClose</c> is turned off.</exception>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithDatabasePool(
         this AkkaConfigurationBuilder akka,
@@ -213,13 +214,34 @@ public static class ClusterNodeExtensions
     }
 
     /// <summary>
-    /// Makes <see cref="ClusterDatabase.DataSource"/> create your tables in the cluster's schema on PostgreSQL, so that
-    /// backups include them. Call it only if your tables are not in another schema already.
+    /// Says in which schema <see cref="ClusterDatabase"/> finds and creates your tables on PostgreSQL. Backups do not
+    /// include them there. The role's own search path follows that schema, so extensions are found too.
+    /// </summary>
+    /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
+    /// <param name="schema">The exact name, usually <c>public</c>. A missing schema is created.</param>
+    /// <exception cref="ArgumentException">That is not the name of one schema.</exception>
+    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    public static AkkaConfigurationBuilder WithTablesInSchema(this AkkaConfigurationBuilder akka, string schema)
+    {
+        ArgumentNullException.ThrowIfNull(schema);
+        if (schema.Length is 0 or > 63 || !schema.All(letter => char.IsLetterOrDigit(letter) || letter is '_' or '-'))
+            throw new ArgumentException("Name one schema, by 1 to 63 letters, digits, '_' and '-'.", nameof(schema));
+        return UseSchema(akka, schema);
+    }
+
+    /// <summary>
+    /// As <see cref="WithTablesInSchema"/>, with the cluster's schema, so that backups include your tables. Without
+    /// either call, <see cref="ClusterDatabase.CreateConnection"/> has put them there too.
     /// </summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithTablesInClusterSchema(this AkkaConfigurationBuilder akka)
+    public static AkkaConfigurationBuilder WithTablesInClusterSchema(this AkkaConfigurationBuilder akka) =>
+        UseSchema(akka, null);
+
+    private static AkkaConfigurationBuilder UseSchema(AkkaConfigurationBuilder akka, string? schema)
     {
-        CoreFeatures.Of(akka).State.Store.Postgres.Application.PrefersClusterSchema = true;
+        var connections = CoreFeatures.Of(akka).State.Store.Postgres;
+        connections.HasApplicationPool = true;
+        connections.Application.UseSchema(schema);
         return akka;
     }
 

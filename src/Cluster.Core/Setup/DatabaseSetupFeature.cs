@@ -32,12 +32,7 @@ internal sealed class DatabaseSetupFeature(StoreAddress store, Func<IServiceProv
         }
 
         if (store.IsPostgres)
-        {
-            await store.Postgres.Application.RejectHiddenTablesAsync(db).ConfigureAwait(false);
             await store.Postgres.ReloadApplicationTypesAsync().ConfigureAwait(false);
-            await store.Postgres.FillPoolsAsync().ConfigureAwait(false); // The first use of DataSource empties one.
-        }
-
         return null;
     }
 }

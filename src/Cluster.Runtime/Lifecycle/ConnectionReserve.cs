@@ -17,14 +17,13 @@ internal static class ConnectionReserve
 
         async Task<string?> TryAsync(StoreSession db)
         {
-            await store.Postgres.Application.RejectHiddenTablesAsync(db).ConfigureAwait(false);
             var plan = store.Postgres.Plan;
             // Counting may occupy all free connections for a moment, so a node that waits does not repeat it.
             counted ??= await FreeConnections.CountAsync(db, store.Postgres, plan.AmpleLimit).ConfigureAwait(false);
             var (free, limit) = counted.Value;
             if (plan.IsAmple(free, limit))
                 return null;
-            var poolSize = plan.PoolSizeFor(free);
+            var poolSize = plan.PoolSizeFor(free, limit);
             counted = (0, 0); // If this attempt fails, the next ones ask for the fewest.
             await store.Postgres.ReserveAsync(poolSize).ConfigureAwait(false);
             context.Log.ConnectionsReserved(plan.HeldWith(poolSize), poolSize, plan.AmpleLimit);

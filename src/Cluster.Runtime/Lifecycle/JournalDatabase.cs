@@ -69,7 +69,7 @@ internal static class JournalDatabase
                 .Where(letter => letter == '_' || char.IsAsciiLetterOrDigit(letter))
                 .Take(50)
         );
-        text.SearchPath = suffix is "" or "public" ? null : $"actorcluster_{suffix}";
+        text.SearchPath = suffix is "" or "public" ? "actorcluster" : $"actorcluster_{suffix}";
         return new StoreOptions { Postgres = text.ConnectionString };
     }
 

@@ -85,22 +85,29 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     /// <summary>Whether the client sends TCP keep-alives.</summary>
     public bool UsesKeepAlive { get; private init; } = true;
 
-    /// <summary>
-    /// The first statement of a PostgreSQL session. It skips settings that the server's version does not have.
-    /// </summary>
-    public string SetupStatement(string schema) => SetupStatementWith($"'{schema}'");
+    /// <summary>A pool keeps its idle sessions.</summary>
+    public static (string Name, string ValueSql) NoIdleTimeout => ("idle_session_timeout", "'0'");
 
-    /// <summary>The same, with an SQL expression for the search path.</summary>
-    public string SetupStatementWith(string searchPathSql)
-    {
-        var values = $"idle_session_timeout=0 {Settings}"
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(setting => setting.Split('='));
-        return $"""
+    /// <summary>Returns a statement that changes a session's settings, and skips those that the server lacks.</summary>
+    public static string SetStatement(IEnumerable<(string Name, string ValueSql)> settings) =>
+        $"""
             SELECT set_config(name, value, false)
-            FROM (VALUES ('search_path', {searchPathSql}), ('default_transaction_isolation', 'read committed'),
-                {string.Join(", ", values.Select(pair => $"('{pair[0]}', '{pair[1]}')"))}) settings(name, value)
+            FROM (VALUES {string.Join(
+                ", ",
+                settings.Select(one => $"('{one.Name}', {one.ValueSql})")
+            )}) settings(name, value)
             WHERE current_setting(name, true) IS NOT NULL
             """;
-    }
+
+    /// <summary>The first statement of a PostgreSQL session.</summary>
+    public string SetupStatement(string schema) =>
+        SetStatement([
+            ("search_path", $"'{schema}'"),
+            ("default_transaction_isolation", "'read committed'"),
+            NoIdleTimeout,
+            .. Settings
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Select(setting => setting.Split('='))
+                .Select(pair => (pair[0], $"'{pair[1]}'")),
+        ]);
 }

@@ -35,7 +35,8 @@ internal static partial class StoreLocation
             var schema = PostgresConnectionString.Parse(store.Postgres).SearchPath;
             return schema is { Length: > 0 } && !SchemaName().IsMatch(schema)
                 ? "Cluster:Store:Postgres: Search Path must name exactly one schema; "
-                    + "give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
+                    + "give 1 to 63 characters of a-z, 0-9 and '_', no digit first. "
+                    + "It is the schema of the cluster's tables; WithTablesInSchema names that of your own."
                 : null;
         }
         catch (Exception cause) when (cause is FormatException or RegexMatchTimeoutException)
@@ -59,14 +60,12 @@ internal static partial class StoreLocation
         if (store.Postgres.Length == 0)
             return ForSqliteFile(FileOf(store.Sqlite));
         var text = PostgresConnectionString.Parse(store.Postgres);
-        var isNamed = !string.IsNullOrEmpty(text.SearchPath);
-        var schema = isNamed ? text.SearchPath! : DefaultSchema;
+        var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
         text.SearchPath = schema;
         if (text.Host!.Contains(',', StringComparison.Ordinal))
             text.TargetSessionAttributes ??= "read-write"; // A standby accepts connections too, but no writes.
         var address = new StoreAddress(true, text.ConnectionString, schema);
         address.Postgres.Login.File = store.PostgresFile;
-        address.Postgres.Application.PrefersClusterSchema = isNamed;
         return address;
     }
 

@@ -42,6 +42,11 @@ public sealed class ToolTests(ITestOutputHelper output)
         foreach (var user in new[] { "eve", "fay", "gus" })
             await ann.Rooms.JoinAsync("[red]raku", user);
         Assert.Equal("up", (string?)(await JsonAsync("status", "--store", net.Store))["members"]![0]!["status"]);
+        Assert.DoesNotContain(
+            "actorcluster:",
+            (await RunAsync("status", "--store", net.Store)).Said,
+            StringComparison.Ordinal
+        );
         Assert.Equal((0, "clean: 3 events read\n"), await RunAsync("check", "--store", $" SQLite: {net.Store}"));
         Assert.Equal(3, (int?)(await JsonAsync("check", "--store", net.Store))["journalRows"]);
 
@@ -59,6 +64,7 @@ public sealed class ToolTests(ITestOutputHelper output)
         Assert.Equal(1, noneUp);
         var member = JsonNode.Parse(status)!["members"]![0]!;
         Assert.Equal("gone", (string?)member["status"]);
+        Assert.Contains("actorcluster:pins", (string?)member["roles"], StringComparison.Ordinal);
         Assert.All(["name", "inc", "link", "clients", "downReason"], released => Assert.NotNull(member[released]));
         var (code, said) = await RunAsync("check", "--store", net.Store);
         Assert.Equal(1, code);

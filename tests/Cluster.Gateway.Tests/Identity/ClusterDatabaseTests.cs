@@ -3,6 +3,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Tests.Shared;
+using Akka.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
@@ -81,18 +82,15 @@ public abstract class ClusterDatabaseTests(string[] settings)
         TempFolder folder,
         string[] settings,
         string registration = "scoped",
-        Action<Npgsql.NpgsqlDataSourceBuilder>? pool = null,
-        bool inClusterSchema = false
+        Func<AkkaConfigurationBuilder, AkkaConfigurationBuilder>? tables = null
     )
     {
         var builder = TestApp.Builder(
             folder,
             akka =>
-                (inClusterSchema ? akka.WithTablesInClusterSchema() : akka)
-                    .WithDatabasePool(pool ?? (_ => { }))
-                    .WithDatabaseSetup(
-                        (services, cancel) => services.GetRequiredService<Shop>().Database.MigrateAsync(cancel)
-                    ),
+                (tables is null ? akka.WithTablesInClusterSchema() : tables(akka)).WithDatabaseSetup(
+                    (services, cancel) => services.GetRequiredService<Shop>().Database.MigrateAsync(cancel)
+                ),
             settings
         );
         _ = registration switch

@@ -1,58 +1,45 @@
-using ActorCluster.Hosting;
 using Npgsql;
 
 namespace ActorCluster.Storage;
 
 /// <summary>How the application's pool differs from the node's: its own settings, and the schemas that it sees.</summary>
 /// <remarks>
-/// A migration that does not see the application's tables creates them again, empty. So <c>DataSource</c> sees what any
-/// other connection with the same string sees, unless tables are in the cluster's schema, or are meant to be.
+/// A migration that does not see the application's tables creates them again, empty. So only the configuration decides
+/// the search path: never what the database holds, or what the process has done so far.
 /// </remarks>
-/// <param name="schema">The cluster's schema.</param>
-internal sealed class ApplicationPool(string schema)
+/// <param name="clusterSchema">The cluster's schema.</param>
+internal sealed class ApplicationPool(string clusterSchema)
 {
-    private const string ServerPath = "nullif(current_setting('search_path'), '')";
-    private const string IsApplicationTable = @"own.relkind IN ('r', 'p') AND own.relname NOT LIKE 'ac\_%'";
-
-    /// <summary>Each context of EF Core may have a history of its own.</summary>
-    private const string HiddenTable = $"""
-        SELECT min(CAST(own.relname AS text))
-        FROM pg_class own JOIN pg_class other ON other.relname = own.relname AND other.oid <> own.oid
-        WHERE own.relnamespace = to_regnamespace(@schema) AND other.relnamespace = to_regnamespace('public')
-            AND {IsApplicationTable} AND own.relname <> '__EFMigrationsHistory'
-        """;
+    /// <summary>The SQLSTATE with which a connection rejects the schema that the application has named.</summary>
+    public const string WrongSchemaState = "AC001";
 
     private Action<NpgsqlDataSourceBuilder>? _configure;
     private string? _searchPath;
+    private string? _schema;
 
-    /// <summary>Whether the application uses <c>DataSource</c>. Until then, it sees only the cluster's schema.</summary>
-    public bool UsesDataSource { get; set; }
+    /// <summary>Whether the application has said where its tables are. If not, it sees only the cluster's schema.</summary>
+    public bool KnowsTables => (_searchPath ?? _schema) is not null;
 
-    /// <summary>Whether the application or its connection string wants new tables in the cluster's schema.</summary>
-    public bool PrefersClusterSchema { get; set; }
+    /// <summary>The search path with which a separate connection finds the application's tables.</summary>
+    public string SearchPath => _searchPath ?? (_schema is null ? clusterSchema : Quoted(_schema));
 
-    private string ClusterSchemaFirst => $"concat_ws(', ', '{schema}', {ServerPath})";
-
-    private string ClusterSchemaLast => $"concat_ws(', ', {ServerPath}, '{schema}')";
-
-    private string HasTables =>
-        $"EXISTS (SELECT FROM pg_class own WHERE own.relnamespace = to_regnamespace('{schema}') AND {IsApplicationTable})";
-
-    private string CreateSchema =>
-        $"""
-            DO $$ BEGIN
-                IF to_regnamespace('{schema}') IS NULL AND current_setting('transaction_read_only') = 'off' THEN
-                    CREATE SCHEMA "{schema}";
-                END IF;
-            EXCEPTION WHEN duplicate_schema OR unique_violation THEN NULL; -- Another connection was first.
-            END $$;
-            """;
+    /// <summary>Names the schema of the application's tables; null for the cluster's.</summary>
+    public void UseSchema(string? schema) => _schema = schema ?? clusterSchema;
 
     /// <summary>Adds the application's settings. The last search path that one of them names is used.</summary>
+    /// <exception cref="ArgumentException">They ask for sessions to be reset.</exception>
     public void Add(Action<NpgsqlDataSourceBuilder> configure)
     {
-        var probe = new NpgsqlDataSourceBuilder();
+        var probe = new NpgsqlDataSourceBuilder { ConnectionStringBuilder = { NoResetOnClose = true } };
         configure(probe);
+        if (!probe.ConnectionStringBuilder.NoResetOnClose)
+        {
+            throw new ArgumentException(
+                "The pool cannot reset sessions, which would lose their search path. Use SET LOCAL and not SET.",
+                nameof(configure)
+            );
+        }
+
         _searchPath = probe.ConnectionStringBuilder.SearchPath ?? _searchPath;
         _configure += configure;
     }
@@ -63,29 +50,52 @@ internal sealed class ApplicationPool(string schema)
     public string SetupStatement()
     {
         if (_searchPath is not null)
-            return SetupWith($"'{_searchPath.Replace("'", "''", StringComparison.Ordinal)}'");
-        if (!UsesDataSource)
-            return CreateSchema + SetupWith($"'{schema}'");
-        return PrefersClusterSchema
-            ? CreateSchema + SetupWith(ClusterSchemaFirst)
-            : SetupWith($"CASE WHEN {HasTables} THEN {ClusterSchemaFirst} ELSE {ClusterSchemaLast} END");
+            return SetupWith(Literal(_searchPath));
+        if (_schema is null)
+            return CreateIfMissing(clusterSchema) + SessionKind.Pooled.SetupStatement(clusterSchema);
+        return RejectSecondMigration(_schema)
+            + CreateIfMissing(_schema)
+            + SetupWith($"concat_ws(', ', {Literal(Quoted(_schema))}, nullif(current_setting('search_path'), ''))");
     }
 
-    /// <summary>Migrations that ran again in the cluster's schema would leave the application with empty tables.</summary>
-    /// <exception cref="ClusterStartException">Two tables have one name, and the application has not chosen.</exception>
-    public async Task RejectHiddenTablesAsync(StoreSession db)
-    {
-        if (!UsesDataSource || _searchPath is not null)
-            return;
-        if (await db.ScalarAsync(HiddenTable, ("schema", schema)).ConfigureAwait(false) is string table)
-        {
-            throw new ClusterStartException(
-                $"The table {schema}.{table} hides public.{table} from ClusterDatabase.DataSource. To keep using your "
-                    + "tables in public, call WithDatabasePool(pool => pool.ConnectionStringBuilder.SearchPath = "
-                    + $"\"public\"). To use the other ones, name \"{schema}, public\" there."
-            );
-        }
-    }
+    /// <summary>The role's other defaults stay, such as its isolation level.</summary>
+    private static string SetupWith(string searchPathSql) =>
+        SessionKind.SetStatement([("search_path", searchPathSql), SessionKind.NoIdleTimeout]);
 
-    private static string SetupWith(string searchPathSql) => SessionKind.Pooled.SetupStatementWith(searchPathSql);
+    private static string CreateIfMissing(string schema) =>
+        $"""
+            DO $$ BEGIN
+                IF to_regnamespace({Literal(Quoted(schema))}) IS NULL
+                    AND current_setting('transaction_read_only') = 'off' THEN
+                    CREATE SCHEMA {Quoted(schema)};
+                END IF;
+            EXCEPTION WHEN duplicate_schema OR unique_violation THEN NULL; -- Another connection was first.
+            END $$;
+            """;
+
+    /// <summary>
+    /// Fails if EF Core has migrated another schema, while this one has no tables of the application or the sample. It
+    /// is part of each connection's setup, because an application may migrate before its node starts.
+    /// </summary>
+    private string RejectSecondMigration(string schema) =>
+        $"""
+            DO $$ DECLARE other text; BEGIN
+                SELECT min(CAST(schemaname AS text)) INTO other FROM pg_tables
+                WHERE tablename = '__EFMigrationsHistory'
+                    AND (schemaname = ANY (current_schemas(false)) OR schemaname = '{clusterSchema}')
+                    AND NOT EXISTS (
+                        SELECT FROM pg_tables WHERE schemaname = {Literal(schema)} AND tablename !~ '^(ac|sample)_'
+                    );
+                IF other IS NOT NULL THEN
+                    RAISE 'Your tables are set to be in the empty schema %, but EF Core has migrated the schema %. '
+                        'If those are your tables, call WithTablesInSchema("%"). If they are not, confirm your choice '
+                        'by setting SearchPath in WithDatabasePool', {Literal(schema)}, other, other
+                        USING ERRCODE = '{WrongSchemaState}';
+                END IF;
+            END $$;
+            """;
+
+    private static string Quoted(string name) => $"\"{name}\"";
+
+    private static string Literal(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -38,8 +38,11 @@ internal readonly record struct ConnectionPlan(bool HasApplicationPool)
     /// </summary>
     public bool IsAmple(int free, int limit) => free >= 2 * Wanted && limit >= AmpleLimit;
 
-    /// <summary>Returns the size of each pool if connections are scarce, which leaves room for two more nodes.</summary>
-    public int PoolSizeFor(int free) => Math.Clamp(((free / 3) - SharedSessions) / Pools, PoolSizeMin, PoolSize);
+    /// <summary>
+    /// Returns the size of each pool if connections are scarce. Three nodes get the same, and leave a quarter to others.
+    /// </summary>
+    public int PoolSizeFor(int free, int limit) =>
+        Math.Clamp((Math.Min(limit / 4, free / 2) - SharedSessions) / Pools, PoolSizeMin, PoolSize);
 
     /// <summary>Returns how many connections a node holds if they are scarce.</summary>
     public int HeldWith(int poolSize) => SharedSessions + (Pools * poolSize);

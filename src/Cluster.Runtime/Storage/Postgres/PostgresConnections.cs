@@ -81,7 +81,9 @@ internal sealed class PostgresConnections : IDisposable
         try
         {
             await reserved.OpenAsync().ConfigureAwait(false);
-            await FillPoolsAsync().ConfigureAwait(false);
+            await FillAsync(SessionKind.Pooled).ConfigureAwait(false);
+            if (HasApplicationPool)
+                await FillAsync(SessionKind.Application).ConfigureAwait(false);
             _reserved = reserved;
         }
         catch (Exception cause)
@@ -94,27 +96,9 @@ internal sealed class PostgresConnections : IDisposable
         }
     }
 
-    /// <summary>Gives the application's connections the search path of <c>DataSource</c>, also reserved ones.</summary>
-    public void BeginDataSource()
-    {
-        if (Application.UsesDataSource)
-            return;
-        Application.UsesDataSource = true;
-        if (Hosts.Current is { } current)
-            _sources.GetSource(current.Host, SessionKind.Application).Clear();
-    }
-
     /// <summary>Lets the application's pool know the types that migrations have created, on any node.</summary>
     public Task ReloadApplicationTypesAsync() =>
         _sources.GetSource(Hosts.Current!.Host, SessionKind.Application).ReloadTypesAsync();
-
-    /// <summary>Opens the connections that the pools always keep.</summary>
-    public async Task FillPoolsAsync()
-    {
-        await FillAsync(SessionKind.Pooled).ConfigureAwait(false);
-        if (HasApplicationPool)
-            await FillAsync(SessionKind.Application).ConfigureAwait(false);
-    }
 
     /// <summary>Opens a session that is not shared.</summary>
     /// <inheritdoc cref="OpenAsync(SessionKind)" path="/exception" />

@@ -165,6 +165,7 @@ internal static class StorePreparation
                     + "If another role has created or restored the tables, also: "
                     + $"GRANT ALL ON ALL TABLES IN SCHEMA {store.Schema} TO ...; "
                     + $"GRANT ALL ON ALL SEQUENCES IN SCHEMA {store.Schema} TO ...",
+            PostgresException { SqlState: ApplicationPool.WrongSchemaState, MessageText: var text } => $"{text}.",
             _ => null,
         };
     }
