@@ -96,9 +96,14 @@ system_tier() {
   nice -n 19 tests/lint.sh >"$logs/lint" 2>&1 &
   lint=$! background="$background $!"
   for name in Client Providers Gateway; do run_tests $name "$system"; done
-  run_tests Core "$system" 3 # Nodes inside the tests' own process mostly wait for their timers.
-  for name in MultiNode ${media:+Media}; do run_tests $name "$system"; done
-  [ -n "$media" ] || say "Cluster.Media.Tests: left out, by --without-media"
+  # Both mostly wait for their nodes' timers.
+  say "Cluster.Core.Tests and Cluster.MultiNode.Tests"
+  start_tests Core "$system" 2 &
+  local core=$!
+  start_tests MultiNode "$system"
+  wait $core
+  for name in Core MultiNode; do count_tests $name; done
+  if [ -n "$media" ]; then run_tests Media "$system"; else say "Cluster.Media.Tests: left out, by --without-media"; fi
   say "The linters"
   wait $lint
   background=${background% "$lint"}

@@ -8,7 +8,10 @@ internal static class TestFolders
     {
         try
         {
-            folder.Delete(recursive: true);
+            // A controller ends without waiting for its last database call, which could create a file under the old name.
+            var removed = $"{Path.TrimEndingDirectorySeparator(folder.FullName)}-removed";
+            Directory.Move(folder.FullName, removed);
+            Directory.Delete(removed, recursive: true);
         }
         catch (Exception cause)
             when (OperatingSystem.IsWindows() && cause is (IOException or UnauthorizedAccessException))
