@@ -72,6 +72,7 @@ public sealed class FeedTests(ITestOutputHelper output)
         var edited = await node.Rooms.SayAsync("lobby", "eve", "first");
         await node.Rooms.EditAsync("lobby", "eve", edited.Seq, "second");
 
+        await TestCluster.UntilAsync("the event is tried after it has hung", () => attempts, count => count > 2);
         await TestCluster.UntilAsync("the lag is measured", () => LagOf("stuck"), lag => lag > 2);
         await TestCluster.UntilAsync(
             "the operator is warned",
@@ -79,13 +80,17 @@ public sealed class FeedTests(ITestOutputHelper output)
             found => found.Any(f => f.Text.Contains("stuck", StringComparison.Ordinal))
         );
         await node.StopAsync();
+
+        // On a busy machine, the call for the join exceeds the short timeout too, and is repeated.
+        Assert.Equal([1], _handled.Select(e => e.Entry.Seq).Distinct());
+        _handled.Clear();
         isBroken = false;
         node = (await net.StartInOrderAsync("ann"))[0];
-        await TestCluster.UntilAsync("the room is handled", () => _handled.Count, count => count == 4);
+        await TestCluster.UntilAsync("the room is handled", () => _handled.Count, count => count == 3);
         await node.Get<IConferences>().ScheduleAsync("standup", "eve");
 
-        await TestCluster.UntilAsync("the conference is handled", () => _handled.Count, count => count == 5);
-        Assert.Equal(["", "poison", "second", "second", ""], _handled.Select(e => e.Entry.Text));
+        await TestCluster.UntilAsync("the conference is handled", () => _handled.Count, count => count == 4);
+        Assert.Equal(["poison", "second", "second", ""], _handled.Select(e => e.Entry.Text));
         Assert.Equal(
             (ConferenceEntryKind.Scheduled, "standup"),
             (_handled.Last().Conference!.Kind, RoomName.DisplayOf(_handled.Last().Room))
