@@ -7,13 +7,13 @@ const MARKUP = ['innerHTML', 'outerHTML', 'insertAdjacentHTML']
 export default [
   {
     ignores: [
-      '**/bin/', '**/obj/', 'artifacts/', 'classic/',
+      '**/bin/', '**/obj/', '**/dist/', 'artifacts/', 'classic/',
       // These are not linted yet.
       'src/Cluster.Gateway/Admin/centre{,-actions,-table}.js',
       'src/Cluster.Gateway/wwwroot/actor-cluster-{client,commands,conference,files,media,rooms,session}.js',
       'src/Cluster.Sample/wwwroot/{chat,page,sign-in}.js',
-      'src/Cluster.Sample/wwwroot/chat-{about,people,room,rooms,search,self}.js',
-      'tests/Cluster.Client.Tests/{browser,conference,page,vectors}.mjs',
+      'src/Cluster.Sample/wwwroot/chat-{about,people,room,search,self}.js',
+      'tests/Cluster.Client.Tests/{browser,conference,vectors}.mjs',
       'tests/Cluster.Media.Tests/looks.js',
     ],
   },
@@ -29,5 +29,5 @@ export default [
     },
   },
   // Tests run in Node.js, and pass functions to a page.
-  { files: ['**/*.mjs'], languageOptions: { globals: globals.node } },
+  { files: ['**/*.mjs', '**/vite.config.js'], languageOptions: { globals: globals.node } },
 ];

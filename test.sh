@@ -8,7 +8,7 @@
 #   ./test.sh --without-media  Both tiers, without Janus and browsers. With --system, only that tier.
 #   ./test.sh --days-ahead N   Both tiers, or the one named, with the wall clock of every process set forward.
 #   ./test.sh --long           What both leave out for time: some failure scenarios, Firefox, simulcast, the template, and every benchmark.
-#   ./test.sh --model          The model-based test at full size: 2,000 sequences on SQLite and 200 on PostgreSQL.
+#   ./test.sh --model          The model-based tests at full size: 2,000 sequences on SQLite, 200 on PostgreSQL, and 200 of the browser's store.
 #   ./test.sh --model-faults   Plants each fault of tests/model-faults/ in a copy, and says whether the model finds it.
 #   ./test.sh --nemesis 5m [--nodes 3] [--seed S] [--scenario NAME] [--existing-cluster akka|store] [--json]
 #                              Fault injection on real processes and networks, instead of the tests.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 10 SDK, PostgreSQL's programs and Node.js.
+# Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 10 SDK, PostgreSQL's programs, Node.js and npm.
 # ./run.sh --beside: instead builds each release from the repository's history, and runs it in one cluster with this build.
 set -u
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -11,6 +11,8 @@ if ! dotnet build Programs -c Release -v quiet --nologo -p:RestoreLockedMode=tru
   echo "0 passed, 1 failed"
   exit 1
 fi
+
+"$here/../tests/browser/install.sh" || { echo "0 passed, 1 failed"; exit 1; } # The hooks import React.
 
 out=bin/Release/net10.0
 classic=$(dirname -- "$here")/classic/src

@@ -27,6 +27,11 @@ check_model() {
     fi
     grep -aoE -m 1 '(SQLite|PostgreSQL): [0-9]+ sequences .*' "$logs/model"
   done
+
+  say "The browser's store"
+  tests/browser/install.sh || exit 1
+  dotnet build src/Cluster.Sample -c Release -v quiet --nologo || fail "the build failed."
+  if node tests/browser/store-model.mjs "${MODEL_STORE_SEQUENCES:-200}"; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
 }
 
 check_model_faults() {

@@ -71,7 +71,7 @@ internal sealed partial class Addressees(RoomJournal journal)
         return found.ConvertAll(mention => mention.User);
     }
 
-    /// <summary>As in the browser SDK's room/markdown.js, "> 5" is a comparison.</summary>
+    /// <summary>As in the browser SDK's text/markdown.js, "> 5" is a comparison.</summary>
     [GeneratedRegex(
         @"^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N}).*(?:\n>(?:[ \r].*|$))*" + $"|(?<code>{MentionParser.FencedCode})",
         RegexOptions.Multiline

@@ -12,9 +12,6 @@ internal static class NodeScript
     public static string Browser(string module) =>
         Path.Combine(Repository.Root, "src", "Cluster.Gateway", "wwwroot", module);
 
-    /// <summary>A module of the sample's pages, in a folder that also has the browser client.</summary>
-    public static string Page(string module) => Path.Combine(AppContext.BaseDirectory, "wwwroot", module);
-
     /// <summary>Runs a script, asserts that every case is ok and returns the lines.</summary>
     public static async Task<string[]> RunAsync(string script, params IEnumerable<string> arguments)
     {

@@ -47,11 +47,6 @@ public class VectorTests
 
     [Fact]
     [Trait(Needs.Name, Needs.Program)]
-    public async Task The_chat_page_reads_again_after_a_rewind() =>
-        Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Page("chat-rooms.js")));
-
-    [Fact]
-    [Trait(Needs.Name, Needs.Program)]
     public async Task The_browsers_conference_follows_its_people_and_chooses_whom_it_receives() =>
         Assert.NotEmpty(await NodeScript.RunAsync("conference.mjs", NodeScript.Browser("actor-cluster-conference.js")));
 

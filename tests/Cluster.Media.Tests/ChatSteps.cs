@@ -27,6 +27,9 @@ internal static class ChatSteps
         await page.FillAsync("#room-name", room);
         await page.ClickAsync("#ways [value=room]");
         await Expect(page.Locator("#title")).ToHaveTextAsync(room, new() { Timeout = 15_000 });
+
+        // The room shows at once. Its members are counted when the server has accepted the join.
+        await Expect(page.Locator("#more")).ToContainTextAsync("member", new() { Timeout = 15_000 });
     }
 
     public static async Task ChooseAsync(this IPage page, string room)

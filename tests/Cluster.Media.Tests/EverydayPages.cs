@@ -36,7 +36,7 @@ internal static class EverydayPages
             await LinkAsync(browser, ann);
             await ModerateAsync(browser, ann);
             await CallAndBlockAsync(ann, bob);
-            await WriteAfterAnOfflineLeaveAsync(ann);
+            await WriteOfflineDuringABanAsync(ann, bob);
             await RevertATopicOfflineAsync(ann);
             await AccountPages.RunAsync(browser, ann);
         });
@@ -97,8 +97,8 @@ internal static class EverydayPages
         var slowest = await ann.EvaluateAsync<double>(
             """
             async () => {
-              const { parseMessage } = await import('/room/markdown.js');
-              const { mentionsIn } = await import('/room/mentions.js');
+              const { parseMessage } = await import('/text/markdown.js');
+              const { mentionsIn } = await import('/text/mentions.js');
               return Math.max(...['*a ', '[', '[a](', '> ', '- ', '`', 'http://', 'http://a(', '**_', '[http://a ', 'a.', '@a'].map(part => {
                 const began = performance.now();
                 const text = `${part.repeat(8000 / part.length)}@`;
@@ -287,21 +287,22 @@ internal static class EverydayPages
         Console.WriteLine("the browser asks for each of the page's files again");
     }
 
-    private static async Task WriteAfterAnOfflineLeaveAsync(IPage ann)
+    private static async Task WriteOfflineDuringABanAsync(IPage ann, ClusterClient bob)
     {
         string[] rooms = ["porch", "shed"];
         foreach (var room in rooms)
+        {
+            await bob.JoinAsync(room);
             await ann.JoinAsync(room);
+        }
+
         await HoldCommandsAsync(ann);
         foreach (var room in rooms)
         {
             await ann.ChooseAsync(room);
-            if (!await ann.IsVisibleAsync("#leave"))
-                await ann.ClickAsync("#more");
-            await ann.ClickAsync("#leave");
-            await ann.ChooseAsync(room);
-            await ann.Locator("[part~=input]").FillAsync($"Late in the {room}");
-            await ann.Keyboard.PressAsync("Enter");
+            await ann.SayAsync($"Late in the {room}");
+            await Expect(ann.Locator("[part=pending]")).ToBeVisibleAsync();
+            await bob.DoAsync(room, "ban", "ann");
         }
 
         await ann.EvaluateAsync("() => window.reconnect()");
@@ -315,6 +316,6 @@ internal static class EverydayPages
         foreach (var room in rooms)
             await ann.ClickAsync($"#room-notices p:has-text('{room}') button");
         await Expect(ann.Locator("#room-notices")).ToBeHiddenAsync();
-        Console.WriteLine("a message that waits behind a leave is reported");
+        Console.WriteLine("a message that waits during a ban is reported");
     }
 }

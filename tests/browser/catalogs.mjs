@@ -13,7 +13,7 @@ export const PAGES = {
   centre: { folder: source('Cluster.Gateway/Admin'), catalog: language => source(`Cluster.Gateway/Admin/centre-${language}.json`) },
 };
 
-export const ROOM_VIEW = source('Cluster.Gateway/wwwroot/room');
+export const SDK = source('Cluster.Gateway/wwwroot');
 
 export function textsIn(folder) {
   const files = readdirSync(folder, { recursive: true }).filter(file => /\.(js|html)$/.test(file) && !file.startsWith('vendor'));

@@ -98,13 +98,13 @@ export const embeddingCases = {
     assert.equal(await part('input').inputValue(), 'a draft');
     await element.evaluate(node => node.setAttribute('room', 'yard'));
     await part('message', 'in the yard').waitFor();
-    assert.deepEqual([await part('message').count(), await part('input').inputValue(), gateway.sockets.length], [1, '', 3]);
+    assert.deepEqual([await part('message').count(), await part('input').inputValue(), gateway.sockets.length], [1, '', 2]);
     await element.evaluate(node => node.setAttribute('room', 'lobby'));
     await part('message', 'in the lobby').waitFor();
     assert.equal(await part('input').inputValue(), 'a draft');
 
     gateway.send({ op: 'left', room: 'lobby', code: 'Removed', message: 'A moderator removed you.' });
-    await part('status', 'A moderator removed you.').waitFor();
+    await part('status', 'You were removed.').waitFor();
     await element.evaluate(node => node.setAttribute('direct', 'bob'));
     await page.getByRole('alert').getByText('only one of the attributes').waitFor();
   },
@@ -122,8 +122,7 @@ export const embeddingCases = {
 
     gateway.handlers.say = () => ({ code: 'Closed', message: 'The room is closed.' });
     gateway.sockets[0].send(JSON.stringify({ op: 'ok', id: gateway.commands('say')[0].id, seq: 1 }));
-    await part('unsent', /two.*three/).waitFor();
-    await gateway.frame({ op: 'closed' });
+    await part('unsent', /lobby: two.*lobby: three/).waitFor();
     await room.evaluate(element => element.setAttribute('room', 'lobby'));
 
     assert.equal(await part('input').inputValue(), 'two');

@@ -15,7 +15,7 @@ export const inboxCases = {
     await part('message', 'in the yard').waitFor();
     assert.ok(await page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))));
     gateway.handlers.edit = () => ({ code: 'Filtered', message: 'No links.' });
-    await part('error', 'was not confirmed').waitFor();
+    await part('error', /lobby: changed Not saved: No links\./).waitFor();
   },
 
   async 'a reply does not drop a correction'({ gateway, open, part }) {

@@ -58,9 +58,10 @@ export const outboxCases = {
     gateway.user = 'ann';
     await page.reload();
     await gateway.frame({ cmd: 'say', outboxKey, seenSeq: 2 });
+    await part('message', 'waits').waitFor();
     assert.equal(await part('input').inputValue(), 'a draft');
     await page.evaluate(async () => (await import('/actor-cluster-outbox.js')).forgetUnsent({ user: 'ann' }));
-    assert.deepEqual([await page.evaluate('localStorage.length'), await part('input').inputValue()], [0, '']);
+    assert.deepEqual([await page.evaluate('Object.keys(localStorage)'), await part('input').inputValue()], [[], '']);
   },
 
   async 'a message that was typed before the first connection is sent, with the storage of the application'(parts) {
@@ -97,6 +98,8 @@ export const outboxCases = {
     await page.addScriptTag({ type: 'module', url: '/actor-cluster-room-list.js' });
     await gateway.frame({ cmd: 'rooms' });
     gateway.bye = 'NotServing';
+    gateway.sockets[0].close();
+    await part('status', 'Reconnecting').waitFor();
     await room.evaluate(element => element.setAttribute('room', 'lobby'));
     await say('early');
     await part('pending').waitFor();
@@ -119,6 +122,8 @@ export const outboxCases = {
     await open();
     await part('message', 'm3.').waitFor();
     gateway.bye = 'NotServing';
+    gateway.sockets[0].close();
+    await part('status', 'Reconnecting').waitFor();
     for (const name of ['yard', 'lobby']) {
       await room.evaluate((element, chosen) => element.setAttribute('room', chosen), name);
       await say(`for the ${name}`);
@@ -158,7 +163,7 @@ export const outboxCases = {
     await gateway.frame({ cmd: 'attach' });
     await part('progress').waitFor();
     assert.deepEqual(gateway.commands('say'), []);
-    await part('button', 'Cancel').click();
+    await part('pending', 'the offer').getByRole('button', { name: 'Cancel' }).click();
     await part('message', 'Sign the one above').waitFor();
     assert.deepEqual([gateway.commands('say').length, await part('input').inputValue()], [1, 'the offer']);
   },

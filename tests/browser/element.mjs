@@ -8,12 +8,13 @@ import { historyCases } from './element-history.mjs';
 import { inboxCases } from './element-inbox.mjs';
 import { outboxCases } from './element-outbox.mjs';
 import { releasedCases } from './element-released.mjs';
+import { storeCases } from './element-store.mjs';
 import { teamCases } from './element-team.mjs';
 import { browser, inFreshPage } from './page.mjs';
 
 try {
   const cases = Object.entries({
-    ...chatCases, ...teamCases, ...historyCases, ...embeddingCases, ...outboxCases, ...inboxCases, ...releasedCases,
+    ...chatCases, ...teamCases, ...historyCases, ...embeddingCases, ...outboxCases, ...inboxCases, ...storeCases, ...releasedCases,
   });
   await runCases(Object.fromEntries(cases.filter(([name]) => name.includes(process.argv[2] ?? ''))), inFreshPage);
 } finally {

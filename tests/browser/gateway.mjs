@@ -22,6 +22,10 @@ export class Gateway {
   handlers = {};
   /** The code of a `bye` that answers every hello. */
   bye = null;
+  hosts = [];
+  limits;
+  /** The host that rejects the page's origin. */
+  foreignHost = '';
   #rooms = new Map();
   #events = new EventEmitter();
 
@@ -84,11 +88,12 @@ export class Gateway {
 
   #take(socket, frame) {
     const send = reply => socket.send(JSON.stringify(reply));
-    if (frame.op === 'hello' && this.bye) {
-      send({ op: 'bye', code: this.bye, message: 'Rejected.' });
+    const bye = new URL(socket.url()).host === this.foreignHost ? 'ForeignOrigin' : this.bye;
+    if (frame.op === 'hello' && bye) {
+      send({ op: 'bye', code: bye, message: 'Rejected.' });
     } else if (frame.op === 'hello') {
-      const { user, outboxKeys } = this;
-      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user, hosts: [], outboxKeys });
+      const { user, outboxKeys, hosts, limits } = this;
+      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user, hosts, outboxKeys, limits });
     } else {
       const reply = this.handlers[frame.cmd] ? this.handlers[frame.cmd](frame) : this.#reply(frame);
       if (reply) send({ op: reply.code ? 'err' : 'ok', id: frame.id, ...reply });

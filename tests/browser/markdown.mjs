@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { codeIn, parseMessage, plainText } from '../../src/Cluster.Gateway/wwwroot/room/markdown.js';
+import { codeIn, parseMessage, plainText } from '../../src/Cluster.Gateway/wwwroot/text/markdown.js';
 import { runCases } from './cases.mjs';
 
 const ROUNDS = Number(process.env.MARKDOWN_ROUNDS ?? 1000);

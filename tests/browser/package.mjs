@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import ts from 'typescript';
@@ -19,10 +19,14 @@ mkdirSync(project);
 writeFileSync(join(project, 'package.json'), '{"private": true, "type": "module"}');
 const [{ filename }] = JSON.parse(npm('pack', '--json', join(root, 'src/Cluster.Gateway/wwwroot')));
 npm('install', '--offline', '--no-audit', `./${filename}`);
+for (const name of ['react', '@types']) symlinkSync(join(root, 'node_modules', name), join(project, 'node_modules', name));
 writeFileSync(join(project, 'imports.js'), `
   export * as client from 'actorcluster-client';
   export * as conference from 'actorcluster-client/conference';
   export * as outbox from 'actorcluster-client/outbox';
+  export * as react from 'actorcluster-client/react';
+  export * as store from 'actorcluster-client/store';
+  export * as texts from 'actorcluster-client/texts';
   export * as 'room-list' from 'actorcluster-client/room-list';
   export * as room from 'actorcluster-client/room';`);
 const modules = await import(pathToFileURL(join(project, 'imports.js')).href);
@@ -46,7 +50,7 @@ await runCases({
   'the package has the version and licence of the repository, and no dependencies'() {
     const manifest = JSON.parse(read(installed, 'package.json'));
     assert.equal(manifest.version, /<Version>(.*)<\/Version>/.exec(read(root, 'Directory.Build.props'))[1]);
-    assert.equal(manifest.dependencies, undefined);
+    assert.deepEqual([manifest.dependencies, manifest.peerDependenciesMeta], [undefined, { react: { optional: true } }]);
     assert.equal(read(installed, 'LICENSE'), read(root, 'LICENSE'));
     assert.match(read(installed, 'README.md'), /actorcluster-client/);
   },
@@ -56,10 +60,10 @@ await runCases({
   },
 
   'a typed application compiles against the package'() {
-    const usage = join(project, 'usage.ts');
-    copyFileSync(join(root, 'tests/browser/usage.ts'), usage);
-    const settings = { strict: true, noEmit: true, target: 'es2022', module: 'nodenext', types: [], skipDefaultLibCheck: true };
-    const program = ts.createProgram([usage], ts.convertCompilerOptionsFromJson(settings, project).options);
+    const files = ['usage.ts', 'usage-react.tsx'];
+    for (const file of files) copyFileSync(join(root, 'tests/browser', file), join(project, file));
+    const settings = { strict: true, target: 'es2022', module: 'nodenext', jsx: 'react-jsx', types: [], skipDefaultLibCheck: true };
+    const program = ts.createProgram(files.map(file => join(project, file)), ts.convertCompilerOptionsFromJson(settings, project).options);
     assert.equal(ts.formatDiagnostics(ts.getPreEmitDiagnostics(program), ts.createCompilerHost({})), '');
   },
 
@@ -68,6 +72,17 @@ await runCases({
       const declared = declarationsOf(name).filter(statement => ts.isClassDeclaration(statement) || ts.isFunctionDeclaration(statement));
       assert.deepEqual(Object.keys(module).sort(), declared.map(statement => statement.name.text).sort());
     }
+  },
+
+  'the store and a room have exactly the members that they declare'() {
+    const store = modules.store.openStore({ server: 'http://chat.test', WebSocket: class {} });
+    const room = store.room('lobby');
+    const declared = (...names) => [...new Set(names.flatMap(name => declaredMembers('store', name)))].sort();
+    store.close();
+    assert.deepEqual(Object.keys(store).sort(), declared('ChatStore'));
+    assert.deepEqual(Object.keys(room).sort(), declared('Source', 'RoomHandle', 'RoomActions', 'ThreadActions'));
+    assert.deepEqual(Object.keys(room.snapshot).sort(), declared('RoomFacts', 'RoomSnapshot'));
+    assert.deepEqual(Object.keys(room).filter(name => name in room.snapshot), []); // The hooks merge both.
   },
 
   'declared members exist at run time'() {

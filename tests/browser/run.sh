@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Checks the browser SDK: lint, types, the npm package, and the element in Chromium. Ends with "N passed, N failed".
+# Checks the browser SDK: lint, types, the npm package, the store, and the elements in Chromium.
+# Needs a Release build of the sample. Ends with "N passed, N failed".
 # ./run.sh --without-browser: leaves out the tests in Chromium.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
@@ -29,9 +30,12 @@ cases() { # script, arguments
   cases texts.mjs
   cases markdown.mjs
   cases unread.mjs
+  cases news.mjs
   cases package.mjs "$work"
+  cases store.mjs
+  cases store-model.mjs
 } >"$work/static.log" &
-[ $# = 1 ] || cases element.mjs >"$work/element.log"
+[ $# = 1 ] || { cases element.mjs; cases react.mjs "$work"; cases targets.mjs 5000; } >"$work/element.log"
 wait
 
 cat "$work"/*.log

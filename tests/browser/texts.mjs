@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { Silence } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-silence.js';
 import { PictureSizes } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-sizes.js';
-import de from '../../src/Cluster.Gateway/wwwroot/room/languages/de.js';
-import fr from '../../src/Cluster.Gateway/wwwroot/room/languages/fr.js';
-import ja from '../../src/Cluster.Gateway/wwwroot/room/languages/ja.js';
-import { urlsIn } from '../../src/Cluster.Gateway/wwwroot/room/links.js';
-import { mentionsIn } from '../../src/Cluster.Gateway/wwwroot/room/mentions.js';
-import { errorsIn } from '../../src/Cluster.Gateway/wwwroot/room/words.js';
+import de from '../../src/Cluster.Gateway/wwwroot/text/languages/de.js';
+import fr from '../../src/Cluster.Gateway/wwwroot/text/languages/fr.js';
+import ja from '../../src/Cluster.Gateway/wwwroot/text/languages/ja.js';
+import { urlsIn } from '../../src/Cluster.Gateway/wwwroot/text/links.js';
+import { mentionsIn } from '../../src/Cluster.Gateway/wwwroot/text/mentions.js';
+import { errorsIn } from '../../src/Cluster.Gateway/wwwroot/text/words.js';
 import { layoutOf } from '../../src/Cluster.Sample/wwwroot/call/layout.js';
 import { runCases } from './cases.mjs';
-import { PAGES, ROOM_VIEW, textsIn } from './catalogs.mjs';
+import { PAGES, SDK, textsIn } from './catalogs.mjs';
 
 const LANGUAGES = ['de', 'fr', 'ja'];
 const read = path => readFileSync(new URL(`../../src/${path}`, import.meta.url), 'utf8');
@@ -23,7 +23,7 @@ const startsBeforeEndOf = (a, b) => a.left < b.left + b.width && a.top < b.top +
 await runCases({
   'each text has each translation, with the same values'() {
     const ofPages = Object.values(PAGES).map(page => [page.folder, LANGUAGES.map(language => catalogOf(page, language))]);
-    for (const [folder, catalogs] of [...ofPages, [ROOM_VIEW, [de, fr, ja]]]) {
+    for (const [folder, catalogs] of [...ofPages, [SDK, [de, fr, ja]]]) {
       for (const catalog of catalogs) {
         assert.deepEqual(textsIn(folder).filter(text => !catalog[text]), []);
         for (const [text, translated] of Object.entries(catalog)) assert.deepEqual(valuesOf(translated), valuesOf(text), text);

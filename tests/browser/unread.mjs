@@ -1,7 +1,7 @@
-// Holds the chat page's unread counts against a recount, while lists and items arrive in any order.
+// Holds the store's unread counts against a recount, while lists and items arrive in any order.
 
 import assert from 'node:assert/strict';
-import { UnreadCounts } from '../../src/Cluster.Sample/wwwroot/rooms/unread.js';
+import { UnreadCounts } from '../../src/Cluster.Gateway/wwwroot/store/unread.js';
 import { runCases } from './cases.mjs';
 
 function recount(items, head, read) {

@@ -401,4 +401,5 @@ check package_pages . "a package lacks tags, a description or a readme of its ow
 finish_checks
 
 cat said.short_readme
+grep -h '^WebSockets' said.template
 report

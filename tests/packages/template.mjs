@@ -78,6 +78,21 @@ async function chat(ann, bob) {
   await ann.goBack();
 }
 
+async function visitTenRooms(page) {
+  let sockets = 0;
+  page.on('websocket', () => sockets++);
+  await page.reload();
+  await client(await connected(page), own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`, { newest: 0 }))));
+  for (let index = 0; index < 10; index++) {
+    await page.locator('[part~=room]', { hasText: `room-${index}` }).click();
+    await page.getByRole('heading', { name: `room-${index}` }).waitFor();
+    await sees(page, 'made the room', 'event');
+  }
+  await page.locator('[part~=room]', { hasText: 'lobby' }).click();
+  console.log(`WebSockets of a tab that visits ten rooms: ${sockets}`);
+  assert.equal(sockets, 1);
+}
+
 async function endAccounts(witness) {
   const [laptop, phone] = [await register('Carla'), await logIn('Carla')];
   const foreignDraft = 'actor-cluster draft\na user of another server\n';
@@ -127,6 +142,7 @@ try {
   assert.deepEqual(names.filter(name => !name.endsWith('.chat')), []);
   assert.match(await ann.title(), /My\.Chat$/);
   await chat(ann, bob);
+  await visitTenRooms(bob);
   await endAccounts(bob);
   if (replica) await failOver([ann, bob]);
 } finally {

@@ -106,6 +106,7 @@ internal static class CommandBindings
             describeMissing: InboxFrames.RequireChoice
         ),
         ["typing"] = new(AddressRequirement.ChatRoom),
+        ["unsubscribe"] = new(AddressRequirement.ChatRoom),
         ["focus"] = new(AddressRequirement.OptionalRoom),
         ["history"] = new(AddressRequirement.Room, RequireHistoryRange),
         ["search"] = new UnorderedBinding<MessagePage>(

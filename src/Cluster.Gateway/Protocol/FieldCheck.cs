@@ -49,6 +49,7 @@ internal sealed class FieldCheck
         ["info"] = [],
         ["read"] = ["seq"],
         ["typing"] = [],
+        ["unsubscribe"] = [],
         ["focus"] = [],
         ["history"] = ["after", "before", "limit", "onlyMessages"],
         ["search"] = ["before", "limit", "text", "reply", .. s_filters],

@@ -101,6 +101,9 @@ internal sealed record RoomFields
     /// <summary>For <c>status</c>: true to change only the text.</summary>
     public bool KeepsShow { get; init; }
 
+    /// <summary>For <c>focus</c>: true to get the typing of all rooms again.</summary>
+    public bool OnAllRooms { get; init; }
+
     /// <summary>For <c>search</c>: the author whose messages are searched.</summary>
     public string Author { get; init; } = "";
 
@@ -170,6 +173,7 @@ internal sealed record RoomFields
             Before = Number("before", 0, ref error),
             Piece = Number("piece", 0, ref error),
             KeepsShow = Flag("keepShow"),
+            OnAllRooms = Flag("allRooms"),
             SharesHistory = Flag("sharedHistory"),
             WithLast = Flag("withLast"),
             WithReceipts = Flag("withReceipts"),

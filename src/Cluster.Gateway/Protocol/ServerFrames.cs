@@ -58,7 +58,8 @@ internal static class ServerFrames
         int spreadMs,
         IEnumerable<ChatNode> hosts,
         TimeSpan? expiresIn = null,
-        bool takesOutboxKeys = false
+        bool takesOutboxKeys = false,
+        long? fileBytesMax = null
     ) =>
         Write(json =>
         {
@@ -78,6 +79,8 @@ internal static class ServerFrames
             json.WriteNumber("textChars", ChatRoom.TextCharactersMax);
             json.WriteNumber("unanswered", GatewayLimits.PendingCommands);
             json.WriteNumber("frameBytes", GatewayLimits.FrameBytes);
+            if (fileBytesMax is { } bytes)
+                json.WriteNumber("fileBytes", bytes);
             json.WriteEndObject();
         });
 

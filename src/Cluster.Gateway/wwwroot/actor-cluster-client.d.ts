@@ -279,6 +279,8 @@ export class ClusterClient {
   join(room: Room, options?: { newest?: number }): Promise<Joined>;
   /** Like `join`, but fails with `NotInRoom` instead of making the user a member. `newest` is 0 by default. */
   subscribe(room: Room, options?: { newest?: number }): Promise<Joined>;
+  /** Ends a chat room's stream, and keeps the membership. Await the room's join first. A node before 0.5.0 rejects it. */
+  unsubscribe(room: Room): Promise<Sequenced>;
   /** A direct conversation is only hidden, and with `upTo` only if it has no message after that item. */
   leave(room: Room, options?: { upTo?: number }): Promise<Sequenced>;
   do(room: Room, act: RoomAction, options?: { whom?: string; text?: string }): Promise<Sequenced>;

@@ -14,6 +14,7 @@ import { KNOWN_MAX, copyOf, fingerprintOf, pageOf } from './actor-cluster-list.j
 import { addressOf, directRoom } from './actor-cluster-rooms.js';
 import { ClientSession, conferenceKey } from './actor-cluster-session.js';
 import { AccessTokens, subprotocolsOf } from './actor-cluster-tokens.js';
+import { LIMITS, ON_REPLY, RUN, SIGNAL } from './store/client-keys.js';
 
 export { ClusterClientError } from './actor-cluster-files.js';
 export { ClientSession, addressOf, conferenceKey, directRoom, privateRoom } from './actor-cluster-session.js';
@@ -96,6 +97,12 @@ export class ClusterClient {
   get hasEnded() { return this.#ended !== null; }
   get takesOutboxKeys() { return this.#session.takesOutboxKeys === true; }
 
+  /** Vue wraps only plain objects in its proxies, which private fields reject. */
+  get [Symbol.toStringTag]() { return 'ClusterClient'; }
+  get [LIMITS]() { return this.#session.limits; }
+
+  [RUN](kind, room, fields, signal) { return this.#run(kind, room, given(fields), signal); }
+
   seenIn(room) { return this.#session.rooms.seenIn(room); }
 
   /** Fulfilled at the first welcome; from then on the client keeps itself connected until close(). */
@@ -136,6 +143,9 @@ export class ClusterClient {
   /** The same for a chat room of the user's list, but it never makes the user a member. */
   subscribe(room, { newest = 0 } = {}) { return this.#run('join', room, { newest, ifMember: true }); }
 
+  /** Ends a chat room's stream, and keeps the membership. Await the room's join first. */
+  unsubscribe(room) { return this.#run('unsubscribe', room); }
+
   /** {seq}: ends the membership and forgets the room. */
   leave(room, { upTo } = {}) { return this.#run('leave', room, given({ upTo })); }
 
@@ -143,9 +153,9 @@ export class ClusterClient {
    * {seq} of the message, which comes in the stream as well. reply: the first message of its thread.
    * answers: the one there that it answers. files: 10 at most, as attach() gave them.
    */
-  say(room, text, { reply, answers, files = [], type, data, asOf, outboxKey, seenSeq, seenAt } = {}) {
+  say(room, text, { reply, answers, files = [], type, data, asOf, outboxKey, seenSeq, seenAt, [SIGNAL]: signal } = {}) {
     const fields = given({ reply, answers, type, data, outboxKey, seenSeq, seenAt, asOf: positionOf(asOf) });
-    return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) });
+    return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) }, signal);
   }
 
   /** {id, name, type, bytes}: brings a File, or a Blob with a name, to a room; within a day a message of the user there may carry it. */
@@ -295,11 +305,16 @@ export class ClusterClient {
   /** An older server rejects it, and sends the typing of all rooms. */
   #sendFocus() { if (this.#focus !== null && this.#session.isUp) this.#run('focus', this.#focus); }
 
-  #run(kind, room, fields = {}) {
+  #run(kind, room, fields = {}, signal = null) {
     const answer = new Promise((resolve, reject) => {
       if (this.#ended) throw this.#ended;
       const effects = [];
-      this.#session.submit({ kind, room, fields, resolve, reject }, effects);
+      const command = { kind, room, fields, resolve, reject };
+      signal?.addEventListener('abort', () => {
+        command.isAbandoned = true;
+        reject(new ClusterClientError('Discarded', 'The command was cancelled. It may have taken effect.'));
+      });
+      this.#session.submit(command, effects);
       this.#perform(effects);
     });
     answer.catch(() => {}); // Whoever does not wait for the answer need not hear of it; unobserved it would end a process of Node.js.
@@ -432,7 +447,10 @@ export class ClusterClient {
     for (const effect of effects) {
       if (effect.send) socket?.send(JSON.stringify(effect.send));
       else if (effect.complete && effect.answer.code) effect.complete.reject(rejectionOf(effect.answer));
-      else if (effect.complete) effect.complete.resolve(effect.answer);
+      else if (effect.complete) {
+        this.#raise(() => this[ON_REPLY]?.(effect.complete, effect.answer));
+        effect.complete.resolve(effect.answer);
+      }
       else if (effect.reset) effect.reset.reject(new ClusterClientError('ClientReset', `Whether '${effect.reset.kind}' took effect is unknown: the session was lost.`));
       else if (effect.deliver) this.#raise(() => this.#listenerOf(effect.deliver.room).onItems(effect.deliver.items));
       else if (effect.stream) this.#tellFollower(effect);

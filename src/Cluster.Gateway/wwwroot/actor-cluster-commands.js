@@ -48,7 +48,7 @@ export class CommandWindow {
     this.frameBytesMax = frameBytes || this.frameBytesMax;
     this.isOpen = true;
     this.quietTicks = 0;
-    for (const command of this.unanswered) this.sendNow(command, effects);
+    for (const command of [...this.unanswered]) this.sendNow(command, effects);
     this.advance(effects);
   }
 
@@ -149,7 +149,7 @@ export class CommandWindow {
     } else if (read && this.unanswered.includes(read)) this.sendNow(read, effects);
     if (!lane) return;
     lane.waiting = false;
-    for (const command of this.unanswered)
+    for (const command of [...this.unanswered])
       if (isOrdered(command) && command.id >= lane.resendFrom && command.room === lane.room) this.sendNow(command, effects);
   }
 
@@ -204,6 +204,10 @@ export class CommandWindow {
 
   /** `prev` is the newest id before this one that is unanswered and acts on the same room. */
   sendNow(command, effects) {
+    if (command.isAbandoned) {
+      this.settle(command);
+      return;
+    }
     command.sent = true;
     const frame = { op: 'cmd', id: command.id };
     const prev = isOrdered(command) ? this.unanswered.findLast(c => c.id < command.id && isOrdered(c) && c.room === command.room) : undefined;

@@ -22,6 +22,9 @@ export class Conference {
   /** The item with which each participant last raised their hand. */
   #raisedAt = new WeakMap();
 
+  /** Vue wraps only plain objects in its proxies, which private fields reject. */
+  get [Symbol.toStringTag]() { return 'Conference'; }
+
   /** user: whose name it is that the server knows; the client's own by default. */
   constructor(client, name, user = client.user) {
     this.name = name;

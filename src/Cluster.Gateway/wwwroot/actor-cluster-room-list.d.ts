@@ -3,6 +3,10 @@
 import type { AccessTokenCallback, ClusterClient, OwnRoom, Room, RoomKind } from './actor-cluster-client.js';
 import type { TextStorage } from './actor-cluster-outbox.js';
 import type { ActorClusterRoomAttributes } from './actor-cluster-room.js';
+import type { ChatStore } from './actor-cluster-store.js';
+
+/** Returns the content of a room's button, or null for the standard one. */
+export type RoomRenderer = (entry: OwnRoom, texts: { label: string; preview: string }) => Node | null | undefined;
 
 export interface ActorClusterRoomListAttributes extends Omit<ActorClusterRoomAttributes, 'room' | 'private' | 'direct'> {
   /** The id of the `<actor-cluster-room>` that shows the chosen room. */
@@ -27,9 +31,11 @@ export class ActorClusterRoomList extends HTMLElement {
   /** The title of the selected room, or the name of the conversation's other user. */
   readonly selectedLabel: string;
   readonly rooms: OwnRoom[];
-  /** Leave its handlers to the element. Null outside a document. */
+  renderRow: RoomRenderer | null;
+  store: ChatStore | null;
+  /** The element's own client on the store's connection. Null outside a document. */
   readonly client: ClusterClient | null;
-  /** Reads the list again. Call it after you have changed the list through `client`. */
+  /** Reads the list again. The list also does so by itself. */
   refresh(): void;
 }
 

@@ -1,30 +1,35 @@
 // <actor-cluster-room-list for="chat">: the user's rooms with their last messages (docs/inbox.md). Importing this module defines it.
 
 import { addressOf } from './actor-cluster-client.js';
-import { ClientElement, LINK, RESTART } from './room/element.js';
+import { ClientElement, LINK, START, STOP } from './room/element.js';
 import { InboxPanel } from './room/inbox/panel.js';
-import { RoomsFeed } from './room/inbox/rooms-feed.js';
-import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, roomOf } from './room/settings.js';
-import { languageOf, wordsFor } from './room/words.js';
+import { paced } from './room/paced.js';
+import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, hasMarkdown, languageOf, roomOf } from './room/settings.js';
+import { listenTo } from './store/signal.js';
+import { wordsFor } from './text/words.js';
+
+/** @import { OwnRoom } from './actor-cluster-client.js' */
 
 export class ActorClusterRoomList extends ClientElement {
   static observedAttributes = [...COMMON_ATTRIBUTES, 'for'];
 
   #root = this.attachShadow({ mode: 'open' });
-  /** @type {RoomsFeed | null} */
-  #feed = null;
   /** @type {InboxPanel | null} */
   #panel = null;
   /** @type {string | null} */
   #selected = null;
+  /** @type {import('./actor-cluster-room-list.js').RoomRenderer | null} */
+  #renderRow = null;
   #label = '';
-  /** The join with which each membership of the last list began. @type {Map<string, number>} */
-  #joins = new Map();
+  /** The entries of the last event, as text. */
+  #reported = 'null';
+  #update = paced(() => this.#draw());
   #observer = new MutationObserver(() => this.#draw());
+  #stopListening = () => {};
 
   constructor() {
     super();
-    this[LINK].upgrade('selected');
+    this[LINK].upgrade('selected', 'renderRow');
   }
 
   get selected() { return this.#target ? roomOf(this.#target) : this.#selected; }
@@ -36,72 +41,86 @@ export class ActorClusterRoomList extends ClientElement {
       if (name === address?.kind) this.#target?.setAttribute(name, address.name);
       else this.#target?.removeAttribute(name);
     }
-    this.#draw();
+    this.#drawLabel();
+    this.#update();
   }
 
   get selectedLabel() { return this.#label; }
 
-  get rooms() { return structuredClone(this.#feed?.rooms ?? []); }
+  get rooms() { return structuredClone(this.#entries); }
 
-  get client() {
-    this[LINK].apply();
-    return this.#feed?.client ?? null;
+  get renderRow() { return this.#renderRow; }
+
+  set renderRow(render) {
+    this.#renderRow = render ?? null;
+    this.#update();
   }
 
-  refresh() { this.#feed?.refresh(); }
+  refresh() { this[LINK].store?.connection.list.refresh(); }
 
   get #target() {
     const root = /** @type {Document | ShadowRoot} */ (this.getRootNode());
     return this.isConnected ? root.getElementById(this.getAttribute('for') ?? '') : null;
   }
 
-  [RESTART]() {
-    const link = this[LINK];
-    this.#feed?.close();
-    this.#feed = null;
+  /** @returns {OwnRoom[]} */
+  get #entries() {
+    const list = this[LINK].store?.connection.list;
+    const isOwnField = (/** @type {[string, unknown]} */ [name, value]) => !['isListed', 'topic'].includes(name) && value !== undefined;
+    const entries = list?.isLoaded ? list.entries : [];
+    return entries.map(entry => /** @type {any} */ (Object.fromEntries(Object.entries(entry).filter(isOwnField))));
+  }
+
+  [STOP]() {
+    this.#stopListening();
     this.#observer.disconnect();
-    if (!this.isConnected) return;
-    const words = wordsFor(languageOf(this));
-    const panel = this.#panel = new InboxPanel(this.#root, words, {
-      hasMarkdown: this.hasAttribute('markdown'),
+  }
+
+  [START]() {
+    const link = this[LINK];
+    const panel = this.#panel = new InboxPanel(this.#root, wordsFor(languageOf(this)), {
+      hasMarkdown: hasMarkdown(this),
       reconnect: () => link.restart(),
-      choose: room => {
-        if (!link.dispatch('select', { room, ...addressOf(room) }, true)) return;
-        this.selected = room;
-        Object(this.#target).reopen?.();
-        this.#target?.scrollIntoView({ block: 'nearest' });
-      },
+      choose: room => this.#choose(room),
     });
-    const failed = (/** @type {import('./room/conversation.js').Failure} */ failure) => link.dispatch('error', failure);
     try {
-      this.#feed = new RoomsFeed(link.open(), words, {
-        failed,
-        changed: () => queueMicrotask(() => this.#draw()),
-        listed: () => {
-          this.#reopenIfReturned();
-          link.dispatch('rooms', { rooms: this.rooms });
-        },
-        connection: change => link.report(change),
-      });
+      const store = link.open({ onListFailed: failure => link.dispatch('error', failure) });
+      store.showList(true);
+      this.#stopListening = listenTo([store.signal, store.listSignal], this.#update);
       this.#draw();
     } catch (error) {
       panel.notify(Object(error).message);
-      failed({ code: 'BadAttribute', message: Object(error).message });
+      link.dispatch('error', { code: 'BadAttribute', message: Object(error).message });
     }
   }
 
-  #reopenIfReturned() {
-    const { selected } = this;
-    const joins = new Map(this.#feed?.rooms?.filter(entry => !entry.invited).map(({ room, since }) => [room, since]));
-    if (selected && joins.has(selected) && joins.get(selected) !== this.#joins.get(selected)) Object(this.#target).reopen?.();
-    this.#joins = joins;
+  /** @param {string} room */
+  #choose(room) {
+    const link = this[LINK];
+    if (!link.dispatch('select', { room, ...addressOf(room) }, true)) return;
+    if (link.store?.connection.list.entryOf(room).invited) link.store.actsIn(room).join();
+    this.selected = room;
+    Object(this.#target).reopen?.();
+    this.#target?.scrollIntoView({ block: 'nearest' });
   }
 
   #draw() {
-    if (!this.#feed) return;
+    const { store } = this[LINK];
+    if (!store) return;
+    const entries = this.#entries;
     if (this.#target) this.#observer.observe(this.#target, { attributeFilter: ROOM_ATTRIBUTES });
-    this.#panel?.draw(this.#feed, this.selected);
-    const label = this.#panel?.labelOf(this.#feed, this.selected) ?? '';
+    this.#panel?.draw(store, entries, this.selected, this.#renderRow);
+    const text = JSON.stringify(store.connection.list.isLoaded ? entries : null);
+    if (text !== this.#reported) {
+      this.#reported = text;
+      this[LINK].dispatch('rooms', { rooms: structuredClone(entries) });
+    }
+    this.#drawLabel();
+  }
+
+  #drawLabel() {
+    const { store } = this[LINK];
+    const label = (store && this.#panel?.labelOf(store, this.selected)) ?? this.#label;
     if (label !== this.#label) this[LINK].dispatch('label', { label: this.#label = label });
   }
 }

@@ -4,9 +4,19 @@ import type {
   AccessTokenCallback, ClusterClient, ConnectionChange, ErrorCode, Item, Message, MessageContent, Room, Sequenced,
 } from './actor-cluster-client.js';
 import type { TextStorage } from './actor-cluster-outbox.js';
+import type { ChatStore } from './actor-cluster-store.js';
 
 /** Returns the content of a message, or null for its text. Build it from text nodes: the item comes from another user. */
 export type MessageRenderer = (item: Message) => Node | null | undefined;
+
+/**
+ * Returns the content of the row of a message or of another event, or null for the standard one. `name` is that of the item's user.
+ * `standard` has the standard content, which you can place within your own.
+ */
+export type RowRenderer = (item: Item, row: { name: string; standard: DocumentFragment }) => Node | null | undefined;
+
+/** Returns the actions to add to a message's menu. It is called when the user opens that menu. */
+export type MessageActions = (item: Message) => readonly { label: string; run: () => void }[] | null | undefined;
 
 /** The attributes of `<actor-cluster-room>`, for JSX typings. */
 export interface ActorClusterRoomAttributes {
@@ -18,7 +28,7 @@ export interface ActorClusterRoomAttributes {
   path?: string;
   'token-url'?: string;
   user?: string;
-  /** If it is present, messages are shown with their Markdown. */
+  /** Unless it is absent or `false`, messages are shown with their Markdown. */
   markdown?: boolean | '';
 }
 
@@ -35,7 +45,11 @@ export class ActorClusterRoom extends HTMLElement {
   /** Keeps drafts and unsent messages. `localStorage` by default; null for none. */
   storage: TextStorage | null;
   renderMessage: MessageRenderer | null;
-  /** The current client, for further commands. Leave its handlers to the element. Null without a room or a document. */
+  renderRow: RowRenderer | null;
+  actions: MessageActions | null;
+  /** The store that it draws. One that you set takes the place of `server`, `path`, `user`, the token and `storage`. */
+  store: ChatStore | null;
+  /** The element's own client on the store's connection, for further commands. Null without a room or a document. */
   readonly client: ClusterClient | null;
   /** Sends a message as the user. Resolves when it is on stable storage. */
   send(text: string, content?: MessageContent): Promise<Sequenced>;
@@ -43,6 +57,8 @@ export class ActorClusterRoom extends HTMLElement {
   showMessage(seq: number): void;
   /** Joins the room again if it has ended, as after a removal. Otherwise it does nothing. */
   reopen(): void;
+  /** Puts the cursor into the text box. */
+  focus(): void;
 }
 
 declare global {

@@ -1,50 +1,45 @@
 // <actor-cluster-room room="lobby">: a complete chat room in one tag (docs/browser.md). Importing this module defines the element.
 
 import { ClusterClientError } from './actor-cluster-client.js';
-import { newKey } from './outbox/shelf.js';
-import { Connection } from './room/connection.js';
-import { ClientElement, LINK, RESTART } from './room/element.js';
-import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, roomOf } from './room/settings.js';
+import { ClientElement, LINK, START, STOP } from './room/element.js';
+import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, hasMarkdown, languageOf, roomOf } from './room/settings.js';
 import { View } from './room/view.js';
-import { languageOf, wordsFor } from './room/words.js';
+import { failureOf } from './store/failures.js';
+import { Lease } from './store/lease.js';
+import { wordsFor } from './text/words.js';
 
 /** @import { MessageContent } from './actor-cluster-client.js' */
-/** @import { MessageRenderer } from './actor-cluster-room.js' */
-/** @import { Words } from './room/words.js' */
+/** @import { Hooks } from './room/lines.js' */
 
 export class ActorClusterRoom extends ClientElement {
   static observedAttributes = [...ROOM_ATTRIBUTES, ...COMMON_ATTRIBUTES];
 
   #root = this.attachShadow({ mode: 'open' });
-  /** The language and the formatting for which the view was created. */
-  #look = '';
+  /** The texts and the formatting for which the view was created. @type {unknown[]} */
+  #look = [];
   /** Null until the element has been in a document. @type {View | null} */
   #view = null;
-  /** @type {Connection | null} */
-  #connection = null;
-  /** @type {MessageRenderer | null} */
-  #renderMessage = null;
-  /** The conversation by its user's id, if `direct` is another name. By the next reconnect, that name may belong to another user. */
-  #resolved = { settings: {}, room: '' };
+  /** @type {Lease | null} */
+  #lease = null;
+  /** @type {Hooks} */
+  #hooks = { renderMessage: null, renderRow: null, actions: null };
 
   constructor() {
     super();
-    this[LINK].upgrade('renderMessage');
+    this[LINK].upgrade(...Object.keys(this.#hooks));
   }
 
-  get renderMessage() { return this.#renderMessage; }
+  get renderMessage() { return this.#hooks.renderMessage; }
 
-  set renderMessage(render) {
-    this.#renderMessage = render ?? null;
-    if (!this.#view) return;
-    this.#view.renderMessage = this.#renderMessage;
-    this.#view.update();
-  }
+  set renderMessage(render) { this.#hook('renderMessage', render); }
 
-  get client() {
-    this[LINK].apply();
-    return this.#connection?.client ?? null;
-  }
+  get renderRow() { return this.#hooks.renderRow; }
+
+  set renderRow(render) { this.#hook('renderRow', render); }
+
+  get actions() { return this.#hooks.actions; }
+
+  set actions(actions) { this.#hook('actions', actions); }
 
   /**
    * @param {string} text
@@ -52,8 +47,15 @@ export class ActorClusterRoom extends ClientElement {
    */
   async send(text, { type, data } = {}) {
     const conversation = this.#conversation();
+    const { ending } = conversation.connection;
+    if (ending) throw new ClusterClientError(ending.code, ending.message);
     conversation.openNewest();
-    return conversation.send({ text, type, data, key: newKey(), files: [] });
+    try {
+      return await conversation.acts.send({ text, type, data });
+    } catch (error) {
+      if (failureOf(error).code !== 'Discarded') this[LINK].dispatch('error', failureOf(error));
+      throw error;
+    }
   }
 
   /** @param {number} seq */
@@ -61,12 +63,22 @@ export class ActorClusterRoom extends ClientElement {
     if (!Number.isSafeInteger(seq) || seq < 1) throw new TypeError(`seq is ${seq}; give a message's sequence number, from 1.`);
     const conversation = this.#conversation();
     this.#view?.closePanel();
-    conversation.open(seq);
+    conversation.openMessage(seq);
   }
 
   reopen() {
+    const link = this[LINK];
+    link.apply();
+    const { ending, membership } = this.#lease?.conversation ?? {};
+    if (!ending) return;
+    const hasLostRoom = membership?.ending !== null;
+    if (link.store?.connection.ending) link.restart();
+    if (hasLostRoom) this.#lease?.conversation.acts.join();
+  }
+
+  focus() {
     this[LINK].apply();
-    if (this.#connection?.conversation.state === 'ended') this[LINK].restart();
+    this.#view?.focus();
   }
 
   connectedCallback() {
@@ -74,26 +86,22 @@ export class ActorClusterRoom extends ClientElement {
     this.#view?.moved();
   }
 
-  #conversation() {
-    this[LINK].apply();
-    if (!this.#connection) throw new ClusterClientError('NotInRoom', 'The element is not in a document, or names no room.');
-    return this.#connection.conversation;
+  [STOP]() {
+    this.#view?.show(null);
+    this.#lease?.release();
+    this.#lease = null;
   }
 
-  [RESTART]() {
-    this.#view?.show(null);
-    const former = this.#connection?.conversation;
-    if (former?.outbox.all.user === '') this[LINK].drafts.keepRejected(former.outbox.all, former.room); // That outbox is not stored.
-    this.#connection?.close();
-    this.#connection = null;
-    if (!this.isConnected) return;
-    const words = wordsFor(languageOf(this));
-    const view = this.#viewFor(words, this.hasAttribute('markdown'));
+  [START]() {
+    const view = this.#viewForLook();
     try {
-      this.#connection = this.#open(words);
-      view.show(this.#connection?.conversation ?? null);
+      const room = roomOf(this);
+      if (room === null) this[LINK].release();
+      else this.#lease = this.#open(room);
+      view.show(this.#lease);
     } catch (error) {
       const { message } = /** @type {Error} */ (error);
+      this[LINK].release();
       view.show(null);
       view.notify(message);
       this[LINK].dispatch('error', { code: 'BadAttribute', message });
@@ -101,41 +109,51 @@ export class ActorClusterRoom extends ClientElement {
   }
 
   /**
-   * @param {Words} words
-   * @param {boolean} hasMarkdown
+   * @template {keyof Hooks} Name
+   * @param {Name} name
+   * @param {Hooks[Name]} hook
    */
-  #viewFor(words, hasMarkdown) {
-    const look = `${words.locale} ${hasMarkdown}`;
-    if (!this.#view || look !== this.#look) {
-      const { drafts } = this[LINK];
-      this.#view = new View(this.#root, { words, hasMarkdown, drafts, reportsOtherRooms: true, reconnect: () => this[LINK].restart() });
-      this.#view.renderMessage = this.#renderMessage;
+  #hook(name, hook) {
+    if (this.#hooks[name] === (hook ?? null)) return;
+    this.#hooks = { ...this.#hooks, [name]: hook ?? null };
+    if (!this.#view) return;
+    this.#view.hooks = this.#hooks;
+    this.#view.update();
+  }
+
+  #conversation() {
+    this[LINK].apply();
+    if (!this.#lease) throw new ClusterClientError('NotInRoom', 'The element is not in a document, or names no room.');
+    return this.#lease.conversation;
+  }
+
+  #viewForLook() {
+    const words = wordsFor(languageOf(this));
+    const look = [words, hasMarkdown(this)];
+    if (!this.#view || look.some((part, index) => part !== this.#look[index])) {
+      this.#view = new View(this.#root, {
+        words,
+        hasMarkdown: hasMarkdown(this),
+        isAlone: true,
+        reopen: () => this.reopen(),
+        failed: failure => this[LINK].dispatch('error', failure),
+      });
+      this.#view.hooks = this.#hooks;
       this.#look = look;
     }
     return this.#view;
   }
 
-  /** @param {Words} words */
-  #open(words) {
-    const room = roomOf(this);
-    if (room === null) return null;
-    const { settings } = this[LINK];
-    return new Connection(this[LINK].open(), this.#resolved.settings === settings ? this.#resolved.room : room, words, {
-      resolved: stored => {
-        const wanted = this.#connection?.conversation.wanted;
-        this.#resolved = { settings, room: stored };
-        this[LINK].restart();
-        if (wanted) this.showMessage(wanted);
-      },
-      items: items => this[LINK].dispatch('items', { room, items: structuredClone(items) }),
-      connection: change => this[LINK].report(change),
-      failed: failure => this[LINK].dispatch('error', failure),
-      failedAfterClose: failure => {
-        const reason = failure.code === 'Disposed' ? '' : words.explain(failure);
-        this.#view?.notify(`${words.t('A change in another conversation was not confirmed. Check it there.')} ${reason}`);
-        this[LINK].dispatch('error', failure);
-      },
+  /** @param {string} room */
+  #open(room) {
+    const link = this[LINK];
+    const isShown = (/** @type {string} */ key) => key === store.connection.streams.resolve(room);
+    const store = link.open({
+      onNews: (key, items) => isShown(key) && link.dispatch('items', { room, items: structuredClone(items) }),
+      onEnded: (key, failure) => isShown(key) && this.#lease?.conversation.ending && link.dispatch('error', failure),
     });
+    store.visit(room);
+    return new Lease(store, room);
   }
 }
 

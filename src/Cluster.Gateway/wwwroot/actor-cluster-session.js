@@ -222,6 +222,7 @@ export class ClientSession {
     this.token = frame.token ?? this.token;
     this.expiresInMs = expiryOf(frame);
     this.takesOutboxKeys = frame.outboxKeys === true;
+    this.limits = frame.limits;
     this.takeSpread(frame.spreadMs);
     this.takeHosts(frame);
     effects.push({ tell: { state: 'connected', node: this.node, resumed: Boolean(frame.resumed) } });
@@ -250,7 +251,9 @@ export class ClientSession {
     if (frame.code === 'BadToken' && this.token !== null) {
       this.token = null; // The next hello, to the same host, asks for a new client id.
       this.hosts.stay();
-    } else if (['NoUser', 'ForeignOrigin', 'BadVersion', 'BadFrame', 'FrameTooLong'].includes(frame.code)) {
+    } else if (frame.code === 'ForeignOrigin') { // Behind a proxy, a node's own address may reject a page that the given one accepts.
+      if (this.hosts.given.includes(this.hosts.current)) this.fatalCode = frame.code;
+    } else if (['NoUser', 'BadVersion', 'BadFrame', 'FrameTooLong'].includes(frame.code)) {
       this.fatalCode = frame.code;
     }
     this.disconnect(`${frame.code}: ${frame.message}`, effects);
@@ -273,7 +276,7 @@ export class ClientSession {
     if (!command) return; // A repeat's answer: the first one counted. Or that of a ping.
     this.commands.settle(command);
     if (opensRoom(command)) this.rooms.opened(command.room, frame.after ?? frame.seq ?? 0, frame.at);
-    else if (command.kind === 'leave') this.rooms.left(command.room);
+    else if (['leave', 'unsubscribe'].includes(command.kind)) this.rooms.left(command.room);
     if (opensRoom(command) && frame.at) this.rooms.saw(command.room, [{ seq: frame.after, at: frame.at }]);
     if (command.kind === 'history') this.rooms.saw(command.room, frame.items ?? []);
     if (command.kind === 'fill') this.rooms.filled(command, frame, effects);

@@ -3,9 +3,10 @@
 import { t } from './language.js';
 import { $, apart, attempt, button, element, notice, sure } from './page.js';
 import { NotifyChoice } from './room/inbox/notify-choice.js';
-import { mayModerate, ROLES } from './room/roles.js';
+import { reported } from './shell/acts.js';
 import { isComposing } from './shell/controls.js';
 import { nameOf, named, words as sdkWords } from './shell/names.js';
+import { mayModerate, ROLES } from './store/roles.js';
 
 const MEMBERS_MAX = 500;
 const ACTS = { moderator: t('Make moderator'), owner: t('Make owner'), member: t('Make plain member'), guest: t('Make guest'), remove: t('Remove'), ban: t('Ban') };
@@ -15,20 +16,20 @@ const isEdited = field => $(`new-${field}`).value.trim() !== $(`new-${field}`).d
 
 export class About {
   #client;
+  #store;
   #people;
   #talk;
   #choice;
   #room = null;
   #members = [];
-  /** The newest title or topic that awaits the server's reply, by the field and the room's key. */
-  #waiting = new Map();
 
   /** people: how they are. talk(user), leave(room): what to do when that is wanted. */
-  constructor(client, people, { talk, leave }) {
+  constructor(store, client, people, { talk, leave }) {
+    this.#store = store;
     [this.#client, this.#people, this.#talk] = [client, people, talk];
     /** (): other members are shown. */
     this.onMembers = () => {};
-    this.#choice = new NotifyChoice(sdkWords, (key, change) => attempt(() => client.notify(key, change)));
+    this.#choice = new NotifyChoice(sdkWords, (key, change) => attempt(() => void store.actsIn(key).notify(change)));
     $('block').before(this.#choice.node);
     $('more').addEventListener('click', () => this.#open($('about').hidden));
     $('about').addEventListener('keydown', event => {
@@ -40,7 +41,7 @@ export class About {
       event.preventDefault();
       attempt(async () => {
         const { value } = $('whom');
-        await client.do(this.#room.key, event.submitter?.value ?? 'invite', { whom: value.trim() });
+        await reported(store, this.#room.acts.do(event.submitter?.value ?? 'invite', { whom: value.trim() }));
         if ($('whom').value === value) $('whom').value = '';
       });
     });
@@ -50,36 +51,19 @@ export class About {
     });
     $('leave').addEventListener('click', () => attempt(() => leave(this.#room)));
     $('block').addEventListener('click', () => attempt(async () => {
-      const off = $('block').dataset.blocked === 'true';
       const room = this.#room;
-      await client.block(room.name, { off });
-      if (room === this.#room) this.#showBlock(!off);
+      const off = room.isBlocked;
+      await reported(store, room.acts.block(!off));
       notice(`${room.label}: ${off ? t('This person can write to you again.') : t('This person can no longer write to you or invite you.')}`, 'done');
     }));
   }
-
-  drawChoice() { this.#choice.draw(this.#room?.entry); }
 
   close() { this.#open(false); }
 
   /** Sends a title or topic if the user has changed it. Sending an unchanged one could undo another user's change. */
   async #save(field) {
-    const { key } = this.#room;
     const { value, dataset } = $(`new-${field}`);
-    const id = `${field} ${key}`;
-    const change = { text: value.trim() };
-    if (change.text === (this.#waiting.get(id)?.text ?? dataset.stored)) return;
-    this.#waiting.set(id, change);
-    try {
-      await this.#client.do(key, field, change);
-    } finally {
-      if (this.#waiting.get(id) === change) this.#waiting.delete(id);
-    }
-  }
-
-  #showBlock(isBlocked) {
-    $('block').dataset.blocked = isBlocked;
-    $('block').textContent = isBlocked ? t('Unblock') : t('Block');
+    if (value.trim() !== dataset.stored) await reported(this.#store, this.#room.acts.do(field, { text: value.trim() }));
   }
 
   /** Those who are shown: to be watched. */
@@ -89,8 +73,7 @@ export class About {
   show(room) {
     this.#room = room;
     this.#open(false);
-    this.#showBlock(false);
-    if (room) this.draw();
+    this.draw();
   }
 
   /** Something has happened in the room. */
@@ -105,9 +88,11 @@ export class About {
   /** Its head, and the people if they are shown. */
   draw() {
     const room = this.#room;
+    this.#choice.draw(room?.entry);
     if (!room) return;
-    $('title').replaceChildren(apart(room.label));
-    $('topic').replaceChildren(apart(room.kind === 'direct' ? this.#people.of(room.name).words : room.topic));
+    for (const [id, text] of [['title', room.label], ['topic', room.kind === 'direct' ? this.#people.of(room.name).words : room.topic]]) {
+      if ($(id).textContent !== text) $(id).replaceChildren(apart(text));
+    }
     for (const field of NAMING) {
       const input = $(`new-${field}`);
       const stored = room[field].replace(/[\r\n]/g, '').trim(); // As an input holds it.
@@ -120,6 +105,7 @@ export class About {
     $('invite').hidden = isDirect || room.permissions === 'guest';
     $('members').hidden = isDirect;
     $('block').hidden = !isDirect || room.name === this.#client.user;
+    $('block').textContent = isDirect && room.isBlocked ? t('Unblock') : t('Block');
     $('leave').textContent = isDirect ? t('Hide the conversation') : t('Leave the room');
     const former = new Map([...$('members').children].map(entry => [entry.dataset.user, entry]));
     for (const { user, role } of this.#members) {
@@ -139,18 +125,14 @@ export class About {
       this.onMembers();
       return;
     }
-    for (const field of NAMING) $(`new-${field}`).value = this.#waiting.get(`${field} ${this.#room.key}`)?.text ?? this.#room[field];
+    for (const field of NAMING) $(`new-${field}`).value = this.#room[field];
     this.draw();
     this.#read();
   }
 
   async #read() {
     const room = this.#room;
-    if (room.kind === 'direct') {
-      const { users } = await this.#client.blocked().catch(() => ({ users: [] }));
-      if (room === this.#room) this.#showBlock(users.includes(room.name));
-      return;
-    }
+    if (room.kind === 'direct') return;
     const { members } = await this.#client.members(room.key, { limit: MEMBERS_MAX }).catch(() => ({ members: this.#members })); // Without the store it stays as it was.
     if (room !== this.#room || $('about').hidden) return;
     this.#members = members;
@@ -182,10 +164,10 @@ export class About {
   #menuOf(user, acts) {
     const [menu, opener] = [element('details'), element('summary', '⋯')];
     opener.ariaLabel = t('What to do with {name}', { name: nameOf(user) });
-    const { key } = this.#room; // Another one may be shown by the time of the answer.
+    const room = this.#room; // Another one may be shown by the time of the answer.
     menu.append(opener, ...acts.map(act => button(ACTS[act], async () => {
       if (['remove', 'ban'].includes(act) && !await sure(act === 'ban' ? t('Ban {name}?', { name: nameOf(user) }) : t('Remove {name}?', { name: nameOf(user) }), ACTS[act])) return;
-      await this.#client.do(key, act, { whom: user });
+      await reported(this.#store, room.acts.do(act, { whom: user }));
     })));
     return menu;
   }

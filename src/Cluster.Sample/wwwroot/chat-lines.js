@@ -2,7 +2,8 @@
 
 import { t } from './language.js';
 import { element } from './room/dom.js';
-import { JOINED_EVENT, conferenceOf } from './rooms/calls.js';
+import { JOINED_EVENT } from './rooms/calls.js';
+import { conferenceOf } from './rooms/news.js';
 import { addressOfPage } from './shell/header.js';
 
 /**

@@ -6,6 +6,7 @@ import { $, attempt } from './page.js';
 import { ListView } from './room/inbox/list-view.js';
 import { addressOfPage } from './shell/header.js';
 import { words } from './shell/names.js';
+import { labelOf } from './store/membership.js';
 
 /** @import { OwnRoom } from './actor-cluster-client.js' */
 
@@ -21,18 +22,20 @@ export function createList(choose) {
 }
 
 /**
- * @param {{invitations: OwnRoom[], list: {entry: OwnRoom, kind: string, name: string, label: string, isInvited: boolean}[]}} rooms
+ * @param {import('./store/store.js').Store} store
+ * @param {OwnRoom[]} entries
  * @param {{of: (user: string) => {show: string, words: string}}} people
- * @param {import('./actor-cluster-outbox.js').Outbox} outbox
  * @returns {import('./room/inbox/list-view.js').Listed[]}
  */
-export const entriesOf = ({ invitations, list }, people, outbox) => [
-  ...invitations.map(entry => ({ ...entry, label: titleOf(addressOf(entry.room).name) })),
-  ...list.map(({ entry, kind, name, label, isInvited }) => ({
-    ...entry,
-    label,
-    invited: isInvited,
-    presence: kind === 'direct' ? people.of(name) : undefined,
-    rejected: outbox.entries.findLast(({ room, rejection }) => room === entry.room && rejection),
-  })),
+export const linesOf = ({ connection: { list, profiles }, queue }, entries, people) => [
+  ...list.invitations.map(entry => ({ ...entry, label: titleOf(addressOf(entry.room).name) })),
+  ...entries.map(entry => {
+    const { kind, name } = addressOf(entry.room);
+    return {
+      ...entry,
+      label: labelOf(entry, profiles, words),
+      presence: kind === 'direct' ? people.of(name) : undefined,
+      rejected: queue.entries.findLast(({ room, rejection, draft }) => room === entry.room && rejection && draft),
+    };
+  }),
 ];

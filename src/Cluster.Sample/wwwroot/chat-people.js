@@ -2,38 +2,20 @@
 
 import { locale, t } from './language.js';
 
-const WATCHED_MAX = 1000;
 const WORDS = { available: t('available'), away: t('away'), busy: t('busy'), doNotDisturb: t('not to be disturbed') };
 const isSameDay = (one, other) => new Date(one).toDateString() === new Date(other).toDateString();
 
 export class People {
-  #client;
-  #watched = '';
+  #store;
 
-  constructor(client) {
-    this.#client = client;
-    /** user: {online, show, text, seen}. */
-    this.all = new Map();
-    /** (people): they are otherwise now. */
-    this.onChange = () => {};
-    client.onPeople = people => {
-      for (const person of people) this.all.set(person.user, person);
-      this.onChange(people);
-    };
-  }
+  constructor(store) { this.#store = store; }
 
-  /** Watches these and no others. again: the connection is a new one. */
-  watch(users, { again = false } = {}) {
-    const all = [...new Set(users)].slice(0, WATCHED_MAX).sort();
-    const names = JSON.stringify(all);
-    if (names === this.#watched && !again) return;
-    this.#watched = names;
-    return this.#client.watch(all).catch(() => {}); // After the next welcome it is said again.
-  }
+  /** Watches these and no others. */
+  watch(users) { this.#store.watch(this, users); }
 
   /** {show, words}: how somebody is, in one word for the page's colours and in some for its readers. */
   of(user) {
-    const { online, show, text, seen } = this.all.get(user) ?? {};
+    const { online, show, text, seen } = this.#store.connection.presence.people.get(user) ?? {};
     if (online === undefined) return { show: 'gone', words: '' };
     if (online) return { show, words: [WORDS[show] ?? show, text].filter(Boolean).join(' – ') };
     const when = new Date(seen ?? 0);

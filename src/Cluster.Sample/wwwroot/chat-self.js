@@ -3,6 +3,8 @@
 import { t } from './language.js';
 import { Shelf, defaultStorage } from './outbox/shelf.js';
 import { $, attempt } from './page.js';
+import { reported } from './shell/acts.js';
+import { setStatus } from './store/api/store.js';
 
 /** So long after a connection it may take until the cluster has noticed it. */
 const NOTICED_MS = 5000;
@@ -11,19 +13,18 @@ export class OwnStatus {
   #key;
   #shelf = new Shelf(defaultStorage(), '');
   #doubt = 0;
-  #saved = Promise.resolve();
+  #store;
 
-  constructor(client) {
-    this.#key = `status ${client.user}`;
+  constructor(store) {
+    this.#store = store;
+    this.#key = `status ${store.user}`;
     this.#show(this.#shelf.read(this.#key) ?? { show: 'available', text: '' });
     $('own').hidden = false;
     $('own-status').addEventListener('change', ({ target }) => {
       const said = { show: $('status').value, text: $('doing').value.trim() };
       const keepShow = target === $('doing'); // This page may not know yet that another device has made the user invisible.
-      this.#saved = this.#saved.then(() => attempt(async () => {
-        await client.status(said.show, said.text, { keepShow });
-        if (!keepShow) this.#show(said);
-      }));
+      if (!keepShow) this.#show(said);
+      attempt(() => reported(store, setStatus(store, { ...said, keepShow: keepShow || undefined })));
     });
     $('own-status').addEventListener('submit', event => {
       event.preventDefault();
@@ -34,6 +35,7 @@ export class OwnStatus {
   /** What the cluster tells the others. Somebody invisible is not there for himself either; nor is who has just come, for a moment. */
   heard({ online, show, text = '' }) {
     clearTimeout(this.#doubt);
+    if (this.#store.queue.waiting.some(({ command }) => command?.kind === 'status' && !command.fields.keepShow)) return;
     if (online) this.#show({ show, text });
     else this.#doubt = setTimeout(() => this.#show({ show: 'invisible', text: $('doing').value.trim() }), NOTICED_MS);
   }

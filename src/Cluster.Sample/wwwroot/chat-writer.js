@@ -6,7 +6,10 @@ import { Shelf, defaultStorage } from './outbox/shelf.js';
 import { sure } from './page.js';
 
 /** @param {string} user */
-export const draftShelfOf = user => new Shelf(defaultStorage(), `draft ${user}\n`);
+const draftPrefixOf = user => `draft ${user}\n`;
+
+/** Where the chat page's store keeps them. */
+export const storageSettings = () => ({ storage: defaultStorage(), scope: new URL('.', location.href).pathname, draftPrefixOf });
 
 /** @param {string} user */
 export async function confirmSignOut(user) {
@@ -15,6 +18,6 @@ export async function confirmSignOut(user) {
 
 /** @param {string} user */
 export function forgetDrafts(user) {
-  draftShelfOf(user).clear();
+  new Shelf(defaultStorage(), draftPrefixOf(user)).clear();
   forgetUnsent({ user });
 }

@@ -8,4 +8,4 @@ export function timeOf(at: number): HTMLTimeElement;
 export function notice(message: string, kind?: 'fault' | 'done'): void;
 export function attempt<T>(act: () => T | Promise<T>, onRefusal?: () => void): Promise<T | undefined>;
 export function sure(question: string, verb: string): Promise<boolean>;
-export function connect(options?: Partial<ClusterClientOptions>, onConnected?: (client: ClusterClient) => void): Promise<ClusterClient | null>;
+export function connect(options?: Pick<ClusterClientOptions, 'path' | 'accessToken'>): Promise<ClusterClient | null>;

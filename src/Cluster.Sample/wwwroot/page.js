@@ -1,9 +1,11 @@
 // What the sample's pages share. Text from others only ever goes into textContent.
 
-import { ClusterClient } from './actor-cluster-client.js';
 import { explain, locale, t, tNodes } from './language.js';
 import { signInAddress, whoIsHere } from './shell/header.js';
-import { knownProfiles, learnNames, named } from './shell/names.js';
+import { learnNames, named } from './shell/names.js';
+import { borrowClient } from './store/borrowed-client.js';
+import { settingsOf } from './store/settings.js';
+import { Store } from './store/store.js';
 
 const LOST = t('No connection, trying again…');
 const DONE_SHOWN_MS = 5000;
@@ -76,19 +78,27 @@ export function sure(question, verb) {
   }));
 }
 
-/** A connected client of whoever uses the page. ?user= names him on the server's own machine; else he signs in, and null is given while the browser goes there. */
-export async function connect(options = {}, onConnected = () => {}) {
-  const user = new URLSearchParams(location.search).get('user');
-  if (!options.accessToken && !await whoIsHere()) return null;
-  const client = new ClusterClient({ hosts: [new URL('.', location).href], user: options.accessToken ? null : user, ...options });
-  learnNames(client);
+/**
+ * Opens the page's store, and returns a connected client on it. ?user= names the user on the server's own machine. Otherwise they sign
+ * in, and the result is null while the browser goes there. Without `settings`, nothing is stored.
+ */
+export async function connect({ path, accessToken = null, settings } = {}) {
+  const user = accessToken ? null : new URLSearchParams(location.search).get('user');
+  if (!accessToken && !await whoIsHere()) return null;
+  const place = settingsOf({ server: new URL('.', location).href, path, user, storage: null });
+  const store = Store.open({ ...place, ...settings }, { token: accessToken, isActive: false });
+  const client = borrowClient(store);
+  learnNames(store);
   client.onConnection = change => {
     showConnection(client, change);
-    if (change.state === 'ended' && options.accessToken) $('connection').replaceChildren(); // A guest cannot sign in.
-    if (change.state === 'connected' && client.failOvers > 0) client.defer(() => knownProfiles().expire());
-    if (change.state === 'connected') onConnected(client);
+    if (change.state === 'ended' && accessToken) $('connection').replaceChildren(); // A guest cannot sign in.
   };
-  await client.connect();
+  try {
+    await client.connect();
+  } catch (error) {
+    store.close();
+    throw error;
+  }
   return client;
 }
 

@@ -66,8 +66,9 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var released = await RawClient.GreetAsync(shared.Url, "eve");
         await using var inTwo = await RawClient.GreetAsync(shared.Url, "kim");
         await using var inNone = await RawClient.GreetAsync(shared.Url, "lee");
+        await using var inAll = await RawClient.GreetAsync(shared.Url, "ida");
         string[] rooms = ["one", "two"];
-        foreach (var client in (RawClient[])[typist, released, inTwo, inNone])
+        foreach (var client in (RawClient[])[typist, released, inTwo, inNone, inAll])
         {
             foreach (var room in rooms)
                 await AskAsync(client, $""" "cmd":"join","room":"{room}" """);
@@ -76,10 +77,13 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
         await AskAsync(inTwo, """ "cmd":"focus","room":"one" """);
         await AskAsync(inTwo, """ "cmd":"focus","room":"two" """);
         await AskAsync(inNone, """ "cmd":"focus" """);
+        await AskAsync(inAll, """ "cmd":"focus","room":"one" """);
+        await AskAsync(inAll, """ "cmd":"focus","room":"two","allRooms":true """);
         foreach (var room in rooms)
             await AskAsync(typist, $""" "cmd":"typing","room":"{room}" """);
 
         Assert.Equal(rooms, await TypingAsync(released));
+        Assert.Equal(rooms, await TypingAsync(inAll));
         Assert.Equal(["two"], await TypingAsync(inTwo));
         Assert.Empty(await TypingAsync(inNone));
 
@@ -87,6 +91,24 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
             (await SoFarAsync(client))
                 .Where(frame => (string?)frame["op"] == "typing")
                 .Select(frame => (string)frame["room"]!);
+    }
+
+    [Fact]
+    public async Task Unsubscribing_ends_the_stream_and_keeps_the_membership()
+    {
+        await using var client = await RawClient.GreetAsync(shared.Url, "ora");
+        await AskAsync(client, """ "cmd":"join","room":"quiet" """);
+        await AskAsync(client, """ "cmd":"unsubscribe","room":"quiet" """);
+        await AskAsync(client, """ "cmd":"unsubscribe","room":"never joined" """);
+
+        await using var writer = await RawClient.GreetAsync(shared.Url, "ora");
+        await AskAsync(writer, """ "cmd":"say","room":"quiet","text":"not streamed" """);
+        Assert.DoesNotContain(await SoFarAsync(client), frame => (string?)frame["op"] == "items");
+
+        var again = await client.AskAsync(++_id, """ "cmd":"join","room":"quiet","newest":1,"ifMember":true """);
+        Assert.Equal(1, (long?)again["after"]);
+        Assert.Equal("not streamed", (string?)(await client.NextAsync("items"))["items"]![0]!["text"]);
+        Assert.Equal(25 * 1024 * 1024, (long?)client.Welcome!["limits"]!["fileBytes"]);
     }
 
     [Fact]

@@ -44,12 +44,12 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
 
     /// <summary>
-    /// Handles the <c>focus</c> command, by which a client asks for the typing notifications of only one room, or of
-    /// none. It needs no authorization, because it only suppresses frames.
+    /// Handles the <c>focus</c> command, by which a client asks for the typing notifications of one room, of none or
+    /// of all. It needs no authorization, because it only suppresses frames.
     /// </summary>
     public Task<byte[]> FocusAsync(ClientFrame.Command command, string? key)
     {
-        _focus = key ?? "";
+        _focus = command.Fields.OnAllRooms ? null : key ?? "";
         return Task.FromResult(ServerFrames.Ok(command.Id));
     }
 

@@ -37,6 +37,7 @@ internal static class SessionQueries
                 "file" => SendAsync(session, FileAsync(session, command, key!)),
                 "typing" => SendAsync(session, session.Notifications.HandleTypingAsync(command, key!)),
                 "focus" => SendAsync(session, session.Notifications.FocusAsync(command, key)),
+                "unsubscribe" => session.Subscriptions.UnsubscribeAsync(command),
                 "watch" => session.Notifications.WatchAsync(command),
                 "ping" => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
                 _ => throw new UnreachableException($"{command.Name} has no handler."),

@@ -60,7 +60,8 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             _failover.SpreadMs,
             _failover.Hosts,
             expiresIn,
-            takesOutboxKeys: Gateway.Host.MemberWithout(ChatRooms.InboxOptions.Capability) is null
+            takesOutboxKeys: Gateway.Host.MemberWithout(ChatRooms.InboxOptions.Capability) is null,
+            Gateway.Files?.BytesMax
         );
         lock (session.Lock)
         {

@@ -216,14 +216,32 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         {
             if (cursor.HasEnded)
                 return;
-            while (cursor.Transitions.TryDequeue(out var transition))
-            {
-                if (transition.Ok is { } ok)
-                    _writer.Send(transition.IsJoin ? ok : ServerFrames.WithCutFlag(ok));
-            }
-
+            ReplyToTransitions(cursor);
             SendLeftAndEnd(cursor, reason);
         }
+    }
+
+    /// <summary>
+    /// Handles <c>unsubscribe</c>, which ends a stream at its current position and keeps the membership. It needs no
+    /// authorization, because it only suppresses frames.
+    /// </summary>
+    public Task UnsubscribeAsync(ClientFrame.Command command)
+    {
+        RoomCursor? cursor;
+        lock (_lock)
+        {
+            Resumes.Take(command.Room!);
+            if (_rooms.TryGetValue(command.Room!, out cursor))
+            {
+                ReplyToTransitions(cursor);
+                End(cursor);
+            }
+
+            session.Commands.SendReply(ServerFrames.Ok(command.Id));
+        }
+
+        cursor?.Close();
+        return Task.CompletedTask;
     }
 
     /// <summary>
@@ -324,6 +342,16 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         }
 
         all.ForEach(cursor => cursor.Close());
+    }
+
+    /// <summary>Replies to the pending joins and leaves of a stream that ends before it has reached them.</summary>
+    private void ReplyToTransitions(RoomCursor cursor)
+    {
+        while (cursor.Transitions.TryDequeue(out var transition))
+        {
+            if (transition.Ok is { } ok)
+                _writer.Send(transition.IsJoin ? ok : ServerFrames.WithCutFlag(ok));
+        }
     }
 
     private void End(RoomCursor cursor)

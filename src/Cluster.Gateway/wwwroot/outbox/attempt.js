@@ -1,10 +1,12 @@
-// One attempt to deliver a message of the outbox.
+// One attempt to deliver an entry of the queue.
 
 import { ClusterClientError, addressOf } from '../actor-cluster-client.js';
-import { THIS_PAGE, hasLostFiles, needsUpload } from './queue.js';
+import { SIGNAL, run } from '../store/client-keys.js';
+import { isDoneAlready } from './commands.js';
+import { hasLostFiles, needsUpload } from './queue.js';
 
 /** @import { ClusterClient } from '../actor-cluster-client.js' */
-/** @import { Entry, Queue } from './queue.js' */
+/** @import { CommandEntry, Entry, MessageEntry, Queue } from './queue.js' */
 
 /** The server remembers a key, and keeps an upload, for a day. */
 const AGE_MAX_MS = 23 * 60 * 60 * 1000;
@@ -12,28 +14,21 @@ const AGE_MAX_MS = 23 * 60 * 60 * 1000;
 const FRESH_MS = 3000;
 
 /**
- * The message leaves the queue, is rejected, or stays for the next connection.
+ * The entry leaves the queue, is rejected, or stays for the next connection.
  * @param {ClusterClient} client
  * @param {Queue} queue
  * @param {Entry} entry
  */
 export async function attempt(client, queue, entry) {
   const control = entry.attempt = new AbortController();
-  const isKeyed = () => client.takesOutboxKeys && addressOf(entry.room).kind !== 'conference';
+  const { signal } = control;
   try {
-    check(entry, isKeyed());
-    const uploaded = needsUpload(entry) ? await upload(client, queue, entry, control.signal) : entry.uploaded;
-    control.signal.throwIfAborted();
-    queue.update(entry, { page: THIS_PAGE, uploaded, progress: null, wasUnkeyed: !isKeyed() });
-    const { text, key, reply, ...fields } = entry.draft;
-    const keys = isKeyed() ? { outboxKey: key, ...seenOf(entry) } : { seenSeq: undefined, seenAt: undefined };
-    const result = await client.say(entry.room, text, { ...fields, ...keys, reply: reply || undefined, files: uploaded });
-    entry.settle?.(result);
-    queue.remove(entry);
+    queue.confirm(entry, await (entry.command ? sendCommand(client, queue, entry, signal) : sendMessage(client, queue, entry, signal)));
   } catch (cause) {
     const error = /** @type {ClusterClientError} */ (cause);
-    const isRepeatable = !entry.wasUnkeyed && (client.hasEnded || (error.code === 'ClientReset' && isKeyed()));
-    if (!isRepeatable) queue.reject(entry, client.hasEnded ? unknownOutcome() : error);
+    const isRecognized = entry.command ? true : isKeyed(client, entry);
+    const isRepeatable = !entry.wasUnkeyed && (client.hasEnded || (error.code === 'ClientReset' && isRecognized));
+    if (!isRepeatable && !signal.aborted) queue.reject(entry, client.hasEnded ? unknownOutcome() : error);
   } finally {
     control.abort();
     entry.attempt = undefined;
@@ -41,7 +36,53 @@ export async function attempt(client, queue, entry) {
   }
 }
 
-/** @param {Entry} entry Returns what identifies its room among those of the same name. */
+/**
+ * @param {ClusterClient} client
+ * @param {Queue} queue
+ * @param {CommandEntry} entry
+ * @param {AbortSignal} signal
+ */
+async function sendCommand(client, queue, entry, signal) {
+  const { room, command, wasSent = false } = entry;
+  if (command.kind !== 'read') checkAge(entry);
+  queue.update(entry, { page: queue.page, wasSent: true });
+  try {
+    return await run(client, command.kind, room, command.fields, signal);
+  } catch (error) {
+    if (isDoneAlready(command, Object(error).code, wasSent)) return { seq: 0 };
+    throw error;
+  }
+}
+
+/**
+ * @param {ClusterClient} client
+ * @param {Queue} queue
+ * @param {MessageEntry} entry
+ * @param {AbortSignal} signal
+ */
+async function sendMessage(client, queue, entry, signal) {
+  if (hasLostFiles(entry)) {
+    throw new ClusterClientError('FilesLost', 'The page was closed before the files were uploaded. Attach them again.');
+  }
+  checkAge(entry);
+  const mayBeRepeat = entry.wasUnkeyed === false || entry.page !== queue.page;
+  if (entry.wasUnkeyed || (mayBeRepeat && !isKeyed(client, entry))) throw unknownOutcome();
+  const uploaded = needsUpload(entry) ? await upload(client, queue, entry, signal) : entry.uploaded;
+  signal.throwIfAborted();
+  queue.update(entry, { page: queue.page, uploaded, progress: null, wasUnkeyed: !isKeyed(client, entry) });
+  const { text, key, reply, ...fields } = entry.draft;
+  const keys = isKeyed(client, entry) ? { outboxKey: key, ...seenOf(entry) } : { seenSeq: undefined, seenAt: undefined };
+  const options = { ...fields, ...keys, reply: reply || undefined, files: uploaded, [SIGNAL]: signal };
+  return client.say(entry.room, text, options);
+}
+
+/**
+ * @param {ClusterClient} client
+ * @param {Entry} entry
+ */
+const isKeyed = (client, { room }) => client.takesOutboxKeys && addressOf(room).kind !== 'conference';
+
+/** @param {MessageEntry} entry Returns what identifies its room among those of the same name. */
 function seenOf({ room, at, draft: { seenSeq, seenAt } }) {
   const assumed = Date.now() - at > FRESH_MS ? { seq: 1, at: Math.ceil(at) } : null;
   return { seenSeq: seenSeq || assumed?.seq, seenAt: addressOf(room).kind === 'private' ? seenAt || assumed?.at : undefined };
@@ -49,24 +90,15 @@ function seenOf({ room, at, draft: { seenSeq, seenAt } }) {
 
 const unknownOutcome = () => new ClusterClientError('ClientReset', 'The message may have arrived.');
 
-/**
- * Throws if the user must decide about the message.
- * @param {Entry} entry
- * @param {boolean} isKeyed
- */
-function check(entry, isKeyed) {
-  if (hasLostFiles(entry)) {
-    throw new ClusterClientError('FilesLost', 'The page was closed before the files were uploaded. Attach them again.');
-  }
-  if (Date.now() - entry.at > AGE_MAX_MS) throw new ClusterClientError('Outdated', 'The message has waited for 23 hours.');
-  const mayBeRepeat = entry.wasUnkeyed === false || entry.page !== THIS_PAGE;
-  if (entry.wasUnkeyed || (mayBeRepeat && !isKeyed)) throw unknownOutcome();
+/** @param {Entry} entry */
+function checkAge({ at }) {
+  if (Date.now() - at > AGE_MAX_MS) throw new ClusterClientError('Outdated', 'The message has waited for 23 hours.');
 }
 
 /**
  * @param {ClusterClient} client
  * @param {Queue} queue
- * @param {Entry} entry
+ * @param {MessageEntry} entry
  * @param {AbortSignal} signal
  */
 function upload(client, queue, entry, signal) {

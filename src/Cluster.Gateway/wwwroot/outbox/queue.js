@@ -1,76 +1,90 @@
-// One user's unsent messages. A page's outboxes share one queue, and pages share it through the storage.
-// Each message has a storage key of its own, so that two tabs never overwrite each other's.
+// All that one user has done and the server has not confirmed. A page has one such queue, and pages share it through the storage.
+// Each entry has a storage key of its own, so that two tabs never overwrite each other's. Pages of 0.4.0 read only the messages.
 
 import { ClusterClientError } from '../actor-cluster-client.js';
+import { isQuiet, replaces } from './commands.js';
 import { Shelf, newKey, prefixOf } from './shelf.js';
 
 /** @import { Sequenced } from '../actor-cluster-client.js' */
 /** @import { OutboxEntry, TextStorage } from '../actor-cluster-outbox.js' */
+/** @import { Command } from './commands.js' */
 /**
  * @typedef {object} Delivery
- * @property {number} at Increases from each message to the next.
+ * @property {string} key
+ * @property {number} at Increases from each entry to the next.
  * @property {string} page The page that sends it.
- * @property {boolean} [wasUnkeyed] It was sent without its key, so the server would not recognize a repeat.
- * @property {{isOpen: boolean}} [sender] The outbox of this page that sends it.
+ * @property {string} [title] Of its room, which the user may have lost by the time of a rejection.
+ * @property {boolean} [wasSent] A command may have reached the server.
+ * @property {boolean} [wasUnkeyed] Set once a message may have reached the server: whether a repeat would not be recognized.
+ * @property {boolean} [isRevised] The server may have the message with an earlier text.
+ * @property {{isOpen: boolean}} [sender] The sender of this page that sends it.
  * @property {AbortController} [attempt] Set while it is being sent.
  * @property {Promise<Sequenced>} [outcome]
  * @property {(outcome: Sequenced | Error) => void} [settle]
  */
-/** @typedef {OutboxEntry & Delivery} Entry */
+/** @typedef {OutboxEntry & Delivery & {command?: undefined}} MessageEntry */
+/** @typedef {Pick<OutboxEntry, 'room' | 'rejection' | 'isStored'> & Delivery & {command: Command, draft?: undefined}} CommandEntry */
+/** @typedef {MessageEntry | CommandEntry} Entry */
+/**
+ * @typedef {object} Watcher It is called in the middle of a change, so it must not change the queue.
+ * @property {() => void} changed
+ * @property {(entry: Entry, seq: number) => void} [confirmed]
+ * @property {(entry: Entry, error: Error) => void} [rejected]
+ */
 
-export const THIS_PAGE = newKey();
-/** The key of an outbox's option for a queue from `Queue.hold`. It is not public. */
-export const HELD = Symbol('held');
-
-/** After this silence, another page takes a message over. If both then send it, its key still prevents a duplicate. */
+/** After this silence, another page takes an entry over. If both then send it, it still takes effect once. */
 const SILENCE_MS = 5000;
 /** Files cannot be taken over, and a hidden tab's timers may run only once a minute. */
 const SILENCE_WITH_FILES_MS = 90000;
+const SENT_KEYS_MAX = 200;
 const NO_STORAGE = {};
 
 /** @type {WeakMap<object, Map<string, Queue>>} */
 const queues = new WeakMap();
 
 /** @param {TextStorage | null} storage */
-function queuesIn(storage) {
+export function queuesIn(storage) {
   const found = queues.get(storage ?? NO_STORAGE) ?? /** @type {Map<string, Queue>} */ (new Map());
   queues.set(storage ?? NO_STORAGE, found);
   return found;
 }
 
-/**
- * @param {TextStorage | null} storage
- * @param {string} [user] Absent for all.
- */
-export const queuesOf = (storage, user) =>
-  [...queuesIn(storage).values()].filter(queue => queue.isHeld || (user ?? queue.user) === queue.user);
+/** @param {Entry} entry */
+export const needsUpload = entry => !entry.command && entry.fileNames.length > 0 && !entry.uploaded;
 
-/** @param {OutboxEntry} entry */
-export const needsUpload = entry => entry.fileNames.length > 0 && !entry.uploaded;
+/** @param {Entry} entry */
+export const hasLostFiles = entry => needsUpload(entry) && entry.draft?.files.length === 0;
 
-/** @param {OutboxEntry} entry */
-export const hasLostFiles = entry => needsUpload(entry) && entry.draft.files.length === 0;
+/** @param {Entry} entry The queue shows a rejection too, so nobody need wait for the promise. */
+export function outcomeOf(entry) {
+  entry.outcome ??= new Promise((resolve, reject) => {
+    entry.settle = outcome => (outcome instanceof Error ? reject(outcome) : resolve(outcome));
+  });
+  entry.outcome.catch(() => {});
+  return entry.outcome;
+}
 
 export class Queue {
   /** @type {Entry[]} */
   entries = [];
-  /** @type {Set<() => void>} */
+  /** @type {Set<Watcher>} */
   watchers = new Set();
+  page = newKey();
   /** The last item that this page has seen of each room. @type {Map<string, {seq: number, at?: number}>} */
   seen = new Map();
-  /** Whether its owner will bring another client if one cannot connect. */
-  isHeld = false;
-  #messages;
+  /** The sequence numbers of the messages that this page has sent last, by their keys. @type {Map<string, number>} */
+  sentAs = new Map();
+  #shelf;
   #pages;
 
   /**
    * @param {TextStorage | null} storage
-   * @param {string} user
+   * @param {string} user Empty while the user is not known.
    * @param {string} scope
    */
   constructor(storage, user, scope) {
     this.user = user;
-    this.#messages = new Shelf(storage, prefixOf('message', user, scope));
+    this.#shelf = new Shelf(storage, prefixOf('message', user, scope));
     this.#pages = new Shelf(storage, prefixOf('page', user, scope));
   }
 
@@ -83,53 +97,44 @@ export class Queue {
     const queue = new Queue(...place);
     queuesIn(storage).set(prefix, queue);
     globalThis.addEventListener?.('storage', ({ key }) => (key ?? prefix).startsWith(prefix) && queue.load());
-    globalThis.addEventListener?.('pagehide', () => queue.#pages.remove(THIS_PAGE));
+    globalThis.addEventListener?.('pagehide', () => queue.#pages.remove(queue.page));
     return queue;
   }
 
-  /**
-   * Returns an unstored queue for a user who is not yet known, which passes from client to client until it is released.
-   * @param {TextStorage | null} storage The messages count as unsent ones of this storage.
-   */
-  static hold(storage) {
-    const queue = Object.assign(new Queue(null, '', ''), { isHeld: true });
-    const key = newKey();
-    queuesIn(storage).set(key, queue);
-    const release = () => {
-      queue.isHeld = false;
-      queuesIn(storage).delete(key);
-      const error = new ClusterClientError('Unreachable', 'The element was removed or changed before it could connect.');
-      for (const entry of queue.entries) if (!entry.rejection && !entry.sender?.isOpen) queue.reject(entry, error);
-    };
-    return { queue, release };
-  }
+  get waiting() { return this.entries.filter(entry => !entry.rejection); }
 
   /** @param {string} key */
-  find(key) { return this.entries.find(entry => entry.draft.key === key); }
+  find(key) { return this.entries.find(entry => entry.key === key); }
 
   /** Takes over what other pages have written. */
   load() {
-    const keys = this.#messages.keys();
+    const keys = this.#shelf.keys();
     if (!keys) return;
-    const stateOf = () => JSON.stringify(this.entries.map(({ draft, rejection }) => [draft.key, rejection]));
+    const stateOf = () => JSON.stringify(this.entries.map(({ key, room, draft, rejection }) => [key, room, draft?.text, rejection]));
     const before = stateOf();
-    for (const entry of this.entries) if (entry.isStored && !keys.includes(entry.draft.key)) this.#drop(entry);
+    for (const entry of this.entries) if (entry.isStored && !keys.includes(entry.key)) this.#drop(entry);
     for (const key of keys) {
-      const [stored, known] = [this.#messages.read(key), this.find(key)];
-      if (stored?.draft?.key !== key || typeof stored.room !== 'string' || !Array.isArray(stored.fileNames)) continue;
-      if (!known) this.entries.push({ ...stored, draft: { ...stored.draft, files: [] }, progress: null, isStored: true });
-      else if (known.isStored && !known.attempt) this.#merge(known, stored);
+      const [stored, known] = [entryOf(key, this.#shelf.read(key)), this.find(key)];
+      if (stored && !known) this.entries.push(stored);
+      else if (stored && known?.isStored) merge(known, stored, this.page);
     }
-    this.entries.sort((one, other) => one.at - other.at || (one.draft.key < other.draft.key ? -1 : 1));
+    this.entries.sort((one, other) => one.at - other.at || (one.key < other.key ? -1 : 1));
     if (stateOf() !== before) this.changed();
   }
 
-  /** @param {Entry} entry It replaces one with the same key. */
+  /** @param {Entry} entry The entries that it replaces get its outcome. */
   add(entry) {
     const at = Math.max(Date.now(), ...this.entries.map(other => other.at + 1));
-    this.entries = [...this.entries.filter(other => other.draft.key !== entry.draft.key), entry];
+    for (const older of this.entries.filter(other => replaces(entry, other))) {
+      const { settle } = older;
+      if (settle) outcomeOf(entry).then(settle, settle);
+      older.settle = undefined;
+      if (older.key !== entry.key) this.#shelf.remove(older.key);
+      this.#drop(older);
+    }
+    this.entries = [...this.entries, entry];
     this.announce();
-    this.update(entry, { at });
+    this.update(entry, { at, page: this.page });
   }
 
   /**
@@ -137,11 +142,29 @@ export class Queue {
    * @param {Partial<Entry>} fields
    */
   update(entry, fields) {
-    const { room, draft, fileNames, rejection, at, page, uploaded, wasUnkeyed } = Object.assign(entry, fields);
+    Object.assign(entry, fields);
     if (!this.entries.includes(entry)) return;
-    const stored = { room, draft: { ...draft, files: undefined }, fileNames, rejection, at, page, uploaded, wasUnkeyed };
-    entry.isStored = this.#messages.write(draft.key, stored);
+    const { key, room, title, rejection, at, page } = entry;
+    const own = entry.command ? { command: entry.command, wasSent: entry.wasSent } : {
+      draft: { ...entry.draft, files: undefined },
+      fileNames: entry.fileNames, uploaded: entry.uploaded, wasUnkeyed: entry.wasUnkeyed, isRevised: entry.isRevised,
+    };
+    entry.isStored = this.#shelf.write(key, { room, title, rejection, at, page, ...own });
+    if (!entry.isStored) this.#shelf.remove(key); // Another page would send the outdated version.
     this.changed();
+  }
+
+  /**
+   * @param {Entry} entry
+   * @param {Sequenced} result
+   */
+  confirm(entry, result) {
+    const { seq } = result;
+    entry.settle?.(result);
+    this.load();
+    for (const watcher of this.watchers) watcher.confirmed?.(entry, seq);
+    if (!entry.command) this.#followUp(entry, seq);
+    this.remove(entry);
   }
 
   /**
@@ -150,13 +173,15 @@ export class Queue {
    */
   reject(entry, error) {
     entry.settle?.(error);
-    this.update(entry, { rejection: { code: error.code ?? 'Failed', message: error.message }, progress: null });
+    for (const watcher of this.watchers) watcher.rejected?.(entry, error);
+    if (isQuiet(entry)) this.remove(entry);
+    else this.update(entry, { rejection: { code: error.code ?? 'Failed', message: error.message }, progress: null });
     this.announce();
   }
 
   /** @param {Entry} entry */
   remove(entry) {
-    this.#messages.remove(entry.draft.key);
+    this.#shelf.remove(entry.key);
     this.#drop(entry);
     this.announce();
     this.changed();
@@ -164,13 +189,13 @@ export class Queue {
 
   /** Tells other pages whether this one is still sending. */
   announce() {
-    const isSending = this.entries.some(({ sender, attempt, rejection }) => (sender?.isOpen || attempt) && !rejection);
-    if (isSending) this.#pages.write(THIS_PAGE, Date.now());
-    else this.#pages.remove(THIS_PAGE);
+    const isSending = this.waiting.some(({ sender, attempt }) => sender?.isOpen || attempt);
+    if (isSending) this.#pages.write(this.page, Date.now());
+    else this.#pages.remove(this.page);
   }
 
   /**
-   * Makes an outbox the sender of a message, unless another outbox or page still is.
+   * Gives an entry to a sender, unless another sender or page still has it.
    * @param {Entry} entry
    * @param {{isOpen: boolean}} sender
    */
@@ -178,33 +203,70 @@ export class Queue {
     if (entry.attempt) return false;
     if (entry.sender?.isOpen) return entry.sender === sender;
     const silence = Math.abs(Date.now() - this.#pages.read(entry.page));
-    if (entry.page !== THIS_PAGE && silence < (needsUpload(entry) ? SILENCE_WITH_FILES_MS : SILENCE_MS)) return false;
+    if (entry.page !== this.page && silence < (needsUpload(entry) ? SILENCE_WITH_FILES_MS : SILENCE_MS)) return false;
     this.#pages.remove(entry.page);
     entry.sender = sender;
     this.announce();
     return true;
   }
 
-  /** Watchers run later, so that none sees half a change. */
-  changed() { for (const watcher of this.watchers) queueMicrotask(watcher); }
+  changed() { for (const watcher of this.watchers) watcher.changed(); }
 
   /**
-   * @param {Entry} known
-   * @param {Entry} stored
+   * Updates what depends on a message's sequence number.
+   * @param {MessageEntry} message
+   * @param {number} seq
    */
-  #merge(known, { rejection, at, page, uploaded, wasUnkeyed, fileNames, draft: { seenSeq, seenAt } }) {
-    Object.assign(known, { at, page, uploaded, wasUnkeyed, fileNames });
-    Object.assign(known.draft, { seenSeq, seenAt });
-    if (page !== THIS_PAGE) known.sender = undefined;
-    if (rejection?.code === known.rejection?.code) return;
-    known.rejection = rejection;
-    if (rejection) known.settle?.(new ClusterClientError(rejection.code, rejection.message));
+  #followUp({ key, room, title, draft, isRevised, sender }, seq) {
+    this.sentAs.set(key, seq);
+    for (const oldest of [...this.sentAs.keys()].slice(0, -SENT_KEYS_MAX)) this.sentAs.delete(oldest);
+    if (isRevised) this.add({ ...commandEntryOf(room, { kind: 'edit', fields: { seq, text: draft.text } }), title, sender });
+    // Hiding a conversation covers the user's own waiting messages, but nothing that the other user has written meanwhile.
+    for (const entry of this.waiting.filter(other => other.room === room)) {
+      const { command } = entry;
+      if (command?.fields.upTo === seq - 1) this.update(entry, { command: { ...command, fields: { ...command.fields, upTo: seq } } });
+    }
   }
 
   /** @param {Entry} entry */
   #drop(entry) {
-    this.entries = this.entries.filter(other => other !== entry);
+    this.entries = this.entries.filter(other => other.key !== entry.key);
     entry.attempt?.abort();
     entry.settle?.(new ClusterClientError('Discarded', 'The message was discarded, or another page has sent it.'));
   }
+}
+
+/**
+ * @param {string} room
+ * @param {Command} command
+ * @returns {CommandEntry}
+ */
+export const commandEntryOf = (room, command) => ({ key: newKey(), room, command, rejection: null, isStored: false, at: 0, page: '' });
+
+/**
+ * @param {string} key
+ * @param {any} stored
+ * @returns {Entry | null} Null if it is damaged.
+ */
+function entryOf(key, stored) {
+  if (typeof stored?.room !== 'string') return null;
+  if (typeof stored.command?.kind === 'string' && stored.command.fields) return { ...stored, key, isStored: true };
+  if (stored.draft?.key !== key || !Array.isArray(stored.fileNames)) return null;
+  return { ...stored, key, draft: { ...stored.draft, files: [] }, progress: null, isStored: true };
+}
+
+/**
+ * @param {Entry} known
+ * @param {Entry} stored
+ * @param {string} page This one.
+ */
+function merge(known, stored, page) {
+  const { rejection } = stored;
+  const isChanged = rejection?.code !== known.rejection?.code;
+  const own = known.command ? {} : { progress: known.progress, draft: { ...stored.draft, files: known.draft.files } };
+  Object.assign(known, { wasSent: undefined, wasUnkeyed: undefined }, stored, own, { rejection: isChanged ? rejection : known.rejection });
+  if (stored.page !== page) known.sender = undefined;
+  if (!isChanged || !rejection) return;
+  known.attempt?.abort();
+  known.settle?.(new ClusterClientError(rejection.code, rejection.message));
 }

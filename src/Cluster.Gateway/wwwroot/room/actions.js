@@ -1,9 +1,10 @@
 // Draws the action buttons of a message. The server enforces permissions; buttons are only left out where it would reject the action.
 
+import { isolate } from '../store/signal.js';
 import { button, element } from './dom.js';
 import { chooseEmoji } from './emoji.js';
 
-/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { Item, Message } from '../actor-cluster-client.js' */
 /** @import { LineContext } from './lines.js' */
 
 const EMOJIS = ['👍', '❤️', '😂', '🎉'];
@@ -13,10 +14,10 @@ const EMOJIS = ['👍', '❤️', '😂', '🎉'];
  * @param {LineContext} context
  */
 export function reactionsOf(item, context) {
-  const { client, profiles } = context.conversation;
+  const { me } = context.conversation;
   const buttons = Object.entries(item.reactions ?? {}).map(([emoji, users]) => {
-    const title = users.map(user => profiles.cached(user).displayName).join(', ');
-    const attributes = { part: 'reaction', 'aria-pressed': `${users.includes(client.user ?? '')}`, 'data-key': `count ${emoji}`, title };
+    const title = users.map(context.nameOf).join(', ');
+    const attributes = { part: 'reaction', 'aria-pressed': `${users.includes(me)}`, 'data-key': `count ${emoji}`, title };
     return button(`${emoji} ${users.length}`, () => toggleReaction(item, emoji, context), attributes);
   });
   return buttons.length > 0 && element('div', { class: 'reactions' }, ...buttons);
@@ -27,11 +28,11 @@ export function reactionsOf(item, context) {
  * @param {Item} item A message that is being streamed.
  * @param {LineContext} context
  */
-export function stopOf({ seq, user, reply, answers }, { conversation, words: { t } }) {
-  const { client, room, kind, mayModerate, isReadOnly } = conversation;
-  const isConcerned = [user, reply && conversation.find(answers ?? reply)?.user].includes(client.user ?? '');
+export function stopOf({ seq, user, reply, answers }, { conversation, act, words: { t } }) {
+  const { me, acts, kind, mayModerate, isReadOnly } = conversation;
+  const isConcerned = [user, reply && conversation.find(answers ?? reply)?.user].includes(me);
   if (isReadOnly || !(isConcerned || mayModerate || kind === 'direct')) return null;
-  const stop = () => conversation.change(client.stopMessage(room, seq));
+  const stop = () => act(() => acts.stop(seq));
   const node = button(t('Stop'), stop, { part: 'stop', class: 'replies', 'data-key': 'stop' });
   node.addEventListener('pointerdown', event => event.button === 0 && stop());
   return node;
@@ -43,13 +44,13 @@ export function stopOf({ seq, user, reply, answers }, { conversation, words: { t
  */
 export function actionsOf(item, context) {
   const { conversation, place, words: { t } } = context;
-  const { client, room, isChatRoom, isReadOnly, mayModerate } = conversation;
-  const isOwn = item.user === client.user;
+  const { me, acts, isChatRoom, isReadOnly, mayModerate } = conversation;
+  const isOwn = item.user === me;
   if (isReadOnly || !(isChatRoom || isOwn || mayModerate)) return null;
   const reactions = (isChatRoom ? EMOJIS : []).map(emoji =>
     button(emoji, () => toggleReaction(item, emoji, context), { 'aria-label': t('React with {emoji}', { emoji }), 'data-key': emoji }));
   const isOwnBots = conversation.kind === 'direct' && conversation.profiles.cached(item.user).bot;
-  const remove = () => conversation.change(client.delete(room, item.seq));
+  const remove = () => context.act(() => acts.delete(item.seq));
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
     isChatRoom && place !== 'pins' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
@@ -65,22 +66,37 @@ export function actionsOf(item, context) {
  */
 function moreActionsOf(item, context) {
   const { seq, user, reply } = item;
-  const { conversation, place, link, words: { t } } = context;
-  const { client, room, kind, mayModerate, pins, profiles } = conversation;
-  const isPinned = pins.items.some(pinned => pinned.seq === seq);
-  const pin = () => conversation.change(isPinned ? client.unpinMessage(room, seq) : client.pinMessage(room, seq));
-  const moderate = (/** @type {'remove' | 'ban'} */ act) => () => conversation.change(client.do(room, act, { whom: user }));
-  const isRemovable = mayModerate && user !== '' && user !== client.user;
-  const name = profiles.nameOf(user);
+  const { conversation, place, link, act, words: { t } } = context;
+  const { me, acts, kind, mayModerate } = conversation;
+  const isPinned = () => conversation.pinned.some(pinned => pinned.seq === seq);
+  const pin = () => act(() => acts.pin(seq, !isPinned()));
+  const moderate = (/** @type {'remove' | 'ban'} */ action) => () => act(() => acts.do(action, { whom: user }));
+  const isRemovable = mayModerate && user !== '' && user !== me;
+  const name = context.nameOf(user);
   return [
+    ...addedActionsOf(item, context),
     button(t('Choose an emoji'), node => chooseEmoji(node, context.words, emoji => toggleReaction(item, emoji, context))),
     place !== 'thread' && button(t('Open the thread'), () => context.openThread(reply || seq)),
     place === 'thread' && button(t('Show in the room'), () => context.reveal(seq)),
     link && button(t('Copy a link'), () => link(seq)),
-    (mayModerate || kind === 'direct') && button(isPinned ? t('Unpin') : t('Pin'), pin),
+    (mayModerate || kind === 'direct') && button(isPinned() ? t('Unpin') : t('Pin'), pin),
     isRemovable && confirmed(t('Remove the author'), t('Remove {name}?', { name }), moderate('remove')),
     isRemovable && confirmed(t('Ban the author'), t('Ban {name}?', { name }), moderate('ban')),
   ];
+}
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+function addedActionsOf(item, { hooks: { actions } }) {
+  /** @type {HTMLElement[]} */
+  const buttons = [];
+  isolate(() => {
+    const added = actions?.(/** @type {Message} */ (structuredClone(item))) ?? [];
+    for (const { label, run } of added) buttons.push(button(`${label}`, () => run()));
+  });
+  return buttons;
 }
 
 /**
@@ -119,7 +135,7 @@ function confirmed(label, question, action) {
  * @param {string} emoji
  * @param {LineContext} context
  */
-function toggleReaction({ seq, reactions }, emoji, { conversation }) {
-  const { client, room } = conversation;
-  return conversation.change(client.react(room, seq, emoji, { off: reactions?.[emoji]?.includes(client.user ?? '') }));
+function toggleReaction({ seq }, emoji, { conversation, act }) {
+  const isOn = conversation.find(seq)?.reactions?.[emoji]?.includes(conversation.me);
+  act(() => conversation.acts.react(seq, emoji, !isOn));
 }

@@ -4,7 +4,7 @@ import { showDialog } from './dialog.js';
 import { button, element, isolated } from './dom.js';
 
 /** @import { RoomFile } from '../actor-cluster-client.js' */
-/** @import { Conversation } from './conversation.js' */
+/** @import { Conversation } from '../store/conversation.js' */
 
 const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
 /** Downloads are retried, because a node rejects some when many arrive at once. */
@@ -25,7 +25,7 @@ export function attachmentsOf(files, { conversation, words, drawnFiles: drawn })
 /**
  * @param {RoomFile} file
  * @param {Conversation} conversation
- * @param {import('./words.js').Words} words
+ * @param {import('../text/words.js').Words} words
  */
 function attachmentOf(file, conversation, words) {
   const { t } = words;
@@ -65,4 +65,4 @@ function previewOf(requestUrl, ifMissing) {
 }
 
 /** @param {number} bytes */
-const sizeOf = bytes => (bytes < 2 ** 20 ? `${Math.ceil(bytes / 2 ** 10)} KB` : `${(bytes / 2 ** 20).toFixed(1)} MB`);
+export const sizeOf = bytes => (bytes < 2 ** 20 ? `${Math.ceil(bytes / 2 ** 10)} KB` : `${(bytes / 2 ** 20).toFixed(1)} MB`);

@@ -2,7 +2,7 @@
 
 import { button, element, isolated } from './dom.js';
 
-/** @import { Unsent } from './drafts.js' */
+/** @import { Unsent } from '../store/drafts.js' */
 
 export class Chips {
   node = element('div', { class: 'context' });
@@ -12,7 +12,7 @@ export class Chips {
   #drawn = [];
 
   /**
-   * @param {import('./words.js').Words} words
+   * @param {import('../text/words.js').Words} words
    * @param {(fields: Partial<Unsent>) => void} change
    */
   constructor(words, change) {
@@ -24,22 +24,20 @@ export class Chips {
 
   /**
    * @param {Unsent} unsent
-   * @param {import('./profiles.js').Profiles | undefined} profiles
-   * @param {boolean} isSaving
+   * @param {import('../store/profiles.js').Profiles | undefined} profiles
    */
-  draw({ reply, edit, files, lostFiles = [] }, profiles, isSaving) {
+  draw({ reply, edit, files, lostFiles = [] }, profiles) {
     const { t, tNodes } = this.#words;
-    const name = reply?.user ? profiles?.nameOf(reply.user) : undefined;
+    const name = reply?.user ? profiles?.nameOf(reply.user, this.#words) : undefined;
     const lost = lostFiles.join(', ');
-    const inputs = [reply?.seq, edit?.seq, files, lost, name, isSaving];
+    const inputs = [reply?.seq, edit?.seq, files, lost, name];
     if (inputs.every((input, index) => input === this.#drawn[index])) return;
     this.#drawn = inputs;
     const chips = files.map(file =>
       this.#chip([isolated(file.name)], t('Do not send {name}', { name: file.name }), { files: files.filter(other => other !== file) }));
     if (lost) chips.push(this.#chip(tNodes('No longer attached: {name}', { name: isolated(lost) }), t('Close'), { lostFiles: [] }));
     const replying = name ? tNodes('Reply to {name}', { name: isolated(name) }) : [t('Reply to an earlier message')];
-    if (isSaving) chips.unshift(element('span', { part: 'chip', class: 'chip' }, t('Sending…')));
-    else if (edit) chips.unshift(this.#chip([t('Editing a message')], t('Cancel'), { edit: null }));
+    if (edit) chips.unshift(this.#chip([t('Editing a message')], t('Cancel'), { edit: null }));
     else if (reply) chips.unshift(this.#chip(replying, t('Cancel'), { reply: null }));
     this.node.replaceChildren(...chips);
   }

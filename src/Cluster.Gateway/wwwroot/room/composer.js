@@ -1,24 +1,28 @@
 // The text box with its files, for new messages, replies and edits. Every change goes to the drafts at once.
 
 import { newKey } from '../outbox/shelf.js';
+import { fileBytesMaxOf } from '../store/client-keys.js';
+import { failureOf } from '../store/failures.js';
+import { sizeOf } from './attachments.js';
 import { Chips } from './chips.js';
 import { Completion } from './completion.js';
 import { button, element, isComposing, isTouchScreen, setText, typeInto } from './dom.js';
-import { FILES_MAX, NOTHING, draftKeyOf, isEmpty } from './drafts.js';
+import { FILES_MAX, NOTHING, draftKeyOf, isEmpty } from '../store/drafts.js';
 import { chooseEmoji } from './emoji.js';
-import { mayHaveArrived } from './outbox.js';
+import { mayHaveArrived } from '../outbox/commands.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
-/** @import { Conversation } from './conversation.js' */
-/** @import { Drafts, Unsent } from './drafts.js' */
-/** @import { Draft } from './outbox.js' */
+/** @import { Conversation } from '../store/conversation.js' */
+/** @import { Unsent } from '../store/drafts.js' */
+/** @typedef {import('../outbox/queue.js').MessageEntry['draft']} Draft */
 /**
  * @typedef {object} ComposerOptions
  * @property {string} id The id of the text box.
  * @property {string} label
  * @property {string} placeholder
- * @property {import('./words.js').Words} words
- * @property {Drafts} drafts
+ * @property {import('../text/words.js').Words} words
+ * @property {import('./lines.js').ViewContext['act']} act
+ * @property {() => void} threadLost
  * @property {(message: string) => void} notify
  * @property {() => void} sending Called when the user sends a new message.
  * @property {() => Item[]} items Returns the items of the list above the composer.
@@ -41,8 +45,8 @@ export class Composer {
   #thread = 0;
   #key = '';
   #unsent = NOTHING;
-  /** The keys of the drafts whose edits await the server's reply. @type {Set<string>} */
-  #saving = new Set();
+  /** @type {import('../store/drafts.js').Drafts | null} */
+  #drafts = null;
 
   /** @param {ComposerOptions} options */
   constructor(options) {
@@ -79,15 +83,18 @@ export class Composer {
     if (conversation) {
       this.#thread = thread;
       this.#key = draftKeyOf(conversation.room, thread);
-      this.#unsent = this.#options.drafts.get(this.#key);
+      this.#drafts = conversation.connection.store.drafts;
     }
-    this.draw();
+    this.reload();
   }
 
   focus() { this.#input.focus(); }
 
   /** Shows its draft as it is now. */
-  reload() { this.#reload(this.#key); }
+  reload() {
+    this.#unsent = this.#drafts?.get(this.#key) ?? NOTHING;
+    this.draw();
+  }
 
   /** @param {Item} message A reply to a reply joins the thread of the first message. */
   startReply({ seq, at, reply, user }) {
@@ -96,10 +103,10 @@ export class Composer {
     this.focus();
   }
 
-  /** @param {Item} message */
+  /** @param {{seq: number | string, at?: number, text: string | null}} message One of the queue has its key as `seq`, and no time. */
   startEdit({ seq, at, text }) {
     if (this.#keepsEdit()) return;
-    this.#change({ edit: { seq, text: text ?? '', original: text ?? '', asOf: { seq, at } } });
+    this.#change({ edit: { seq, text: text ?? '', original: text ?? '', asOf: at ? { seq: Number(seq), at } : undefined } });
     this.focus();
   }
 
@@ -114,10 +121,10 @@ export class Composer {
     }
     this.focus();
     if (action === 'retry') this.#post(draft, '');
-    else this.#conversation?.outbox.all.discard(draft.key);
+    else this.#discard(draft.key);
     if (action !== 'cancel') return;
     if (isEmpty(this.#unsent)) this.#change({ reply: this.#replyOf(draft, '') });
-    this.#options.drafts.append(this.#key, { text: draft.text, files: [] });
+    this.#drafts?.append(this.#key, { text: draft.text, files: [] });
     this.reload();
   }
 
@@ -127,7 +134,10 @@ export class Composer {
     if (!this.#conversation?.isChatRoom) return;
     const chosen = [...files ?? []];
     const empty = chosen.find(file => file.size === 0);
-    const all = [...this.#unsent.files, ...chosen.filter(file => file.size > 0)];
+    const bytesMax = fileBytesMaxOf(this.#conversation.client);
+    const large = chosen.find(file => file.size > bytesMax);
+    const all = [...this.#unsent.files, ...chosen.filter(file => file.size > 0 && file.size <= bytesMax)];
+    if (large) notify(t('{name} is too large. A file can have at most {size}.', { name: large.name, size: sizeOf(bytesMax) }));
     if (empty) notify(t('{name} is empty; there is nothing to send.', { name: empty.name }));
     if (all.length > FILES_MAX) notify(t('A message can have at most {count} files.', { count: FILES_MAX }));
     this.#change({ files: all.slice(0, FILES_MAX), lostFiles: [] });
@@ -138,15 +148,19 @@ export class Composer {
     const { t } = this.#options.words;
     const conversation = this.#conversation;
     const { rootAt } = this.#unsent;
-    if (rootAt && (this.#rootAt ?? rootAt) !== rootAt && !isEmpty(this.#unsent)) conversation?.watcher?.threadLost(this.#thread);
+    if (rootAt && (this.#rootAt ?? rootAt) !== rootAt && !isEmpty(this.#unsent) && conversation) {
+      this.#drafts?.move(this.#key, conversation.room);
+      this.#unsent = NOTHING;
+      this.#options.threadLost();
+    }
     const { text, edit } = this.#unsent;
     const shown = edit?.text ?? text;
     const count = withoutBlankEnds(shown).length;
-    const limit = edit && conversation?.find(edit.seq)?.stream ? STREAMED_TEXT_MAX : TEXT_MAX;
+    const limit = edit && conversation?.find(Number(edit.seq))?.stream ? STREAMED_TEXT_MAX : TEXT_MAX;
     const isDisabled = !conversation || conversation.state === 'ended';
     if (this.#input.value !== shown) this.#input.value = shown;
     this.node.hidden = conversation?.isReadOnly === true;
-    this.#input.readOnly = (isDisabled && conversation?.ending?.code !== 'Unreachable') || this.#saving.has(this.#key);
+    this.#input.readOnly = isDisabled && conversation?.ending?.code !== 'Unreachable';
     this.#input.ariaInvalid = `${count > limit}`;
     this.#attach.hidden = conversation?.isChatRoom === false;
     this.#attach.disabled = isDisabled;
@@ -155,7 +169,7 @@ export class Composer {
     setText(this.#send, edit ? t('Save') : t('Send'));
     const values = { count, limit };
     setText(this.#excess, count > limit ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
-    this.#chips.draw(this.#unsent, conversation?.profiles, this.#saving.has(this.#key));
+    this.#chips.draw(this.#unsent, conversation?.profiles);
     this.#input.ariaDescription = this.#chips.summary;
   }
 
@@ -164,7 +178,7 @@ export class Composer {
   /** @param {Partial<Unsent>} fields */
   #change(fields) {
     this.#unsent = { ...this.#unsent, ...fields, rootAt: this.#rootAt ?? this.#unsent.rootAt };
-    this.#options.drafts.set(this.#key, this.#unsent);
+    this.#drafts?.set(this.#key, this.#unsent);
     this.draw();
   }
 
@@ -198,8 +212,8 @@ export class Composer {
 
   #lastOwnMessage() {
     if (!this.#conversation?.isChatRoom) return undefined;
-    const { user } = this.#conversation.client;
-    return this.#options.items().findLast(item => item.kind === 'message' && item.user === user && !item.deleted);
+    const { me } = this.#conversation;
+    return this.#options.items().findLast(item => item.kind === 'message' && item.user === me && !item.deleted);
   }
 
   #submit() {
@@ -211,15 +225,15 @@ export class Composer {
       this.#save(edit, text);
       return;
     }
-    this.#change(NOTHING);
     // Another text may be a revision or a new message, so only the user may discard the rejected one then.
-    const repeated = this.#conversation?.outbox.entries.find(entry => entry.draft.key === rejected && entry.rejection);
+    const repeated = this.#conversation?.outgoing.find(entry => entry.key === rejected && entry.rejection);
     if (repeated?.draft.text === text && repeated.fileNames.every(name => files.some(file => file.name === name))) {
-      this.#conversation?.outbox.all.discard(repeated.draft.key);
+      this.#discard(repeated.key);
     }
     const { rootAt } = this.#unsent;
     const asOf = rootAt ? { seq: this.#thread, at: rootAt } : reply?.asOf;
-    this.#post({ key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, files, asOf }, reply?.user ?? '');
+    const draft = { key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, files, asOf };
+    if (this.#post(draft, reply?.user ?? '')) this.#change(NOTHING);
   }
 
   /**
@@ -231,73 +245,69 @@ export class Composer {
     return { seq: reply, answers, asOf, user: repliedTo || (this.#conversation?.find(answers ?? reply)?.user ?? '') };
   }
 
+  /** @param {string} key */
+  #discard(key) { this.#conversation?.acts.delete(key); }
+
   /**
-   * A rejected message goes back into its draft for revision, unless the user has begun another and still sees the message.
+   * Returns whether the message is queued. If it is rejected, it goes back into its draft for revision, unless the user has begun another.
    * @param {Draft} draft
    * @param {string} repliedTo
    */
-  async #post(draft, repliedTo) {
-    const { drafts, notify, sending } = this.#options;
+  #post(draft, repliedTo) {
+    const { act, notify, sending } = this.#options;
     const conversation = this.#conversation;
+    if (!conversation) return false;
+    const { store } = conversation.connection;
     const key = this.#key;
-    const author = drafts.user;
-    const rootAt = this.#thread ? draft.asOf?.at : undefined;
-    const reply = this.#replyOf(draft, repliedTo);
+    const { text, files } = draft;
+    const restored = { ...NOTHING, text, files, reply: this.#replyOf(draft, repliedTo), rootAt: this.#thread ? draft.asOf?.at : undefined };
     notify('');
-    sending();
-    try {
-      await conversation?.send(draft);
-    } catch (error) {
-      // The conversation has already reported the rejection. The text box cannot hold a message's type and data.
-      if (draft.type !== undefined || draft.data !== undefined || (author !== '' && author !== drafts.user)) return;
-      const entry = conversation?.outbox.entries.find(other => other.draft.key === draft.key);
-      if (Object(error).code === 'Discarded' || (entry && mayHaveArrived(entry))) return;
-      const staysShown = entry && !(conversation?.isClosed && conversation.outbox.all.user === '');
-      const { text, files } = draft;
-      if (isEmpty(drafts.get(key))) drafts.set(key, { ...NOTHING, text, files, reply, rootAt, rejected: draft.key });
-      else if (!staysShown) drafts.append(key, draft);
-      drafts.changed();
-    }
+    const outcome = act(() => conversation.acts.send(draft));
+    if (outcome) sending();
+    outcome?.catch(() => {
+      const entry = store.queue.find(draft.key);
+      const fits = draft.type === undefined && draft.data === undefined && isEmpty(store.drafts.get(key));
+      if (entry && !mayHaveArrived(entry) && fits) store.drafts.set(key, { ...restored, rejected: draft.key });
+    });
+    return outcome !== null;
   }
 
   /**
-   * The text stays in the box until the server has accepted it.
+   * A rejected edit comes back into the box, unless the user has moved on. The view then shows it with the other rejections.
    * @param {NonNullable<Unsent['edit']>} edit
    * @param {string} text
    */
-  async #save({ seq, asOf }, text) {
-    const { drafts, notify, words: { t } } = this.#options;
+  #save(edit, text) {
+    const { act, notify, words } = this.#options;
     const conversation = this.#conversation;
     const key = this.#key;
-    notify(text === '' ? t('A message cannot be empty. To remove it, choose Delete.') : '');
-    if (text === '') return;
-    this.#saving.add(key);
-    this.draw();
-    const isSaved = await conversation?.change(conversation.client.edit(conversation.room, seq, text, { asOf }));
-    this.#saving.delete(key);
-    if (isSaved && drafts.get(key).edit?.seq === seq) drafts.set(key, { ...drafts.get(key), edit: null });
-    this.#reload(key);
-  }
-
-  /** @param {string} key The key of a draft that has changed. The box may show another draft by now. */
-  #reload(key) {
-    if (key === this.#key) this.#unsent = this.#options.drafts.get(key);
-    this.draw();
+    notify(text === '' ? words.t('A message cannot be empty. To remove it, choose Delete.') : '');
+    const outcome = conversation && text !== '' && act(() => conversation.acts.edit(edit.seq, text, { asOf: edit.asOf }));
+    if (!outcome) return;
+    this.#change({ edit: null });
+    outcome.catch(error => {
+      const { queue } = conversation.connection.store;
+      const entry = queue.entries.find(({ room, command, rejection }) =>
+        rejection && room === conversation.room && command?.kind === 'edit' && command.fields.text === text);
+      const isFree = this.#conversation === conversation && this.#key === key && isEmpty(this.#unsent) && !conversation.ending;
+      if (!entry || !isFree) return;
+      this.#change({ edit: { ...edit, text } });
+      queue.remove(entry);
+      notify(words.explain(failureOf(error)));
+    });
   }
 
   /** Tells the user if the box has a correction that another action would drop. */
   #keepsEdit() {
     const { edit } = this.#unsent;
     const { notify, words: { t } } = this.#options;
-    if (!edit || edit.text === edit.original || this.#saving.has(this.#key)) return false;
+    if (!edit || edit.text === edit.original) return false;
     notify(t('Save or cancel your edit first.'));
     this.focus();
     return true;
   }
 
-  #cancel() {
-    if (!this.#saving.has(this.#key)) this.#change(this.#unsent.edit ? { edit: null } : { reply: null });
-  }
+  #cancel() { this.#change(this.#unsent.edit ? { edit: null } : { reply: null }); }
 }
 
 /**

@@ -5,7 +5,7 @@ import { button, element, isolated } from './dom.js';
 /**
  * @param {Element} opener It may be drawn again meanwhile, so the dialog does not belong to it.
  * @param {string} title
- * @param {import('./words.js').Words} words
+ * @param {import('../text/words.js').Words} words
  * @param {Node[]} content
  */
 export function showDialog(opener, title, { t }, ...content) {

@@ -75,3 +75,7 @@ export function outerWindow() {
 
 /** Whether the user works in this window. */
 export const isAttended = () => !document.hidden && outerWindow().document.hasFocus();
+
+/** @param {import('../text/words.js').Words} words In a language that is written from left to right, the page's direction applies. */
+export const frameAttributesOf = ({ language, isRightToLeft }) =>
+  ({ part: 'frame', class: 'frame', lang: language, ...(isRightToLeft && { dir: 'rtl' }) });

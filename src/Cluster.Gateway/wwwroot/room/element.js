@@ -1,22 +1,21 @@
-// What the SDK's elements share: their connection settings, and a restart whenever those change.
+// What the SDK's elements share: the store that their settings name, and a restart whenever those change.
 
-import { ClusterClient } from '../actor-cluster-client.js';
-import { Outbox } from '../actor-cluster-outbox.js';
-import { HELD, Queue } from '../outbox/queue.js';
-import { Shelf, defaultStorage, prefixOf } from '../outbox/shelf.js';
-import { Drafts } from './drafts.js';
-import { needsPage } from './outbox.js';
-import { clientOptionsOf } from './settings.js';
-import { changesOf } from './waits.js';
+import { defaultStorage } from '../outbox/shelf.js';
+import { faceOf, storeBehind } from '../store/api/store.js';
+import { borrowClient } from '../store/borrowed-client.js';
+import { Store } from '../store/store.js';
+import { textsSignal } from '../text/words.js';
+import { COMMON_ATTRIBUTES, storeSettingsOf } from './settings.js';
 
-/** @import { AccessTokenCallback, ConnectionChange } from '../actor-cluster-client.js' */
+/** @import { AccessTokenCallback, ClusterClient } from '../actor-cluster-client.js' */
 /** @import { TextStorage } from '../actor-cluster-outbox.js' */
+/** @import { ChatStore } from '../actor-cluster-store.js' */
+/** @import { StoreListener } from '../store/store.js' */
 
-const RESTART_MS = 10000;
-
-/** The keys of an element's `Link`, and of the method that replaces its client. Neither is public. */
+/** The keys of an element's `Link`, and of its methods that begin and end drawing. None is public. */
 export const LINK = Symbol('link');
-export const RESTART = Symbol('restart');
+export const START = Symbol('start');
+export const STOP = Symbol('stop');
 
 // During server-side rendering there is no DOM, and the import must still succeed.
 const Base = globalThis.HTMLElement ?? class {};
@@ -42,49 +41,84 @@ export class ClientElement extends Base {
     this[LINK].applySoon();
   }
 
+  /** @returns {ChatStore | null} */
+  get store() {
+    this[LINK].apply();
+    const store = this[LINK].given ?? this[LINK].store;
+    return store && faceOf(store);
+  }
+
+  set store(face) {
+    const store = face ? storeBehind(face) : null;
+    if (store === undefined) throw new TypeError('store must be the result of openStore, or null.');
+    this[LINK].given = store;
+    this[LINK].applySoon();
+  }
+
+  get client() {
+    this[LINK].apply();
+    return this[LINK].client;
+  }
+
   connectedCallback() { this[LINK].applySoon(); }
 
   disconnectedCallback() { this[LINK].applySoon(); }
 
   attributeChangedCallback() { this[LINK].applySoon(); }
 
-  [RESTART]() {}
+  [START]() {}
+
+  [STOP]() {}
 }
 
-/** The links of the elements that are in a document. @type {Set<Link>} */
-const links = new Set();
-
+/** It holds the store for its element. */
 class Link {
   /** @type {AccessTokenCallback | null} */
   accessToken = null;
   /** @type {TextStorage | null} */
   storage = defaultStorage();
-  drafts = new Drafts();
-  /** The settings that are in effect. @type {unknown[]} */
-  settings = [];
+  /** The store that the application has set. @type {Store | null} */
+  given = null;
+  /** @type {Store | null} */
+  store = null;
   #host;
-  #timer = 0;
-  /** The settings that decide who the user is, and where their texts are stored. @type {unknown[]} */
-  #identity = [];
-  /** The newest client, and earlier ones that are still sending. @type {{client: ClusterClient, outbox: Outbox}[]} */
-  #opened = [];
-  /** Has the messages that were written before the user was known. @type {ReturnType<typeof Queue.hold> | null} */
-  #held = null;
-  #connected = () => {};
-  #warn = (/** @type {Event} */ event) => {
-    const isSending = this.#opened.some(({ client, outbox }) => needsPage(outbox) || changesOf(client).length > 0);
-    if (this.drafts.hasUnstored || isSending) event.preventDefault();
-  };
+  /** The settings that are in effect, and those of them that do not name a room. @type {{all: unknown[], common: unknown[]}} */
+  #settings = { all: [], common: [] };
+  /** @type {Store | null} */
+  #former = null;
+  /** @type {{client: ClusterClient, connection: object} | null} */
+  #borrowed = null;
+  #stopListening = () => {};
+  #stopTexts = () => {};
+  /** @type {import('../store/store.js').Holder} */
+  #holder;
+  #warn = (/** @type {Event} */ event) => (this.store ?? this.#former)?.needsPage && event.preventDefault();
 
   /** @param {ClientElement} host */
-  constructor(host) { this.#host = host; }
+  constructor(host) {
+    const link = this;
+    this.#host = host;
+    this.#holder = { get token() { return link.accessToken; }, get isActive() { return host.isConnected; } };
+  }
+
+  /** A new one after each change of the settings or of the store's connection. */
+  get client() {
+    const { store } = this;
+    if (!store) return this.#borrowed?.client ?? null;
+    if (this.#borrowed?.connection !== store.connection) {
+      this.#returnClient();
+      const client = borrowClient(store, () => this.#borrowed?.client === client && this.#closedByClient());
+      this.#borrowed = { client, connection: store.connection };
+    }
+    return this.#borrowed.client;
+  }
 
   /**
    * A property that was set before the element was defined hides its accessor.
    * @param {string[]} more
    */
   upgrade(...more) {
-    for (const name of ['accessToken', 'storage', ...more].filter(own => Object.hasOwn(this.#host, own))) {
+    for (const name of ['accessToken', 'storage', 'store', ...more].filter(own => Object.hasOwn(this.#host, own))) {
       const value = Reflect.get(this.#host, name);
       Reflect.deleteProperty(this.#host, name);
       Reflect.set(this.#host, name, value);
@@ -96,69 +130,61 @@ class Link {
 
   apply() {
     const host = this.#host;
-    const values = /** @type {typeof ClientElement} */ (host.constructor).observedAttributes.map(name => host.getAttribute(name));
-    // A new callback causes no reconnect, because React passes a new function on each render.
-    const settings = host.isConnected ? [...values, this.accessToken !== null, this.storage] : [];
-    if (isSame(settings, this.settings)) return;
-    this.settings = settings;
+    const valuesOf = (/** @type {string[]} */ names) => (host.isConnected
+      // A new callback causes no reconnect, because React passes a new function on each render.
+      ? [...names.map(name => host.getAttribute(name)), this.accessToken !== null, this.storage, this.given]
+      : []);
+    const all = valuesOf(/** @type {typeof ClientElement} */ (host.constructor).observedAttributes);
+    const common = valuesOf(COMMON_ATTRIBUTES);
+    if (isSame(all, this.#settings.all)) return;
+    const keepsStore = isSame(common, this.#settings.common);
+    this.#settings = { all, common };
+    this.#stopTexts();
     if (host.isConnected) {
-      links.add(this);
       addEventListener('beforeunload', this.#warn);
-    } else {
-      links.delete(this);
-      this.#release();
-      removeEventListener('beforeunload', this.#warn);
+      this.#stopTexts = textsSignal.listen(() => this.#redraw());
+    } else removeEventListener('beforeunload', this.#warn);
+    this.restart(keepsStore);
+  }
+
+  /** It also replaces a connection that has ended. */
+  restart(keepsStore = true) {
+    this.#host[STOP]();
+    this.#returnClient();
+    if (!keepsStore || this.store?.isClosed) this.release();
+    if (!this.#host.isConnected) return;
+    if (this.store?.connection.ending) this.store.reconnect();
+    this.#host[START]();
+    const { store } = this;
+    // An application sets its client up on this event, which a connection that is already open does not raise.
+    if (store?.connection.state === 'connected') {
+      this.dispatch('connection', { state: 'connected', node: store.connection.client.node, resumed: false });
     }
-    this.restart();
   }
 
-  restart() {
-    clearTimeout(this.#timer);
-    this.#host[RESTART]();
+  /** @param {StoreListener} listener */
+  open(listener) {
+    const store = this.store ??= this.#acquire();
+    /** @type {StoreListener} */
+    const all = {
+      ...listener,
+      onConnection: change => {
+        this.dispatch('connection', change);
+        if (change.state === 'ended') this.dispatch('error', { code: change.code, message: change.reason });
+      },
+    };
+    this.#stopListening();
+    store.listeners.add(all);
+    this.#stopListening = () => store.listeners.delete(all);
+    return store;
   }
 
-  /** Returns a new client, which is connecting, and its outbox. */
-  open() {
-    const { storage, drafts } = this;
-    const options = clientOptionsOf(this.#host, this.accessToken && (signal => this.accessToken?.(signal)));
-    const scope = [...options.hosts.toSorted(), options.path ?? '/ws'].join(' ');
-    const identity = [scope, storage, options.user, this.#host.getAttribute('token-url')];
-    // The page's own node may be down, so a new client continues where this element or a like one has failed over to.
-    const alike = [this, ...links].filter(link => isSame(identity, link.#identity) && link.accessToken === this.accessToken);
-    const predecessor = alike.map(link => link.#opened.at(-1)?.client).find(Boolean);
-    // Connecting may take long, and the last user's texts must not show meanwhile.
-    if (!isSame(identity, this.#identity)) {
-      drafts.forget();
-      this.#release();
-    }
-    this.#identity = identity;
-    this.#held ??= Queue.hold(storage);
-    const assign = (/** @type {string} */ user) => drafts.assign(user, new Shelf(storage, prefixOf('draft', user, scope)));
-    const known = alike.find(link => link.#host.isConnected && link.drafts.user && !link.#opened.at(-1)?.client.hasEnded);
-    if (known && drafts.user === '') assign(known.drafts.user);
-    // For a user who has been connected, a change of rooms is only a reconnect, which never gives up.
-    const client = new ClusterClient({ ...options, predecessor, ...(drafts.user && { connectRoundsMax: Infinity }) });
-    const outboxOptions = { storage, scope, user: drafts.user, [HELD]: this.#held.queue };
-    const outbox = new Outbox(client, outboxOptions);
-    this.#connected = () => assign(client.user ?? '');
-    this.#opened = [...this.#opened.filter(earlier => !earlier.client.hasEnded), { client, outbox }];
-    return { client, outbox };
-  }
-
-  #release() {
-    this.#held?.release();
-    this.#held = null;
-  }
-
-  /** @param {ConnectionChange} change A change of the newest client. */
-  report(change) {
-    if (change.state === 'connected') this.#connected();
-    if (change.state === 'ended') {
-      // The element shows users a short text. The cause is for the developer.
-      console.warn(`<${this.#host.localName}>: ${change.code}: ${change.reason}`);
-      if (change.code === 'Unreachable') this.#timer = setTimeout(() => this.restart(), RESTART_MS * (0.5 + Math.random()));
-    }
-    this.dispatch('connection', change);
+  release() {
+    if (!this.store) return;
+    this.#stopListening();
+    this.store.release(this.#holder);
+    this.#former = this.store;
+    this.store = null;
   }
 
   /**
@@ -168,6 +194,29 @@ class Link {
    */
   dispatch(name, detail, cancelable = false) {
     return this.#host.dispatchEvent(new CustomEvent(`actor-cluster-${name}`, { detail, bubbles: true, composed: true, cancelable }));
+  }
+
+  #acquire() {
+    if (this.given) return this.given; // The application holds it.
+    const store = Store.open(storeSettingsOf(this.#host, this.storage), this.#holder, this.#former);
+    if (store.connection.ending) store.reconnect();
+    return store;
+  }
+
+  #redraw() {
+    this.#host[STOP]();
+    this.#host[START]();
+  }
+
+  #returnClient() {
+    const client = this.#borrowed?.client;
+    this.#borrowed = null;
+    client?.close();
+  }
+
+  #closedByClient() {
+    this.#host[STOP]();
+    this.release();
   }
 }
 

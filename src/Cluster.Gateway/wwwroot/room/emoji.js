@@ -13,7 +13,7 @@ const COLUMNS = 8;
 
 /**
  * @param {Element} opener
- * @param {import('./words.js').Words} words
+ * @param {import('../text/words.js').Words} words
  * @param {(emoji: string) => unknown} chosen
  */
 export function chooseEmoji(opener, words, chosen) {

@@ -16,8 +16,9 @@ export function byArrows(list, selector, from = null, columns = 1) {
   list.addEventListener('keydown', event => {
     const entries = shown();
     const at = entries.findIndex(entry => entry === entryOf(event));
+    const step = getComputedStyle(list).direction === 'rtl' ? -1 : 1;
     /** @type {Record<string, number>} */
-    const sideways = columns > 1 ? { ArrowLeft: at - 1, ArrowRight: at + 1 } : {};
+    const sideways = columns > 1 ? { ArrowLeft: at - step, ArrowRight: at + step } : {};
     const next = { ArrowUp: at - columns, ArrowDown: at + columns, Home: 0, End: entries.length - 1, ...sideways }[event.key];
     if (at < 0 || next === undefined) return;
     event.preventDefault();

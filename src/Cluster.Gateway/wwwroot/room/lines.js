@@ -3,18 +3,22 @@
 import { actionsOf, reactionsOf, stopOf } from './actions.js';
 import { attachmentsOf } from './attachments.js';
 import { button, element, isolated } from './dom.js';
-import { mentionsUser } from './mentions.js';
-import { hueOf, initialOf } from './profiles.js';
+import { hueOf, initialOf } from '../store/profiles.js';
+import { sentenceOf } from '../text/sentences.js';
+import { custom } from './custom.js';
 import { textOf, unformatted } from './text.js';
 
 /** @import { Item, Message, RoomFile } from '../actor-cluster-client.js' */
-/** @import { Draft } from './outbox.js' */
+/** @typedef {import('../outbox/queue.js').MessageEntry['draft']} Draft */
+/** @typedef {Pick<import('../actor-cluster-room.js').ActorClusterRoom, 'renderMessage' | 'renderRow' | 'actions'>} Hooks */
 /**
  * @typedef {object} ViewContext
- * @property {import('./conversation.js').Conversation} conversation
- * @property {import('./words.js').Words} words
+ * @property {import('../store/conversation.js').Conversation} conversation
+ * @property {import('../text/words.js').Words} words
  * @property {boolean} hasMarkdown
- * @property {import('../actor-cluster-room.js').MessageRenderer | null} renderMessage
+ * @property {Hooks} hooks
+ * @property {(user: string) => string} nameOf
+ * @property {(act: () => Promise<unknown>) => Promise<unknown> | null} act Null if the act could not be queued, which it reports.
  * @property {(seq: number) => void} reveal
  * @property {(root: number) => void} openThread
  * @property {((seq: number) => unknown) | undefined} link
@@ -24,7 +28,7 @@ import { textOf, unformatted } from './text.js';
  * @property {'room' | 'thread' | 'pins'} place
  * @property {WeakMap<RoomFile[], HTMLElement>} drawnFiles
  * @property {(item: Item) => void} reply
- * @property {(item: Item) => void} edit
+ * @property {(message: {seq: number | string, at?: number, text: string | null}) => void} edit
  * @property {(draft: Draft, action: 'retry' | 'discard' | 'cancel') => void} resolve
  */
 /** @typedef {ViewContext & PaneContext} LineContext */
@@ -32,6 +36,8 @@ import { textOf, unformatted } from './text.js';
  * @typedef {object} Surroundings What a message's line shows of other items.
  * @property {boolean} continues Whether the line before it is a recent message of the same user.
  * @property {boolean} isPinned
+ * @property {boolean} isMention
+ * @property {boolean} isUnsaved A change of it waits, and the server is out of reach.
  * @property {string} replies The label of its thread; empty for none.
  * @property {string} readers The names of those who have read up to it.
  */
@@ -43,10 +49,9 @@ const QUOTED_MAX = 100;
  * @param {Surroundings} surroundings
  * @param {LineContext} context
  */
-export function messageLine(item, { continues, isPinned, replies, readers }, context) {
-  const { conversation: { client, profiles, isChatRoom }, place, words: { t } } = context;
-  const style = item.system ? 'system' : item.user === client.user ? 'own' : 'other';
-  const isMention = isChatRoom && style !== 'own' && mentionsUser(item.text ?? '', client.user ?? '', profiles);
+export function messageLine(item, { continues, isPinned, isMention, isUnsaved, replies, readers }, context) {
+  const { conversation: { me }, place, words: { t } } = context;
+  const style = item.system ? 'system' : item.user === me ? 'own' : 'other';
   const bubble = element('div', { part: `bubble ${style}${isMention ? ' mentioned' : ''}`, class: 'bubble' },
     item.reply && (place !== 'thread' || (item.answers ?? 0) > item.reply) ? quoteOf(item, context) : null,
     item.deleted ? element('i', { class: 'note' }, t('This message was deleted.')) : contentOf(item, context),
@@ -58,6 +63,7 @@ export function messageLine(item, { continues, isPinned, replies, readers }, con
     bubble,
     item.stream === 'open' && stopOf(item, context),
     !item.deleted && reactionsOf(item, context),
+    isUnsaved && unsavedOf(item, context),
     replies && button(replies, () => context.openThread(item.seq), { part: 'replies', class: 'replies', 'data-key': 'replies' }),
     readers && element('div', { part: 'receipt', class: 'receipt' }, t('Seen by {name}', { name: readers })),
     place === 'pins' && button(t('Show in the room'), () => context.reveal(item.seq), { class: 'replies' }),
@@ -65,8 +71,52 @@ export function messageLine(item, { continues, isPinned, replies, readers }, con
   line.classList.toggle('continues', continues);
   line.classList.toggle('mention', isMention);
   if (item.stream === 'open') line.ariaBusy = 'true';
+  return replaced(line, item, context);
+}
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+export function eventLine(item, context) {
+  const { nameOf, words } = context;
+  const values = { user: isolated(nameOf(item.user)), whom: isolated(nameOf(item.whom || item.user)), text: isolated(item.text ?? '') };
+  return replaced(element('li', { part: 'event', class: 'event' }, ...sentenceOf(item, values, words)), item, context);
+}
+
+/**
+ * The list's own element stays, because scrolling, reading and the keyboard depend on it.
+ * @param {HTMLElement} line
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+function replaced(line, item, { hooks: { renderRow }, nameOf }) {
+  if (!renderRow) return line;
+  const standard = new DocumentFragment();
+  const parts = [...line.childNodes];
+  standard.append(...parts);
+  const content = custom('renderRow', () => renderRow(structuredClone(item), { name: nameOf(item.user), standard }));
+  line.replaceChildren(...content ? [content] : parts);
   return line;
 }
+
+/**
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+function unsavedOf({ seq }, { conversation: { connection: { store }, room }, words: { t } }) {
+  const cancel = () => {
+    for (const entry of store.queue.waiting) if (changes(entry, room, seq)) store.queue.remove(entry);
+  };
+  return element('div', { part: 'unsaved', class: 'note unsaved' }, t('Not saved yet.'), button(t('Cancel'), cancel));
+}
+
+/**
+ * @param {import('../outbox/queue.js').Entry} entry
+ * @param {string} room
+ * @param {number} seq
+ */
+export const changes = (entry, room, seq) => entry.room === room && entry.command?.fields.seq === seq && entry.command.kind !== 'read';
 
 /**
  * @param {string} text
@@ -79,8 +129,8 @@ export const dividerLine = (text, kind) => element('li', { part: `divider ${kind
  * @param {boolean} isPinned
  * @param {LineContext} context
  */
-function headOf({ user, at }, isPinned, { conversation: { profiles }, words: { t, formats } }) {
-  const name = profiles.nameOf(user);
+function headOf({ user, at }, isPinned, { conversation: { profiles }, nameOf, words: { t, formats } }) {
+  const name = nameOf(user);
   const { avatarUrl, bot } = profiles.cached(user);
   const avatar = element('span', { part: 'avatar', class: 'avatar', 'aria-hidden': 'true' }, initialOf(name));
   avatar.style.setProperty('--_hue', `${hueOf(user)}`);
@@ -91,7 +141,7 @@ function headOf({ user, at }, isPinned, { conversation: { profiles }, words: { t
   }
   const attributes = { part: 'time', datetime: new Date(at).toISOString(), title: formats.moment.format(at) };
   return [avatar, element('div', { class: 'head' },
-    isolated(name, { part: 'author', class: 'author', title: user }), ' ', bot && element('span', { part: 'bot' }, `${t('Bot')} · `),
+    isolated(name, { part: 'author', class: 'author' }), ' ', bot && element('span', { part: 'bot' }, `${t('Bot')} · `),
     element('time', attributes, formats.time.format(at)),
     isPinned && element('span', { part: 'pinned' }, ` · ${t('Pinned')}`))];
 }
@@ -108,18 +158,13 @@ function endOf({ stream, text: written, answers }, { words: { t } }) {
 }
 
 /**
- * If the application's renderer throws, only that message falls back to the default rendering.
  * @param {Item} item
  * @param {LineContext} context
  */
 function contentOf(item, context) {
-  try {
-    const custom = context.renderMessage?.call(undefined, /** @type {Message} */ (structuredClone(item)));
-    if (custom instanceof Node) return custom;
-  } catch (error) {
-    reportError(error);
-  }
-  return textOf(item.text ?? '', context);
+  const { renderMessage } = context.hooks;
+  const content = renderMessage && custom('renderMessage', () => renderMessage(/** @type {Message} */ (structuredClone(item))));
+  return content ?? textOf(item.text ?? '', item.at, context);
 }
 
 /**
@@ -127,14 +172,14 @@ function contentOf(item, context) {
  * @param {Item} item
  * @param {LineContext} context
  */
-function quoteOf({ reply = 0, answers }, { conversation, reveal, hasMarkdown, words: { t } }) {
+function quoteOf({ reply = 0, answers }, { conversation, nameOf, reveal, hasMarkdown, words: { t } }) {
   const seq = answers ?? reply;
   const quoted = conversation.find(seq);
   const attributes = { part: 'quote', class: 'quote', 'data-key': 'quote' };
   if (!quoted || quoted.deleted) return button(t('Reply to an earlier message'), () => reveal(seq), attributes);
   const text = unformatted(quoted.text ?? '', hasMarkdown) || (quoted.files ?? []).map(file => file.name).join(', ');
   const excerpt = [...text].slice(0, QUOTED_MAX).join('');
-  const label = element('span', {}, isolated(conversation.profiles.nameOf(quoted.user)), ': ', isolated(excerpt));
+  const label = element('span', {}, isolated(nameOf(quoted.user)), ': ', isolated(excerpt));
   if (!answers) label.prepend(`${t('In a thread')} · `);
   return button(label, () => reveal(seq), attributes);
 }

@@ -61,7 +61,7 @@ export class LineList {
 
   /**
    * The messages that the user can see; null if the window has no focus, or the list is hidden, covered or out of the window.
-   * @returns {import('./read-position.js').Shown | null}
+   * @returns {import('../store/read-position.js').Shown | null}
    */
   get shown() {
     const band = isAttended() ? this.#sight.band() : null;
@@ -71,6 +71,12 @@ export class LineList {
     const first = messages.find(line => line.getBoundingClientRect().bottom > top + SHOWN_PX);
     const last = messages.findLast(line => line.getBoundingClientRect().bottom < bottom + SHOWN_PX / 2);
     return { first: Number(first?.dataset.seq ?? Infinity), last: Number(last?.dataset.seq ?? 0) };
+  }
+
+  /** The message at the top and its offset; null while the list follows new messages. */
+  get place() {
+    const { seq, offset } = this.#place;
+    return this.follows || !seq ? null : { seq: Number(seq), offset };
   }
 
   get #distanceToEnd() { return this.node.scrollHeight - this.node.scrollTop - this.node.clientHeight; }
@@ -112,6 +118,17 @@ export class LineList {
   scrollToTopOf(key) {
     const line = this.#lines.get(key)?.node;
     if (line) this.#jumpTo(line.offsetTop - CONTEXT_PX);
+    return line !== undefined;
+  }
+
+  /**
+   * @param {number} seq
+   * @param {number} offset
+   * @returns {boolean} Whether there is such a line.
+   */
+  returnTo(seq, offset) {
+    const line = this.#message(`${seq}`);
+    if (line) this.#jumpTo(line.offsetTop - offset);
     return line !== undefined;
   }
 

@@ -7,8 +7,9 @@ import { rowsOf } from './rows.js';
 /** @import { Item, RoomFile } from '../actor-cluster-client.js' */
 /**
  * @typedef {object} PaneOptions
- * @property {import('./words.js').Words} words
- * @property {import('./drafts.js').Drafts} drafts
+ * @property {import('../text/words.js').Words} words
+ * @property {import('./lines.js').ViewContext['act']} act
+ * @property {() => void} threadLost
  * @property {(message: string) => void} notify
  * @property {() => void} update Redraws the whole view.
  */
@@ -24,9 +25,9 @@ export class Pane {
    * @param {PaneOptions} options
    * @param {ComposerParts} parts
    */
-  constructor({ words, drafts, notify, update }, parts) {
+  constructor({ words, act, threadLost, notify, update }, parts) {
     this.list = new LineList(words.t('Messages'), update);
-    this.composer = new Composer({ ...parts, words, drafts, notify, items: () => this.#items });
+    this.composer = new Composer({ ...parts, words, act, threadLost, notify, items: () => this.#items });
   }
 
   /**
@@ -34,7 +35,7 @@ export class Pane {
    * @param {object} content
    * @param {import('./lines.js').PaneContext['place']} content.place
    * @param {Item[]} content.items
-   * @param {import('./outbox.js').Outgoing[]} content.outgoing
+   * @param {import('../store/unconfirmed.js').Outgoing[]} content.outgoing
    * @param {boolean} content.isComplete Whether the items reach the room's end.
    */
   draw(context, { place, items, outgoing, isComplete }) {

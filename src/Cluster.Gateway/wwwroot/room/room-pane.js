@@ -2,10 +2,10 @@
 
 import { button, element, isTouchScreen, isolated, setText } from './dom.js';
 import { Pane } from './pane.js';
-import { positionAfter, unreadIn } from './read-position.js';
+import { positionAfter, unreadIn } from '../store/read-position.js';
 import { UNREAD } from './rows.js';
 
-/** @import { Conversation } from './conversation.js' */
+/** @import { Conversation } from '../store/conversation.js' */
 /** @import { ViewContext } from './lines.js' */
 
 /** A list that does not scroll, such as one of unlimited height, loads only about this many items automatically. */
@@ -29,14 +29,17 @@ export class RoomPane {
    */
   constructor(options, openPins) {
     const { t } = options.words;
-    const sending = () => this.#conversation?.openNewest();
+    const sending = () => {
+      this.#conversation?.acts.readAll();
+      this.#conversation?.openNewest();
+    };
     this.#options = options;
     this.#pane = new Pane(options, { id: 'text', label: t('Message'), placeholder: t('Write a message'), sending });
     this.composer = this.#pane.composer;
     this.#pins = button('', openPins, { part: 'button pins', class: 'bar' });
     this.#missed = element('div', { part: 'missed', class: 'bar missed' },
-      button(t('Jump to the first unread message'), () => this.#go(conversation => conversation.open(0))),
-      button(t('Mark as read'), () => this.#go(conversation => conversation.markRead(conversation.pager.head))));
+      button(t('Jump to the first unread message'), () => this.#go(conversation => conversation.openUnread())),
+      button(t('Mark as read'), () => this.#go(conversation => conversation.acts.readAll())));
     this.#newest = button(t('Jump to newest'), () => this.#go(conversation => conversation.openNewest()), { class: 'newest' });
     this.node = element('div', { class: 'pane room' }, this.#pins, this.#missed,
       element('div', { class: 'history' }, this.#earlier, this.#pane.list.node, this.#newest), this.#typing, this.composer.node);
@@ -53,27 +56,30 @@ export class RoomPane {
     for (const part of [this.#pins, this.#missed, this.#earlier, this.#newest]) part.hidden = true;
   }
 
+  /** Whether the user sees the end of the room, where their rejected messages are. */
+  get isAtEnd() { return this.#pane.list.follows; }
+
   /** A browser resets the scroll position of an element that is moved. */
   moved() { this.#pane.list.restore(); }
 
   /** @param {ViewContext} context */
   draw(context) {
     const { conversation, words: { t } } = context;
-    const { pager, pins, outbox } = conversation;
+    const { pager, timeline, items, outgoing, state } = conversation;
     const { list } = this.#pane;
-    if (!pager.timeline || pager.target) this.#wasAllRead = false; // Opening places the divider.
-    if (!pager.timeline && conversation.state !== 'ended') conversation.open();
-    const count = pins.items.filter(item => !item.deleted).length;
+    if (!timeline || pager.target) this.#wasAllRead = false; // Opening places the divider.
+    const count = conversation.pinned.length;
     this.#pins.hidden = count === 0;
     setText(this.#pins, t('{count} pinned message|{count} pinned messages', { count }));
-    const isBlank = pager.isLoading && pager.timeline?.items.length === 0;
+    const isBlank = items.length === 0 && (timeline ? pager.isLoading : state === 'connected');
     this.#typing.replaceChildren(...isBlank ? [t('Loading…')] : typingOf(context));
-    const isComplete = !pager.timeline?.hasLater;
-    this.#pane.draw(context, { place: 'room', items: pager.timeline?.items ?? [], outgoing: outbox.entries, isComplete });
+    this.#pane.draw(context, { place: 'room', items, outgoing, isComplete: !timeline?.hasLater });
     if (pager.target && !pager.isLoading && list.isVisible) this.#arrive(conversation);
     pager.follows = list.follows;
+    if (timeline && !pager.target && list.isVisible) conversation.place = list.place;
     this.#newest.hidden = list.follows || pager.target !== null;
-    if (!pager.target && conversation.state !== 'ended') this.#look(conversation);
+    this.#missed.hidden ||= !timeline;
+    if (!pager.target && state !== 'ended') this.#look(conversation);
     this.#load(conversation);
   }
 
@@ -88,8 +94,9 @@ export class RoomPane {
   #arrive({ pager }) {
     const { notify, words: { t } } = this.#options;
     const { list } = this.#pane;
-    const { kind, seq = 0 } = pager.target ?? {};
+    const { kind, seq = 0, offset = 0 } = pager.target ?? {};
     pager.target = null;
+    if (kind === 'place' && list.returnTo(seq, offset)) return;
     if (kind === 'unread' && list.scrollToTopOf(UNREAD)) return;
     if (kind === 'message' && list.reveal(seq)) return;
     if (kind === 'message' && !pager.hasFailed) notify(t('There is no such message, or it was deleted.'));
@@ -98,27 +105,27 @@ export class RoomPane {
 
   /** @param {Conversation} conversation */
   #look(conversation) {
-    const { pager: { timeline }, position, client } = conversation;
+    const { timeline, me } = conversation;
     if (!timeline || !conversation.isChatRoom) return;
     const { shown } = this.#pane.list;
     if (shown) {
-      const seq = positionAfter(timeline, position.seq, shown, client.user);
+      const seq = positionAfter(timeline, conversation.position, shown, me);
       this.#missed.hidden = seq !== null;
       if (seq !== null) conversation.markRead(seq);
     }
-    const hasUnread = unreadIn(timeline.items, position.seq, client.user).length > 0;
+    const hasUnread = unreadIn(timeline.items, conversation.position, me).length > 0;
     if (hasUnread && this.#wasAllRead) {
-      conversation.newAfter = position.seq; // Messages have arrived out of sight.
+      conversation.newAfter = conversation.position; // Messages have arrived out of sight.
       this.#options.update();
     }
     this.#wasAllRead = !hasUnread && !timeline.hasLater;
   }
 
   /** @param {Conversation} conversation */
-  #load({ pager, state }) {
+  #load({ pager, timeline, state }) {
     const { t } = this.#options.words;
     const { list } = this.#pane;
-    const { hasEarlier = false, hasLater = false, items = [] } = pager.timeline ?? {};
+    const { hasEarlier = false, hasLater = false, items = [] } = timeline ?? {};
     const mayLoad = state === 'connected' && list.isVisible;
     const side = hasEarlier && list.isNearStart ? 'earlier' : hasLater && list.isNearEnd ? 'later' : null;
     const isUsersTurn = pager.hasFailed || (!list.isScrollable && items.length >= UNSCROLLED_ITEMS_MAX);
@@ -129,9 +136,9 @@ export class RoomPane {
 }
 
 /** @param {ViewContext} context */
-function typingOf({ conversation: { typing: { users }, profiles }, words: { t, tNodes } }) {
+function typingOf({ conversation: { typing: { users } }, nameOf, words: { t, tNodes } }) {
   if (users.length === 0) return [];
   if (users.length > 2) return [t('Several people are typing…')];
-  const [name, other] = users.map(user => isolated(profiles.nameOf(user)));
+  const [name, other] = users.map(user => isolated(nameOf(user)));
   return other ? tNodes('{name} and {other} are typing…', { name, other }) : tNodes('{name} is typing…', { name });
 }

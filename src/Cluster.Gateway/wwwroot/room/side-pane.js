@@ -2,9 +2,9 @@
 
 import { button, element, isComposing, isTouchScreen, setText } from './dom.js';
 import { Pane } from './pane.js';
-import { positionAfter } from './read-position.js';
+import { positionAfter } from '../store/read-position.js';
 
-/** @import { Conversation } from './conversation.js' */
+/** @import { Conversation } from '../store/conversation.js' */
 
 export class SidePane {
   #pane;
@@ -12,7 +12,7 @@ export class SidePane {
   #earlier = button('', () => this.#loadEarlier(), { class: 'bar' });
   /** @type {Conversation | null} */
   #conversation = null;
-  /** @type {import('./excerpt.js').Excerpt | null} */
+  /** @type {import('../store/excerpt.js').Excerpt | null} */
   #excerpt = null;
 
   /**
@@ -32,25 +32,33 @@ export class SidePane {
     });
   }
 
+  closed() {
+    this.#conversation = this.#excerpt = null;
+    this.composer.open(null);
+    this.node.remove();
+  }
+
   focus() {
     if (this.#excerpt?.root && !isTouchScreen()) this.composer.focus();
     else this.#title.focus();
   }
 
-  /** @param {import('./lines.js').ViewContext} context */
-  draw(context) {
+  /**
+   * @param {import('./lines.js').ViewContext} context
+   * @param {import('../store/excerpt.js').Excerpt} panel
+   */
+  draw(context, panel) {
     const { conversation, words: { t } } = context;
-    const { panel, outbox } = conversation;
-    if (!panel) return;
-    if (panel !== this.#excerpt) this.#open(conversation);
-    const { root, items, hasEarlier, isFull } = panel;
+    if (panel !== this.#excerpt) this.#open(conversation, panel);
+    const { root, hasEarlier, isFull } = panel;
+    const items = root ? conversation.shown(panel.items) : conversation.pinned;
     setText(this.#title, root ? t('Thread') : t('Pinned messages'));
     setText(this.#earlier, isFull ? t('Earlier replies are only shown in the room.') : t('Load earlier messages'));
     this.#earlier.hidden = !hasEarlier;
     this.#earlier.disabled = isFull;
     this.#pane.draw(context, root
-      ? { place: 'thread', items, outgoing: outbox.entries.filter(entry => entry.draft.reply === root), isComplete: true }
-      : { place: 'pins', items: items.filter(item => !item.deleted), outgoing: [], isComplete: true });
+      ? { place: 'thread', items, outgoing: conversation.outgoing.filter(entry => entry.draft.reply === root), isComplete: true }
+      : { place: 'pins', items, outgoing: [], isComplete: true });
     if (root && conversation.state !== 'ended') this.#look(conversation, root);
   }
 
@@ -59,24 +67,26 @@ export class SidePane {
    * @param {number} thread
    */
   #look(conversation, thread) {
-    const { pager: { timeline }, position, client } = conversation;
+    const { timeline, position, me } = conversation;
     const { shown } = this.#pane.list;
-    if (timeline && shown) conversation.markRead(positionAfter(timeline, position.seq, { ...shown, thread }, client.user) ?? 0);
+    if (timeline && shown) conversation.markRead(positionAfter(timeline, position, { ...shown, thread }, me) ?? 0);
   }
 
-  /** @param {Conversation} conversation */
-  #open(conversation) {
-    const root = conversation.panel?.root ?? 0;
+  /**
+   * @param {Conversation} conversation
+   * @param {import('../store/excerpt.js').Excerpt} panel
+   */
+  #open(conversation, panel) {
+    const { root } = panel;
     this.#conversation = conversation;
-    this.#excerpt = conversation.panel;
+    this.#excerpt = panel;
     this.#pane.list.clear();
     this.composer.open(root ? conversation : null, root);
     if (!root) this.composer.node.remove();
     else if (!this.composer.node.parentNode) this.node.append(this.composer.node); // Appending it again would take its focus.
   }
 
-  async #loadEarlier() {
-    if (this.#excerpt) await this.#conversation?.attempt(this.#excerpt.loadEarlier());
-    this.#conversation?.changed();
+  #loadEarlier() {
+    if (this.#excerpt) this.#conversation?.attempt(this.#excerpt.loadEarlier());
   }
 }

@@ -1,58 +1,52 @@
-// The banner that shows the state of an element's connection.
+// The banner that shows the state of the connection, and why a room has ended.
 
+import { endingOf } from '../store/failures.js';
 import { button, element, setText } from './dom.js';
-import { tokenUrlFaultIn } from './settings.js';
 
-/** @import { Words } from './words.js' */
-/** @typedef {Pick<import('./conversation.js').Conversation, 'state' | 'ending' | 'tokenUrlFault' | 'waits'>} Status */
+/** @import { Connection } from '../store/connection.js' */
+/** @import { Words } from '../text/words.js' */
+
+/** Joining a deleted room would create it again, and the others would be rejected again. */
+const FINAL = ['RoomDeleted', 'Banned', 'NotInvited', 'UnknownUser', 'BadRoomName'];
 
 export class StatusBanner {
   #words;
   #text = element('span', { role: 'status' });
-  #reconnect;
+  #reopen;
 
   /**
    * @param {Words} words
-   * @param {() => void} [reconnect] Offered after an end.
+   * @param {() => void} [reopen] Offered after an end.
    */
-  constructor(words, reconnect) {
+  constructor(words, reopen) {
     this.#words = words;
-    this.#reconnect = reconnect && button(words.t('Reconnect'), reconnect);
-    this.node = element('div', { part: 'status', class: 'status' }, this.#text, this.#reconnect);
+    this.#reopen = reopen && button('', reopen);
+    this.node = element('div', { part: 'status', class: 'status' }, this.#text, this.#reopen);
   }
 
-  /** @param {Status | null} status */
-  draw(status) {
-    setText(this.#text, status ? statusOf(status, this.#words) : '');
-    this.node.dataset.state = status?.state ?? 'ended';
+  /**
+   * @param {Connection | null} connection Null if there is none, or the page shows it elsewhere.
+   * @param {import('../store/membership.js').Membership} [room]
+   */
+  draw(connection, room) {
+    const { t, explain } = this.#words;
+    const ending = connection?.ending ?? (room && endingOf(room));
+    setText(this.#text, ending ? explain(ending) : connection ? statusOf(connection, this.#words) : '');
+    this.node.dataset.state = ending || !(connection || room) ? 'ended' : connection?.state ?? 'connected';
     this.node.classList.toggle('unseen', this.#text.textContent === '');
-    // Joining a deleted room would create it again.
-    if (this.#reconnect) this.#reconnect.hidden = !status?.ending || status.ending.code === 'RoomDeleted';
+    if (!this.#reopen) return;
+    this.#reopen.hidden = !ending || FINAL.includes(ending.code);
+    setText(this.#reopen, ['NotInRoom', 'Removed'].includes(ending?.code ?? '') ? t('Join') : t('Reconnect'));
   }
 }
 
 /**
- * @param {Status} status
- * @param {import('../actor-cluster-client.js').ConnectionChange} change
- */
-export function followConnection(status, change) {
-  if (change.state === 'connected') status.state = 'connected';
-  else if (change.state === 'lost') status.state = 'reconnecting';
-  status.tokenUrlFault = 'reason' in change ? tokenUrlFaultIn(change.reason) : '';
-}
-
-/**
- * @param {Status} status
+ * @param {Connection} connection
  * @param {Words} words
  */
-function statusOf({ state, ending, tokenUrlFault, waits }, { t, explain }) {
+function statusOf({ state, tokenUrlFault, waits }, { t }) {
   if (tokenUrlFault) return t('Signing in to the chat failed: {reason}', { reason: tokenUrlFault });
   if (state === 'connecting') return t('Connecting…');
   if (state === 'reconnecting') return t('Connection lost. Reconnecting…');
-  if (state === 'connected' && waits.isSlow) return t('Waiting for the server. What you see may be out of date.');
-  switch (ending?.code) {
-    case 'Expired': return t('Your sign-in has expired.');
-    case 'Unreachable': return t('The chat server cannot be reached.');
-    default: return ending ? explain(ending) : '';
-  }
+  return waits.isSlow ? t('Waiting for the server. What you see may be out of date.') : '';
 }

@@ -31,7 +31,7 @@ a { color: inherit; }
   position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap;
 }
 .status { padding: .4em 1em; font-size: .9em; text-align: center; background: var(--_bubble); }
-.status button, .reason button, .pending button, .unsent button { text-decoration: underline; }
+.status button, .reason button, .pending button, .unsent button, .unsaved button { text-decoration: underline; }
 .error, .limit { padding: 0 .7em .5em; font-size: .9em; color: var(--_error); overflow-wrap: anywhere; }
 .limit { padding-inline: 0; }
 .error:empty, .limit:empty { padding: 0; }
@@ -94,7 +94,12 @@ button.bar:enabled:hover { background: var(--_bubble); }
 .unsent q { color: var(--_text); }
 .receipt { margin: .1em .3em; font-size: .8em; color: var(--_muted); overflow-wrap: anywhere; }
 progress { width: 6em; accent-color: var(--_accent); }
-.pending .note { color: var(--_muted); }
+.pending .note, .unsaved { color: var(--_muted); }
+.late { animation: late 1s step-end; }
+@keyframes late { from { visibility: hidden; font-size: 0; } }
+.event, .divider, .typing, .status span, .error, .limit, .note, .receipt, .reason span, .unsent span, .chip span, .empty, .aside, button {
+  unicode-bidi: plaintext;
+}
 .rejected .bubble { color: var(--_text); background: none; border: 1px solid var(--_error); }
 .reason { font-size: .85em; color: var(--_error); text-align: end; overflow-wrap: anywhere; }
 .text { white-space: pre-wrap; }

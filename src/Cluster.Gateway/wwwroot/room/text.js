@@ -1,9 +1,9 @@
 // Draws the text of a message, with its links, its mentions and, if wanted, its Markdown.
 
 import { element, isolated } from './dom.js';
-import { urlsIn } from './links.js';
-import { parseMessage, plainText } from './markdown.js';
-import { mentionsIn } from './mentions.js';
+import { urlsIn } from '../text/links.js';
+import { parseMessage, plainText } from '../text/markdown.js';
+import { mentionsIn } from '../text/mentions.js';
 
 /** @import { LineContext } from './lines.js' */
 /** @typedef {ReturnType<typeof parseMessage>} Nodes */
@@ -12,9 +12,11 @@ const TAGS = /** @type {const} */ ({ strong: 'strong', em: 'em', strike: 's', qu
 
 /**
  * @param {string} text
- * @param {LineContext} context
+ * @param {number} at When it was written.
+ * @param {LineContext} lineContext
  */
-export function textOf(text, context) {
+export function textOf(text, at, lineContext) {
+  const context = { ...lineContext, at };
   const node = isolated('', { part: 'text', class: 'text' });
   node.append(...drawn(context.hasMarkdown ? parseMessage(text) : withLinks(text), context));
   return node;
@@ -42,7 +44,7 @@ function withLinks(text) {
 
 /**
  * @param {Nodes} nodes
- * @param {LineContext} context
+ * @param {LineContext & {at: number}} context
  * @returns {(Node | string)[]}
  */
 function drawn(nodes, context) {
@@ -59,15 +61,15 @@ function drawn(nodes, context) {
 
 /**
  * @param {string} text
- * @param {LineContext} context
+ * @param {LineContext & {at: number}} context
  */
-function withMentions(text, { conversation: { isChatRoom, profiles, client } }) {
-  const mentions = isChatRoom ? mentionsIn(text, () => [profiles.cached(client.user ?? ''), ...profiles.all]) : [];
+function withMentions(text, { conversation: { isChatRoom, profiles }, nameOf, at }) {
+  const mentions = isChatRoom ? mentionsIn(text, () => profiles.knownAt(at)) : [];
   let end = 0;
   const parts = mentions.flatMap(({ users, from, to }) => {
     const before = text.slice(end, from);
     end = to;
-    return [before, element('span', { part: 'mention', class: 'at', title: users.join(', ') }, text.slice(from, to))];
+    return [before, element('span', { part: 'mention', class: 'at', title: users.map(nameOf).join(', ') }, text.slice(from, to))];
   });
   return [...parts, text.slice(end)];
 }

@@ -1,7 +1,9 @@
-// The room view, in a shadow root of its own: shows a conversation, and passes the user's actions to it.
+// The room view, in a shadow root of its own: draws a room of the store, and passes the user's actions to it.
 
-import { FORGOTTEN } from '../outbox/shelf.js';
-import { element, isTouchScreen, isolated, outerWindow } from './dom.js';
+import { opensRoom } from '../outbox/commands.js';
+import { failureOf } from '../store/failures.js';
+import { listenTo } from '../store/signal.js';
+import { element, frameAttributesOf, isTouchScreen, isolated, outerWindow } from './dom.js';
 import { UnsentBar } from './outgoing.js';
 import { RoomPane } from './room-pane.js';
 import { SidePane } from './side-pane.js';
@@ -9,15 +11,17 @@ import { StatusBanner } from './status.js';
 import { styleSheet } from './styles.js';
 import { unformatted } from './text.js';
 
-/** @import { Conversation } from './conversation.js' */
-/** @import { Words } from './words.js' */
+/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { Conversation } from '../store/conversation.js' */
+/** @import { Failure } from '../store/failures.js' */
+/** @import { Lease } from '../store/lease.js' */
 /**
  * @typedef {object} ViewOptions
- * @property {Words} words
- * @property {import('./drafts.js').Drafts} drafts
+ * @property {import('../text/words.js').Words} words
  * @property {boolean} hasMarkdown
- * @property {boolean} [reportsOtherRooms] Whether it shows the rejected messages of other rooms too.
- * @property {() => void} [reconnect] Offered when the conversation has ended.
+ * @property {boolean} [isAlone] Whether it shows the connection and the rejected acts of other rooms, because its page does not.
+ * @property {() => void} [reopen] Offered when the room or the connection has ended.
+ * @property {(failure: Failure) => void} [failed] An act or a query has failed.
  * @property {(seq: number) => unknown} [link] Copies a link to a message.
  * @property {(isOpen: boolean) => void} [panelToggled] The user has opened or closed the thread or the pinned messages.
  */
@@ -27,11 +31,15 @@ const ANNOUNCED_MAX = 5;
 const NARROW_PX = 700;
 
 export class View {
-  /** @type {import('../actor-cluster-room.js').MessageRenderer | null} */
-  renderMessage = null;
+  /** Replace the whole object to draw all lines again. @type {import('./lines.js').Hooks} */
+  hooks = { renderMessage: null, renderRow: null, actions: null };
   #options;
-  /** @type {Conversation | null} */
+  /** @type {Lease | null} */
+  #lease = null;
+  /** The lease's conversation when it was last drawn. @type {Conversation | null} */
   #conversation = null;
+  /** The first message of the open thread, 0 for the pinned messages, or null. @type {number | null} */
+  #panel = null;
   #isUpdateDue = false;
   #frame;
   #room;
@@ -43,7 +51,7 @@ export class View {
   /** The live region for new messages. The list itself is not one, or screen readers would also announce each page of history. */
   #announcements = element('div', { class: 'unseen', role: 'log', 'aria-live': 'polite' });
   #onVisibilityChange = () => {
-    if (document.hidden) this.#conversation?.position.flush();
+    if (document.hidden) this.#lease?.store.sender.flush();
     this.update();
   };
 
@@ -52,14 +60,14 @@ export class View {
    * @param {ViewOptions} options
    */
   constructor(root, options) {
-    const { words, drafts, reconnect } = options;
-    const paneOptions = { words, drafts, notify: this.notify.bind(this), update: this.update.bind(this) };
+    const { words, reopen } = options;
+    const threadLost = () => this.#reportLostThread();
+    const paneOptions = { words, threadLost, act: this.#act, notify: this.notify.bind(this), update: this.update.bind(this) };
     this.#options = options;
-    this.#room = new RoomPane(paneOptions, () => this.#openPanel(conversation => (conversation.panel = conversation.pins)));
+    this.#room = new RoomPane(paneOptions, () => this.#openPanel(0));
     this.#side = new SidePane(paneOptions, () => this.closePanel());
-    drafts.changed = () => [this.#room, this.#side].forEach(({ composer }) => composer.reload());
-    this.#banner = new StatusBanner(words, reconnect);
-    this.#frame = element('section', { part: 'frame', class: 'frame', lang: words.language, 'aria-label': words.t('Chat') },
+    this.#banner = new StatusBanner(words, reopen);
+    this.#frame = element('section', { ...frameAttributesOf(words), 'aria-label': words.t('Chat') },
       this.#banner.node, this.#unsent.node, element('div', { class: 'panes' }, this.#room.node), this.#notice, this.#announcements);
     this.#frame.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
     this.#frame.addEventListener('drop', event => {
@@ -71,39 +79,24 @@ export class View {
     root.replaceChildren(this.#frame);
   }
 
-  get hasPanel() { return Boolean(this.#conversation?.panel); }
+  get hasPanel() { return this.#panel !== null; }
 
-  /** @param {Conversation | null} conversation */
-  show(conversation) {
-    const former = this.#conversation;
-    if (former) {
-      former.position.flush();
-      former.watcher = former.panel = null;
-    }
-    this.#conversation = conversation;
+  /** @param {Lease | null} lease The caller releases it once the view shows another. */
+  show(lease) {
+    this.#lease = lease;
     this.#listening.abort();
-    this.#frame.querySelector('dialog')?.close();
-    if (conversation) {
-      conversation.watcher = {
-        changed: () => this.update(),
-        items: items => this.#announce(items),
-        threadLost: root => {
-          const { drafts, words: { t } } = this.#options;
-          drafts.detach(conversation.room, root);
-          this.notify(t('A thread no longer exists. Any unsent text from it is now in the room’s text box.'));
-        },
-        failed: failure => this.notify(this.#options.words.explain(failure)),
-      };
+    if (lease) {
       const { signal } = this.#listening = new AbortController();
+      const stops = [
+        listenTo([lease.signal, lease.store.signal], () => this.#draw()),
+        lease.store.drafts.signal.listen(() => [this.#room, this.#side].forEach(({ composer }) => composer.reload())),
+      ];
+      signal.addEventListener('abort', () => stops.forEach(stop => stop()));
+      lease.listener = { items: items => this.#announce(items), failed: failure => this.#report(failure) };
       document.addEventListener('visibilitychange', this.#onVisibilityChange, { signal });
       for (const target of [window, outerWindow()]) target.addEventListener('focus', this.#onVisibilityChange, { signal });
-      for (const name of ['storage', FORGOTTEN]) addEventListener(name, () => this.#options.drafts.changed(), { signal });
     }
-    this.#announcements.replaceChildren();
-    this.#side.node.remove();
-    this.#frame.classList.remove('covered');
-    this.#room.show(conversation);
-    this.notify('');
+    this.#switchTo(lease?.conversation ?? null);
     this.update();
   }
 
@@ -120,13 +113,12 @@ export class View {
    * @param {boolean} isOnPanel If true, the files go to the open thread. They also do if the thread covers the room.
    */
   addFiles(files, isOnPanel = false) {
-    const isForThread = this.#conversation?.panel?.root && (isOnPanel || this.#isCovered);
-    (isForThread ? this.#side : this.#room).composer.addFiles(files);
+    (this.#panel && (isOnPanel || this.#isCovered) ? this.#side : this.#room).composer.addFiles(files);
   }
 
   closePanel() {
-    if (!this.#conversation?.panel) return;
-    this.#conversation.panel = null;
+    if (!this.hasPanel) return;
+    this.#panel = null;
     this.#draw();
     if (!isTouchScreen()) this.focus();
     this.#options.panelToggled?.(false);
@@ -147,11 +139,45 @@ export class View {
 
   get #isCovered() { return this.hasPanel && this.#frame.clientWidth < NARROW_PX; }
 
-  /** @param {(conversation: Conversation) => unknown} open */
-  #openPanel(open) {
-    if (!this.#conversation) return;
+  /** @type {import('./lines.js').ViewContext['act']} */
+  #act = act => {
+    try {
+      const outcome = act();
+      outcome.catch(error => error.code === 'Discarded' || this.#options.failed?.(failureOf(error)));
+      return outcome;
+    } catch (error) {
+      this.#report(failureOf(error));
+      return null;
+    }
+  };
+
+  /** @param {Failure} failure */
+  #report(failure) {
+    this.notify(this.#options.words.explain(failure));
+    this.#options.failed?.(failure);
+  }
+
+  #reportLostThread() {
+    const { t } = this.#options.words;
+    this.notify(t('A thread no longer exists. Any unsent text from it is now in the room’s text box.'));
+  }
+
+  /** @param {Conversation | null} conversation */
+  #switchTo(conversation) {
+    this.#conversation = conversation;
+    this.#panel = null;
+    this.#frame.querySelector('dialog')?.close();
+    this.#announcements.replaceChildren();
+    this.#side.closed();
+    this.#frame.classList.remove('covered');
+    this.#room.show(conversation);
+    this.notify('');
+  }
+
+  /** @param {number} panel */
+  #openPanel(panel) {
     const wasOpen = this.hasPanel;
-    open(this.#conversation);
+    this.#panel = panel;
     this.#draw();
     this.#side.focus();
     if (!wasOpen) this.#options.panelToggled?.(true);
@@ -160,43 +186,65 @@ export class View {
   /** @param {number} seq */
   #reveal(seq) {
     if (this.#isCovered) this.closePanel();
-    this.#conversation?.open(seq);
+    this.#conversation?.openMessage(seq);
   }
 
-  /** @param {import('../actor-cluster-client.js').Item[]} items */
-  #announce(items) {
+  /** @param {Item[]} items */
+  async #announce(items) {
     const conversation = this.#conversation;
-    const isWhole = (/** @type {typeof items[0]} */ item) => (item.stream ? item.stream !== 'open' : item.kind === 'message');
-    const messages = items.filter(item => isWhole(item) && item.user !== conversation?.client.user);
-    for (const { user, text } of messages.slice(-ANNOUNCED_MAX)) {
-      const name = isolated(conversation?.profiles.nameOf(user) ?? user);
-      this.#announcements.append(element('p', {}, name, ': ', unformatted(text ?? '', this.#options.hasMarkdown)));
+    if (!conversation) return;
+    const { words, hasMarkdown } = this.#options;
+    const isWhole = (/** @type {Item} */ item) => (item.stream ? item.stream !== 'open' : item.kind === 'message');
+    const messages = items.filter(item => isWhole(item) && item.user !== conversation.me).slice(-ANNOUNCED_MAX);
+    for (const { user } of messages) conversation.profiles.want(user);
+    await conversation.profiles.loaded();
+    if (conversation !== this.#conversation) return;
+    for (const { user, text } of messages) {
+      const name = isolated(conversation.profiles.nameOf(user, words));
+      this.#announcements.append(element('p', {}, name, ': ', unformatted(text ?? '', hasMarkdown)));
       if (this.#announcements.childElementCount > ANNOUNCED_MAX) this.#announcements.firstElementChild?.remove();
     }
     if (items.some(item => item.kind === 'deleted')) this.#announcements.replaceChildren();
   }
 
   #draw() {
-    const conversation = this.#conversation;
-    const { words, hasMarkdown, link, reportsOtherRooms = false } = this.#options;
-    this.#banner.draw(conversation);
-    this.#unsent.draw(conversation?.outbox.all, room => reportsOtherRooms && room !== conversation?.room, words);
-    if (!conversation) return;
-    if (!conversation.pager.timeline) this.#announcements.replaceChildren(); // A gap may hide deletions.
-    if (!conversation.panel) this.#side.node.remove();
-    else if (!this.#side.node.parentNode) this.#room.node.after(this.#side.node);
+    const conversation = this.#lease?.conversation ?? null;
+    const { words, hasMarkdown, link, isAlone = false } = this.#options;
+    if (conversation !== this.#conversation) this.#switchTo(conversation);
+    this.#banner.draw(isAlone ? conversation?.connection ?? null : null, conversation?.membership);
+    if (conversation) {
+      /** @type {import('./lines.js').ViewContext} */
+      const context = {
+        conversation,
+        words,
+        hasMarkdown,
+        link,
+        hooks: this.hooks,
+        act: this.#act,
+        nameOf: user => conversation.profiles.nameOf(user, words),
+        reveal: seq => this.#reveal(seq),
+        openThread: root => this.#openPanel(root),
+      };
+      if (!conversation.timeline) this.#announcements.replaceChildren(); // A gap may hide deletions.
+      this.#drawPanel(context);
+      this.#room.draw(context);
+    }
+    this.#unsent.draw(this.#lease?.store, entry => {
+      if (entry.room !== conversation?.room) return isAlone;
+      return entry.command ? !(opensRoom(entry) && conversation.ending) : !this.#room.isAtEnd;
+    }, words);
+  }
+
+  /** @param {import('./lines.js').ViewContext} context */
+  #drawPanel(context) {
+    const { conversation } = context;
+    const panel = this.#panel === null ? null : this.#panel ? conversation.thread(this.#panel) : conversation.pins;
+    if (panel?.isLost) this.#reportLostThread();
+    if (!panel || panel.isLost || conversation.membership.ending) {
+      this.#panel = null;
+      if (this.#side.node.parentNode) this.#side.closed();
+    } else if (!this.#side.node.parentNode) this.#room.node.after(this.#side.node);
     this.#frame.classList.toggle('covered', this.#isCovered);
-    /** @type {import('./lines.js').ViewContext} */
-    const context = {
-      conversation,
-      words,
-      hasMarkdown,
-      link,
-      renderMessage: this.renderMessage,
-      reveal: seq => this.#reveal(seq),
-      openThread: root => this.#openPanel(() => conversation.openThread(root)),
-    };
-    this.#side.draw(context);
-    this.#room.draw(context);
+    if (panel && this.hasPanel) this.#side.draw(context, panel);
   }
 }

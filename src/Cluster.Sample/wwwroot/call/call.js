@@ -41,7 +41,7 @@ export class Call {
     this.#devices = devices;
     this.#me = client.user ?? '';
     this.#stage = new Stage(conference, this.#me);
-    this.#chat = new SideChat(client, conference);
+    this.#chat = new SideChat(conference);
     this.#sender = new Sender(conference, devices, (kind, video) => this.#stage.show(this.#me, kind, video));
     const { streams } = conference;
     conference.onEnded = (code, message) => this.#end({ code, message });

@@ -2,39 +2,37 @@
 
 import { conferenceKey } from '../actor-cluster-client.js';
 import { $ } from '../page.js';
-import { Conversation } from '../room/conversation.js';
-import { Drafts } from '../room/drafts.js';
-import { knownProfiles } from '../shell/names.js';
+import { storeOfPage } from '../shell/names.js';
 import { roomViewIn } from '../shell/room-view.js';
+import { Lease } from '../store/lease.js';
 
 export class SideChat {
   #conference;
-  #conversation;
+  #lease;
   #since = 0;
-  #view = roomViewIn($('messages'), { drafts: new Drafts() });
+  #view = roomViewIn($('messages'));
 
   /**
    * Create it before the user joins, so that it misses no message.
-   * @param {import('../actor-cluster-client.js').ClusterClient} client
    * @param {import('../actor-cluster-conference.js').Conference} conference
    */
-  constructor(client, conference) {
-    const conversation = new Conversation(client, conferenceKey(conference.name), knownProfiles());
+  constructor(conference) {
     this.#conference = conference;
-    this.#conversation = conversation;
+    this.#lease = new Lease(storeOfPage(), conferenceKey(conference.name));
     conference.onMessage = item => {
-      conversation.take([item]);
+      this.#conversation.feed(item);
       $('show-chat').classList.toggle('unread', $('chat-panel').hidden === true);
     };
-    conference.onDeleted = of => conversation.take([deletionOf(of, conversation.pager.head)]);
-    conference.onRewound = after => conversation.restart(after);
+    conference.onDeleted = of => this.#conversation.feed(deletionOf(of, this.#conversation.pager.head));
+    conference.onRewound = after => this.#conversation.begin(after);
   }
 
+  get #conversation() { return this.#lease.conversation; }
+
   start() {
-    this.#conversation.state = 'connected'; // The page's header shows the connection.
     this.#since = this.#conference.since;
-    this.#conversation.start(this.#since);
-    this.#view.show(this.#conversation);
+    this.#conversation.begin(Math.max(this.#since, this.#conversation.pager.head));
+    this.#view.show(this.#lease);
   }
 
   focus() { this.#view.focus(); }
@@ -43,11 +41,11 @@ export class SideChat {
   draw() {
     const conversation = this.#conversation;
     const { since } = this.#conference;
-    if (since !== this.#since) conversation.restart(Math.max(since, conversation.pager.head));
+    if (since !== this.#since) conversation.begin(Math.max(since, conversation.pager.head));
     this.#since = since;
-    const role = this.#conference.hosts.has(conversation.client.user ?? '') ? 'moderator' : 'member';
-    if (role === conversation.role) return;
-    conversation.role = role;
+    const role = this.#conference.hosts.has(conversation.me) ? 'moderator' : 'member';
+    if (role === conversation.membership.role) return;
+    conversation.membership.role = role;
     this.#view.update();
   }
 

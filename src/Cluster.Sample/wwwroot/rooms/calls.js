@@ -1,33 +1,24 @@
 // A call from a room: a new conference, and a message that leads to it.
 
 import { Conference } from '../actor-cluster-conference.js';
-import { explain, t } from '../language.js';
-import { notice } from '../page.js';
+import { t } from '../language.js';
+import { reported } from '../shell/acts.js';
 import { addressOfPage } from '../shell/header.js';
 import { nameOf } from '../shell/names.js';
 import { unguessable } from '../call/names.js';
+import { CALL_TYPE, DECLINED_TYPE, HUNG_UP, RING_MS } from './news.js';
 
-/** @import { ClusterClient, Item } from '../actor-cluster-client.js' */
+/** @import { Item } from '../actor-cluster-client.js' */
+/** @import { Store } from '../store/store.js' */
 
-export const CALL_TYPE = 'call';
-export const DECLINED_TYPE = 'call-declined';
-/** The reactions to a call's message that end its ringing. */
-export const [ANSWERED, HUNG_UP] = ['📞', '📴'];
 /** The user has followed the link of a call's message. Its detail is the conference. */
 export const JOINED_EVENT = 'call-joined';
-export const RING_MS = 45000;
 
 const LOOK_EVERY_MS = 500;
 
 /** @typedef {{room: string, seq: number, tab: Window}} Outgoing */
 /** This page's last call. @type {Outgoing | null} */
 let outgoing = null;
-
-/** @param {Item} item Returns null unless it is a call's message. */
-export function conferenceOf({ type, data, edited }) {
-  const name = Object(data).conference;
-  return type === CALL_TYPE && typeof name === 'string' && !edited ? name : null;
-}
 
 /**
  * Tells the caller's conference tab who has declined.
@@ -51,35 +42,35 @@ function isAtConference(tab) {
 }
 
 /**
- * @param {ClusterClient} client
+ * @param {Store} store
  * @param {Outgoing} call
  */
-async function watchForHangUp(client, call) {
+async function watchForHangUp(store, call) {
   const { room, seq, tab } = outgoing = call;
   let hasLeft = false;
   const signal = AbortSignal.timeout(RING_MS);
   addEventListener('message', ({ source, data }) => { hasLeft ||= source === tab && data === 'left'; }, { signal });
   while (!signal.aborted && isAtConference(tab) && !hasLeft) await new Promise(resolve => setTimeout(resolve, LOOK_EVERY_MS));
-  if (!signal.aborted) await client.react(room, seq, HUNG_UP);
+  if (!signal.aborted) store.actsIn(room).react(seq, HUNG_UP, true);
 }
 
 /**
  * Call it from a click, or the browser blocks the new tab.
- * @param {ClusterClient} client
+ * @param {Store} store
  * @param {string} room
  * @param {string} title
  */
-export async function startCall(client, room, title) {
+export async function startCall(store, room, title) {
   const tab = open('', '_blank');
   tab?.document.body?.append(t('Connecting…'));
   const name = unguessable(title);
   try {
-    await new Conference(client, name).schedule();
+    await new Conference(store.connection.client, name).schedule();
     if (tab?.closed) return; // The user has given up waiting.
     // Clients that do not know the type show the link.
     const link = new URL(`conference.html?${new URLSearchParams({ name })}`, location.href).href;
-    const { seq } = await client.say(room, link, { type: CALL_TYPE, data: { conference: name } });
-    if (tab) watchForHangUp(client, { room, seq, tab }).catch(error => notice(explain(error)));
+    const { seq } = await reported(store, store.actsIn(room).send({ text: link, type: CALL_TYPE, data: { conference: name } }));
+    if (tab && seq) watchForHangUp(store, { room, seq, tab });
   } catch (error) {
     tab?.close();
     throw error;

@@ -1,11 +1,11 @@
 // The field that finds a room or a user by a part of the name. It lists existing rooms before it offers to create one.
 
-import { directRoom, privateRoom } from '../actor-cluster-client.js';
+import { directRoom } from '../actor-cluster-client.js';
 import { t, tNodes } from '../language.js';
 import { $, attempt, button } from '../page.js';
 import { element, isolated } from '../room/dom.js';
-import { folded } from '../room/mentions.js';
 import { field, isComposing } from '../shell/controls.js';
+import { folded } from '../text/mentions.js';
 
 /** @import { ClusterClient, ListedRoom, UserProfile } from '../actor-cluster-client.js' */
 /**
@@ -14,7 +14,7 @@ import { field, isComposing } from '../shell/controls.js';
  * @property {(key: string) => boolean} isOwn
  * @property {() => () => boolean} beginChoice Its result tells whether the user still waits for the room.
  * @property {(key: string, holds?: () => boolean) => Promise<unknown>} open
- * @property {(key: string, title: string) => Promise<unknown>} create
+ * @property {(title: string) => unknown} create
  */
 
 const PAUSE_MS = 150;
@@ -139,7 +139,7 @@ export class Finder {
    * @param {string} name
    */
   async #take(way, name) {
-    if (way === 'private') return this.#listener.create(privateRoom(crypto.randomUUID()), name);
+    if (way === 'private') return this.#listener.create(name);
     const holds = this.#listener.beginChoice();
     if (way === 'direct') return this.#listener.open(directRoom((await this.#client.users([name])).profiles[0]?.user ?? name), holds);
     const rooms = (await this.#roomsLike(name.slice(0, TEXT_MAX).toWellFormed(), PAGES_MAX)).map(({ room }) => room);

@@ -1,91 +1,133 @@
 // An incoming call rings until it is answered on any device, the caller hangs up, or its time is over.
 
+import { addressOf } from '../actor-cluster-client.js';
+import { isUndisturbed } from '../chat-notify.js';
 import { t, tNodes } from '../language.js';
-import { $, attempt, button } from '../page.js';
+import { $, button } from '../page.js';
 import { element, isolated } from '../room/dom.js';
 import { addressOfPage } from '../shell/header.js';
-import { named } from '../shell/names.js';
-import { ANSWERED, DECLINED_TYPE, HUNG_UP, JOINED_EVENT, RING_MS, conferenceOf } from './calls.js';
+import { named, words } from '../shell/names.js';
+import { labelOf, levelOf } from '../store/membership.js';
+import { JOINED_EVENT } from './calls.js';
+import { ANSWERED, CALL_TYPE, DECLINED_TYPE, RING_MS, conferenceOf, ringingIn } from './news.js';
 
-/** @import { ClusterClient, Item } from '../actor-cluster-client.js' */
-/** @typedef {{key: string, call: Item, line: HTMLElement}} Call */
+/** @import { Item, OwnRoom } from '../actor-cluster-client.js' */
+/** @typedef {{room: string, call: Item, line: HTMLElement}} Call */
 
 const CALLS_MAX = 5;
+const MESSAGES_MAX = 50;
 const TONE_EVERY_MS = 3000;
 
 export class Ringing {
-  #client;
-  /** @type {Set<Call>} */
+  #store;
+  /** Those that the user has answered or declined here stay, without their line, until their time is over. @type {Set<Call>} */
   #calls = new Set();
+  /** Each room's newest item that has been considered. @type {Map<string, number>} */
+  #heads = new Map();
+  /** The rooms that are being checked, and whether to check them once more. @type {Map<string, boolean>} */
+  #checking = new Map();
+  #clockOffset = serverTime().then(now => now - Date.now());
   #timer = 0;
 
-  /** @param {ClusterClient} client */
-  constructor(client) {
-    this.#client = client;
-    addEventListener(JOINED_EVENT, event => attempt(() => this.#answer(/** @type {CustomEvent} */ (event).detail)));
+  /** @param {import('../store/store.js').Store} store */
+  constructor(store) {
+    this.#store = store;
+    addEventListener(JOINED_EVENT, event => this.#answer(/** @type {CustomEvent} */ (event).detail));
   }
 
   /**
-   * @param {{key: string, kind: string, label: string}} room
-   * @param {Item} call Any message of which the user wants to be notified.
+   * @param {string} room
+   * @param {Item[]} items The next of its stream.
    */
-  async offer({ key, kind, label }, call) {
-    const name = conferenceOf(call);
-    if (name === null) return;
-    if (call.reactions?.[HUNG_UP]?.includes(call.user)) return;
+  take(room, items) {
+    if (this.#heads.get(room) === items[0].from - 1) this.#heads.set(room, items[items.length - 1].seq);
+    const isRinging = this.#checking.has(room) || [...this.#calls].some(ringing => ringing.room === room);
+    if (isRinging || items.some(({ type }) => type === CALL_TYPE)) this.#check(room);
+  }
+
+  /** @param {OwnRoom[]} entries The list as it is now. A call may be among the items that no stream has brought. */
+  async update(entries) {
+    const former = this.#heads;
+    this.#heads = new Map(entries.map(({ room, head }) => [room, head]));
+    this.#end(({ room }) => !this.#heads.has(room));
+    const missed = entries.filter(({ room, head, unread }) => unread > 0 && head !== former.get(room));
+    const now = Date.now() + await this.#clockOffset;
+    for (const { room, at } of missed) if (now < at + RING_MS) this.#check(room);
+  }
+
+  /** @param {string} room */
+  async #check(room) {
+    const { connection, user } = this.#store;
+    const isRunning = this.#checking.has(room);
+    this.#checking.set(room, true);
+    if (isRunning) return;
+    try {
+      while (this.#checking.get(room)) {
+        this.#checking.set(room, false);
+        await connection.catchUp();
+        const entry = connection.list.entryOf(room);
+        const isWanted = entry.isListed && !isUndisturbed() && levelOf(entry, Date.now()) === 'all';
+        const { items } = isWanted ? await connection.client.messagesBefore(room, entry.head + 1, MESSAGES_MAX) : { items: [] };
+        const now = Date.now() + await this.#clockOffset;
+        const calls = ringingIn(items, user, now).filter(call => !connection.list.isBlocked(call.user));
+        this.#end(ringing => ringing.room === room && !calls.some(({ seq }) => seq === ringing.call.seq));
+        for (const call of calls) this.#offer(entry, call, Math.min(RING_MS, call.at + RING_MS - now));
+      }
+    } catch (error) {
+      connection.warn('The messages of a call could not be read.', error);
+    }
+    this.#checking.delete(room);
+  }
+
+  /**
+   * @param {OwnRoom} entry
+   * @param {Item} call
+   * @param {number} remainingMs
+   */
+  #offer(entry, call, remainingMs) {
+    const { room } = entry;
+    const name = conferenceOf(call) ?? '';
+    if (this.#calls.size >= CALLS_MAX || [...this.#calls].some(other => other.room === room && other.call.seq === call.seq)) return;
     const caller = named(call.user, 'who');
-    const text = kind === 'direct'
+    const text = addressOf(room).kind === 'direct'
       ? tNodes('{name} is calling.', { name: caller })
-      : tNodes('{name} is calling in {room}.', { name: caller, room: isolated(label) });
-    const end = () => this.#end(other => other.call === call);
+      : tNodes('{name} is calling in {room}.', { name: caller, room: isolated(labelOf(entry, this.#store.connection.profiles, words)) });
     const line = element('p', {}, element('span', {}, ...text),
       button(t('Answer'), () => {
         open(addressOfPage('conference.html', { name }));
-        return this.#answer(name);
+        this.#answer(name);
       }, 'primary'),
       button(t('Decline'), () => {
-        end();
-        return this.#client.say(key, t('I cannot take the call.'), { reply: call.seq, answers: call.seq, type: DECLINED_TYPE });
+        this.#silence(line);
+        this.#store.actsIn(room).send({ text: t('I cannot take the call.'), reply: call.seq, answers: call.seq, type: DECLINED_TYPE });
       }));
-    const ringing = { key, call, line };
-    const [oldest] = this.#calls;
-    this.#end(other => other.key === key && other.call.user === call.user);
-    if (this.#calls.size >= CALLS_MAX) this.#end(other => other === oldest);
-    this.#calls.add(ringing);
-    const remainingMs = Math.min(RING_MS, call.at + RING_MS - await serverTime());
-    setTimeout(end, Math.max(0, remainingMs));
-    if (remainingMs <= 0 || !this.#calls.has(ringing)) return;
+    this.#calls.add({ room, call, line });
+    setTimeout(() => this.#end(other => other.line === line), remainingMs);
     $('ringing').append(line);
     if (!this.#timer) playTone();
     this.#timer ||= setInterval(playTone, TONE_EVERY_MS);
   }
 
-  /**
-   * @param {string} key
-   * @param {Item[]} items
-   */
-  take(key, items) {
-    this.#end(({ key: room, call }) => room === key && items.some(({ kind, user, text, of, reply }) => (of ?? reply) === call.seq
-      && (kind === 'deleted' || user === this.#client.user || (user === call.user && text === HUNG_UP))));
-  }
-
-  /** @param {string} key */
-  stop(key) { this.#end(ringing => ringing.key === key); }
-
   /** @param {string} conference */
-  async #answer(conference) {
+  #answer(conference) {
     const answered = [...this.#calls].find(({ call }) => conferenceOf(call) === conference);
-    this.#end(ringing => ringing === answered);
-    if (answered) await this.#client.react(answered.key, answered.call.seq, ANSWERED);
+    if (!answered) return;
+    this.#silence(answered.line);
+    this.#store.actsIn(answered.room).react(answered.call.seq, ANSWERED, true);
   }
 
   /** @param {(ringing: Call) => boolean} isOver */
   #end(isOver) {
     for (const ringing of [...this.#calls].filter(isOver)) {
-      ringing.line.remove();
       this.#calls.delete(ringing);
+      this.#silence(ringing.line);
     }
-    if (this.#calls.size > 0) return;
+  }
+
+  /** @param {HTMLElement} line */
+  #silence(line) {
+    line.remove();
+    if ($('ringing').childElementCount > 0) return;
     clearInterval(this.#timer);
     this.#timer = 0;
   }

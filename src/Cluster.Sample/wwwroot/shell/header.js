@@ -2,7 +2,7 @@
 
 import { t, translatePage } from '../language.js';
 import { element } from '../room/dom.js';
-import { errorsIn } from '../room/words.js';
+import { errorsIn } from '../text/words.js';
 import { ask } from './server.js';
 
 /** @typedef {{user: string | null, roles: string[]}} Visitor */

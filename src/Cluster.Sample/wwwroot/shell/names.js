@@ -2,45 +2,50 @@
 
 import { locale } from '../language.js';
 import { element } from '../room/dom.js';
-import { hueOf, initialOf, Profiles } from '../room/profiles.js';
-import { wordsFor } from '../room/words.js';
+import { hueOf, initialOf } from '../store/profiles.js';
+import { wordsFor } from '../text/words.js';
 
-/** @import { ClusterClient } from '../actor-cluster-client.js' */
+/** @import { Store } from '../store/store.js' */
 
 /** The SDK's texts in the page's language. */
 export const words = wordsFor(locale);
 
-/** @type {Profiles | undefined} */
-let profiles;
+/** @type {Store | undefined} */
+let pageStore;
 
 /** Sends `change` when names have become known. */
 export const names = new EventTarget();
 
-/** @param {ClusterClient} client */
-export function learnNames(client) {
-  profiles = new Profiles(client, () => {
+/** @param {Store} store */
+export function learnNames(store) {
+  let drawn = '';
+  pageStore = store;
+  store.signal.listen(() => {
+    const { version, expiries } = store.connection.profiles;
+    if (drawn === `${version} ${expiries}`) return;
+    drawn = `${version} ${expiries}`;
     for (const node of document.querySelectorAll('[data-name-of]')) node.textContent = nameOf(node.getAttribute('data-name-of') ?? '');
     for (const node of document.querySelectorAll('[data-initial-of]')) {
       node.textContent = initialOf(nameOf(node.getAttribute('data-initial-of') ?? ''));
     }
     names.dispatchEvent(new Event('change'));
-  }, words);
+  });
 }
 
-export function knownProfiles() {
-  if (!profiles) throw new Error('The page has no client yet.');
-  return profiles;
+export function storeOfPage() {
+  if (!pageStore) throw new Error('The page has no store yet.');
+  return pageStore;
 }
 
 /** @param {string} user Empty for the server. */
-export const nameOf = user => profiles?.nameOf(user) ?? user;
+export const nameOf = user => pageStore?.connection.profiles.nameOf(user, words) ?? user;
 
 /**
- * A name that stays up to date. Its tooltip is the id, which no two users share.
+ * A name that stays up to date.
  * @param {string} user
  * @param {string} [className]
  */
-export const named = (user, className = '') => element('bdi', { class: className, 'data-name-of': user, title: user }, nameOf(user));
+export const named = (user, className = '') => element('bdi', { class: className, 'data-name-of': user }, nameOf(user));
 
 /** @param {string} user */
 export function avatarOf(user) {

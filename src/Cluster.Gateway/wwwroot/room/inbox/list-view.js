@@ -3,10 +3,10 @@
 import { addressOf } from '../../actor-cluster-client.js';
 import { button, element, isTouchScreen, isolated, setText } from '../dom.js';
 import { byArrows } from '../keys.js';
-import { folded } from '../mentions.js';
-import { mayHaveArrived } from '../outbox.js';
+import { folded } from '../../text/mentions.js';
+import { mayHaveArrived } from '../../outbox/commands.js';
 import { styleSheet } from '../styles.js';
-import { levelOf } from './notify-choice.js';
+import { levelOf } from '../../store/membership.js';
 import { LIST_CSS } from './styles.js';
 
 /**
@@ -14,7 +14,8 @@ import { LIST_CSS } from './styles.js';
  * @property {string} label
  * @property {string} [preview]
  * @property {string} [time]
- * @property {import('../outbox.js').Outgoing} [rejected]
+ * @property {import('../../outbox/queue.js').Entry} [rejected]
+ * @property {Node | null} [content] It replaces the standard parts.
  * @property {{show: string, words: string}} [presence]
  */
 /** @typedef {Looks & import('./notify-choice.js').Choice & {invited: boolean, unread: number, mentions?: number}} Listed */
@@ -35,7 +36,7 @@ export class ListView {
 
   /**
    * @param {ShadowRoot} root It gets the styles; the caller places `node`.
-   * @param {import('../words.js').Words} words
+   * @param {import('../../text/words.js').Words} words
    * @param {(room: string) => unknown} choose
    * @param {HTMLElement | null} field The down arrow leads from it into the list.
    */
@@ -121,7 +122,6 @@ class Line {
   /** @param {() => unknown} choose */
   constructor(choose) {
     this.button = button('', choose);
-    this.button.append(this.#label, this.#note, this.#mentions, this.#mark, this.#preview);
     this.node = element('li', {}, this.button);
   }
 
@@ -130,10 +130,12 @@ class Line {
   /**
    * @param {Listed} entry
    * @param {boolean} isSelected
-   * @param {import('../words.js').Words} words
+   * @param {import('../../text/words.js').Words} words
    */
   fill(entry, isSelected, { t }) {
-    const { room, label, preview = '', time, invited, unread, mentions = 0, presence, rejected } = entry;
+    const { room, label, preview = '', time, invited, unread, mentions = 0, presence, rejected, content } = entry;
+    const parts = content ? [content] : [this.#label, this.#note, this.#mentions, this.#mark, this.#preview];
+    if (this.button.firstChild !== parts[0]) this.button.replaceChildren(...parts);
     const joined = (/** @type {unknown[]} */ parts, separator = ' ') => parts.filter(Boolean).join(separator);
     const silence = entry.notify === 'none' ? t('Silent') : levelOf(entry, Date.now()) === 'none' && t('Muted');
     const failure = rejected && (mayHaveArrived(rejected) ? t('Possibly not sent') : t('Not sent'));
@@ -144,7 +146,8 @@ class Line {
     setText(this.#mark, invited ? t('invited') : unread > COUNT_MAX ? `${COUNT_MAX}+` : `${unread || ''}`);
     this.#mentions.title = mentions > 0 ? t('{count} mention|{count} mentions', { count: mentions }) : '';
     this.button.title = joined([label, presence?.words], ': ');
-    this.button.className = joined([addressOf(room).kind, presence?.show, unread > 0 && 'unread', rejected && 'failed']);
+    const states = [unread > 0 && 'unread', rejected && 'failed', content && 'custom'];
+    this.button.className = joined([addressOf(room).kind, presence?.show, ...states]);
     this.button.setAttribute('part', joined(['room', isSelected && 'selected', unread > 0 && 'unread']));
     this.button.ariaCurrent = `${isSelected}`;
   }

@@ -1,6 +1,6 @@
 // A user's choice of notices for one room, and the fields that change it.
 
-import { addressOf } from '../../actor-cluster-client.js';
+import { chosenLevelOf } from '../../store/membership.js';
 import { element, setText } from '../dom.js';
 
 /** @import { NotifyLevel, OwnRoom } from '../../actor-cluster-client.js' */
@@ -9,16 +9,6 @@ import { element, setText } from '../dom.js';
 const HOUR_MS = 60 * 60 * 1000;
 const DATE_MAX = 8.64e15;
 const MUTE_HOURS = [1, 8, 24];
-
-/** @param {Choice} choice */
-const chosenLevelOf = ({ room, notify }) => notify ?? (addressOf(room).kind === 'room' ? 'mentions' : 'all');
-
-/**
- * The level that applies at a time. The server has the same rule.
- * @param {Choice} choice
- * @param {number} at
- */
-export const levelOf = (choice, at) => (at < (choice.mutedUntil ?? 0) ? 'none' : chosenLevelOf(choice));
 
 export class NotifyChoice {
   #words;
@@ -29,8 +19,8 @@ export class NotifyChoice {
   #room = '';
 
   /**
-   * @param {import('../words.js').Words} words
-   * @param {(room: string, change: {level?: NotifyLevel, until?: number}) => Promise<unknown>} save It reports its own failure.
+   * @param {import('../../text/words.js').Words} words
+   * @param {(room: string, change: {level?: NotifyLevel, until?: number}) => unknown} save
    */
   constructor(words, save) {
     const { t } = words;
@@ -42,11 +32,11 @@ export class NotifyChoice {
       ...MUTE_HOURS.map(count => new Option(t('Mute for {count} hour|Mute for {count} hours', { count }), `${count}`)));
     this.#muted.disabled = true;
     this.node = element('div', { part: 'notify', class: 'notify' }, this.#level, this.#mute);
-    this.node.addEventListener('change', async ({ target }) => {
+    this.node.addEventListener('change', ({ target }) => {
       const hours = Number(this.#mute.value);
       const level = /** @type {NotifyLevel} */ (this.#level.value);
-      await save(this.#room, target === this.#level ? { level } : { until: hours && Date.now() + hours * HOUR_MS });
-      this.#drawn = ''; // After a failure, the next list restores the fields.
+      this.#drawn = '';
+      save(this.#room, target === this.#level ? { level } : { until: hours && Date.now() + hours * HOUR_MS });
     });
   }
 

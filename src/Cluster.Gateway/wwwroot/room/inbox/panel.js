@@ -1,17 +1,19 @@
 // The content of the list element: its connection, the rooms with their last messages, and the notices of the selected room.
 
-import { failureOf } from '../conversation.js';
-import { element, setText } from '../dom.js';
+import { isMessage } from '../../outbox/commands.js';
+import { failureOf } from '../../store/failures.js';
+import { labelOf } from '../../store/membership.js';
+import { custom } from '../custom.js';
+import { element, frameAttributesOf, setText } from '../dom.js';
 import { UnsentBar } from '../outgoing.js';
 import { StatusBanner } from '../status.js';
 import { unformatted } from '../text.js';
-import { trackChange } from '../waits.js';
 import { ListView } from './list-view.js';
 import { NotifyChoice } from './notify-choice.js';
-import { labelOf } from './own-rooms.js';
 
-/** @import { Message } from '../../actor-cluster-client.js' */
-/** @import { RoomsFeed } from './rooms-feed.js' */
+/** @import { Message, OwnRoom } from '../../actor-cluster-client.js' */
+/** @import { RoomRenderer } from '../../actor-cluster-room-list.js' */
+/** @import { Store } from '../../store/store.js' */
 
 export class InboxPanel {
   #words;
@@ -23,12 +25,14 @@ export class InboxPanel {
   #unsent = new UnsentBar();
   #notice = element('div', { part: 'error', class: 'error', role: 'alert' });
   #fault = '';
-  /** @type {RoomsFeed | undefined} */
-  #feed;
+  /** @type {Store | undefined} */
+  #store;
+  /** What the application's renderer has made of each room, and from what. @type {Map<string, {inputs: unknown[], node: Node | null}>} */
+  #rendered = new Map();
 
   /**
    * @param {ShadowRoot} root Its content is replaced.
-   * @param {import('../words.js').Words} words
+   * @param {import('../../text/words.js').Words} words
    * @param {{hasMarkdown: boolean, reconnect: () => void, choose: (room: string) => void}} options
    */
   constructor(root, words, { hasMarkdown, reconnect, choose }) {
@@ -38,16 +42,16 @@ export class InboxPanel {
     this.#banner = new StatusBanner(words, reconnect);
     this.#list = new ListView(root, words, choose);
     this.#empty = element('p', { part: 'empty', class: 'empty', hidden: '' }, t('You have no conversations yet.'));
-    this.#choice = new NotifyChoice(words, async (room, change) => {
+    this.#choice = new NotifyChoice(words, (room, change) => {
       this.notify('');
-      if (!this.#feed) return;
-      const { client, status } = this.#feed;
-      await status.waits.watch(trackChange(client, client.notify(room, change)))
-        .catch(error => this.notify(words.explain(failureOf(error))));
-      this.#feed?.refresh();
+      try {
+        this.#store?.actsIn(room).notify(change);
+      } catch (error) {
+        this.notify(words.explain(failureOf(error)));
+      }
     });
     this.#choice.draw(undefined);
-    root.replaceChildren(element('nav', { part: 'frame', class: 'frame', lang: words.language, 'aria-label': t('Your rooms') },
+    root.replaceChildren(element('nav', { ...frameAttributesOf(words), 'aria-label': t('Your rooms') },
       this.#banner.node, this.#unsent.node, this.#empty, this.#list.node, this.#choice.node, this.#notice));
   }
 
@@ -55,50 +59,70 @@ export class InboxPanel {
   notify(message) { setText(this.#notice, this.#fault = message); }
 
   /**
-   * @param {RoomsFeed} feed
+   * @param {Store} store
+   * @param {OwnRoom[]} rooms
    * @param {string | null} selected
+   * @param {RoomRenderer | null} renderRow
    */
-  draw(feed, selected) {
+  draw(store, rooms, selected, renderRow) {
     const words = this.#words;
-    const { rooms, outbox, profiles, failure } = this.#feed = feed;
-    const rejected = new Map(outbox.entries.filter(entry => entry.rejection).map(entry => [entry.room, entry]));
-    const waiting = new Set(outbox.entries.filter(entry => !entry.rejection && entry.room !== selected).map(entry => entry.room));
-    const timeOf = (/** @type {NonNullable<typeof rooms>[0]} */ entry) => entry.last?.at ?? entry.at;
-    const sorted = rooms?.toSorted((one, other) => +other.invited - +one.invited || timeOf(other) - timeOf(one)) ?? [];
-    this.#banner.draw(feed.status);
-    this.#empty.hidden = rooms?.length !== 0;
-    setText(this.#notice, failure ? words.explain(failure) : this.#fault);
+    const { list, profiles, conversations } = (this.#store = store).connection;
+    const messages = store.queue.entries.filter(isMessage);
+    const rejected = new Map(messages.filter(entry => entry.rejection).map(entry => [entry.room, entry]));
+    const waiting = new Set(messages.filter(entry => !entry.rejection && entry.room !== selected).map(entry => entry.room));
+    this.#banner.draw(store.connection);
+    this.#empty.hidden = !list.isLoaded || rooms.length > 0;
+    setText(this.#notice, list.failure ? words.explain(list.failure) : this.#fault);
     // A room element reports them while it shows a room.
-    this.#unsent.draw(outbox, room => !selected && rooms?.some(entry => entry.room === room) === false, words);
-    this.#choice.draw(rooms?.find(entry => entry.room === selected && !entry.invited));
-    this.#list.show(sorted.map(entry => ({
-      ...entry,
-      ...(entry.last && this.#previewOf(entry.last, feed)),
-      ...(waiting.has(entry.room) && { preview: words.t('Sending…') }),
-      ...(rejected.has(entry.room) && { preview: rejected.get(entry.room)?.draft.text }),
-      label: labelOf(entry, user => profiles.nameOf(user), words),
-      rejected: rejected.get(entry.room),
-    })), selected);
+    const isAlone = !selected || conversations.shown.length === 0;
+    this.#unsent.draw(store, entry => isAlone && !(isMessage(entry) && rooms.some(({ room }) => room === entry.room)), words);
+    this.#choice.draw(rooms.find(entry => entry.room === selected && !entry.invited));
+    const former = this.#rendered;
+    this.#rendered = new Map();
+    this.#list.show(rooms.map(entry => {
+      const looks = {
+        label: labelOf(entry, profiles, words),
+        preview: '',
+        ...(entry.last && this.#previewOf(entry.last, store)),
+        ...(waiting.has(entry.room) && { preview: words.t('Sending…') }),
+        ...(rejected.has(entry.room) && { preview: rejected.get(entry.room)?.draft.text ?? '' }),
+      };
+      const content = renderRow && this.#render(renderRow, entry, looks, former.get(entry.room));
+      return { ...entry, ...looks, content, rejected: rejected.get(entry.room) };
+    }), selected);
   }
 
   /**
-   * @param {RoomsFeed} feed
+   * @param {Store} store
    * @param {string | null} room It need not be in the list yet.
    */
-  labelOf({ rooms, profiles }, room) {
-    if (!room) return '';
-    return labelOf(rooms?.find(entry => entry.room === room) ?? { room, title: '' }, user => profiles.nameOf(user), this.#words);
+  labelOf({ connection: { list, profiles } }, room) { return room ? labelOf(list.entryOf(room), profiles, this.#words) : ''; }
+
+  /**
+   * @param {RoomRenderer} renderRow
+   * @param {OwnRoom} entry
+   * @param {{label: string, preview: string}} looks
+   * @param {{inputs: unknown[], node: Node | null}} [known]
+   */
+  #render(renderRow, entry, { label, preview }, known) {
+    const inputs = [renderRow, JSON.stringify(entry), label, preview];
+    const isCurrent = known && inputs.every((input, index) => input === known.inputs[index]);
+    const content = isCurrent ? known.node : custom('renderRow', () => renderRow(structuredClone(entry), { label, preview }));
+    const node = content instanceof DocumentFragment ? element('span', {}, content) : content; // A fragment is empty once it is placed.
+    this.#rendered.set(entry.room, { inputs, node });
+    return node;
   }
 
   /**
    * @param {Message} last
-   * @param {RoomsFeed} feed
+   * @param {Store} store
    */
-  #previewOf({ user, text, files, deleted, stream, at }, { client, profiles }) {
-    const { t, formats } = this.#words;
+  #previewOf({ user, text, files, deleted, stream, at }, store) {
+    const words = this.#words;
+    const { t, formats } = words;
     const time = (new Date(at).toDateString() === new Date().toDateString() ? formats.time : formats.date).format(at);
     if (deleted) return { time, preview: t('This message was deleted.') };
     const content = unformatted(text, this.#hasMarkdown) || files[0]?.name || (stream === 'open' ? t('(writing…)') : t('Message'));
-    return { time, preview: `${user === client.user ? t('You') : profiles.nameOf(user)}: ${content}` };
+    return { time, preview: `${user === store.user ? t('You') : store.connection.profiles.nameOf(user, words)}: ${content}` };
   }
 }

@@ -8,6 +8,9 @@ export const LIST_CSS = `
 .rooms button[aria-current="true"] { background: color-mix(in srgb, var(--_accent) 16%, transparent); }
 .label, .preview { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; text-align: left; }
 .preview { flex-basis: 100%; padding-left: 1.75em; }
+.rooms:dir(rtl) :is(.label, .preview) { text-align: right; }
+.rooms:dir(rtl) .preview { padding: 0 1.75em 0 0; }
+.rooms button { unicode-bidi: isolate; }
 .preview, .aside { font-size: .85em; font-weight: 400; color: color-mix(in srgb, var(--_muted) 70%, var(--_text)); }
 .failed .aside { color: color-mix(in srgb, var(--_error) 80%, var(--_text)); font-weight: 600; }
 .mark, .mentions { padding: 0 .5em; border-radius: 1em; font-size: .8em; font-weight: 600; }
@@ -20,6 +23,7 @@ export const LIST_CSS = `
 .rooms .available::before { content: "●" / ""; color: color-mix(in srgb, #2e9e57 60%, var(--_text)); }
 .rooms .away::before { content: "●" / ""; color: color-mix(in srgb, #c98a00 60%, var(--_text)); }
 .rooms :is(.busy, .doNotDisturb)::before { content: "⊖" / ""; color: color-mix(in srgb, var(--_error) 80%, var(--_text)); }
+.rooms .custom::before { content: none; }
 .rooms .gone::before { content: "○" / ""; }
 .empty { margin: 1.5em 1em; text-align: center; color: var(--_muted); }
 .notify { display: flex; flex-wrap: wrap; gap: .4em; padding: .6em; border-top: 1px solid var(--_border); }

@@ -24,6 +24,7 @@ function show() {
 function go(room, isListing = false) {
   history.pushState({ room, isListing, user: document.body.dataset.user }, '');
   show();
+  if (!isListing && matchMedia('(hover: hover)').matches) chat.focus();
 }
 
 function showTitle() {
@@ -38,19 +39,18 @@ list.addEventListener('actor-cluster-rooms', showTitle);
 list.addEventListener('actor-cluster-label', showTitle);
 find('button', '#back').addEventListener('click', () => go(list.selected, true));
 addEventListener('popstate', () => {
-  // Showing a public room joins it, so Back must not return to one that the user has left.
+  // Back skips a room that the user has left.
   const { room = LOBBY } = history.state ?? {};
   if (room !== list.selected && !list.rooms.some(entry => entry.room === room)) history.replaceState(null, '');
   show();
 });
 
-leave.addEventListener('click', async () => {
+leave.addEventListener('click', () => {
   const room = list.selected;
   if (!room || !confirm('Leave this room?')) return;
   history.replaceState(null, '');
   show();
-  await list.client?.leave(room).catch(error => alert(error.message));
-  list.refresh();
+  list.store?.room(room).leave();
 });
 
 list.addEventListener('actor-cluster-connection', ({ detail }) => {
@@ -60,7 +60,7 @@ list.addEventListener('actor-cluster-connection', ({ detail }) => {
 });
 
 setUpFinder(list, room => {
+  list.store?.room(room).join();
   go(room);
-  chat.reopen();
 });
 show();

@@ -19,15 +19,14 @@ export function setUpFinder(list, open) {
 
   /**
    * @param {string} label
-   * @param {() => Promise<string>} prepare Resolves to the room to open.
+   * @param {string} room
    */
-  function choice(label, prepare) {
+  function choice(label, room) {
     const button = Object.assign(document.createElement('button'), { textContent: label });
-    button.addEventListener('click', () => prepare().then(room => {
+    button.addEventListener('click', () => {
       dialog.close();
       open(room);
-      list.refresh();
-    }, report));
+    });
     return button;
   }
 
@@ -39,13 +38,12 @@ export function setUpFinder(list, open) {
     const [{ rooms }, { profiles }] = await Promise.all([client.directory(text), text ? client.searchUsers(text) : { profiles: [] }]);
     if (typed !== input.value) return;
     const name = text.normalize().toLowerCase().replace(/\s+/g, '-');
-    const join = (/** @type {string} */ room) => client.join(room, { newest: 0 }).then(() => room);
     const others = profiles.filter(person => person.user !== client.user);
     problem.textContent = '';
     found.replaceChildren(
-      ...others.map(person => choice(`@ ${person.displayName}`, () => join(directRoom(person.user)))),
-      ...rooms.map(({ room }) => choice(`# ${room}`, () => join(room))),
-      name && !rooms.some(({ room }) => room === name) ? choice(`Start the public room # ${name}`, () => join(name)) : '',
+      ...others.map(person => choice(`@ ${person.displayName}`, directRoom(person.user))),
+      ...rooms.map(({ room }) => choice(`# ${room}`, room)),
+      name && !rooms.some(({ room }) => room === name) ? choice(`Start the public room # ${name}`, name) : '',
     );
   }
 

@@ -14,7 +14,9 @@ internal sealed class Coverage
     /// <summary>
     /// The model's clients use no entities. <see cref="ClientEntityTests"/> checks who may use them.
     /// </summary>
-    /// <remarks><c>focus</c> only keeps frames back, which <see cref="RoomListTests"/> checks.</remarks>
+    /// <remarks>
+    /// <c>focus</c> and <c>unsubscribe</c> only keep frames back, which <see cref="RoomListTests"/> checks.
+    /// </remarks>
     private static readonly string[] s_coveredElsewhere =
     [
         "entityCommand",
@@ -22,6 +24,7 @@ internal sealed class Coverage
         "follow",
         "unfollow",
         "focus",
+        "unsubscribe",
         "POST /{kind}/{name}/files",
         "GET /{kind}/{name}/files/{file}", // They make the requests of attach and file; see ApiFileTests.
     ];

@@ -1,0 +1,199 @@
+// What a user does in one room. Each act becomes an entry of the queue, and returns that entry's outcome.
+// An act that cannot be queued throws.
+
+import { ClusterClientError } from '../actor-cluster-client.js';
+import { changesMembership, isMessage, opensRoom } from '../outbox/commands.js';
+import { outcomeOf } from '../outbox/queue.js';
+import { HISTORY_ITEMS } from './streams.js';
+
+/** @import { NotifyLevel, Sequenced } from '../actor-cluster-client.js' */
+/** @import { OutboxDraft } from '../actor-cluster-outbox.js' */
+/** @import { CommandKind, Fields } from '../outbox/commands.js' */
+/** @import { Entry } from '../outbox/queue.js' */
+
+export class Acts {
+  #store;
+  #key;
+
+  /**
+   * @param {import('./store.js').Store} store
+   * @param {string} key
+   */
+  constructor(store, key) {
+    this.#store = store;
+    this.#key = key;
+  }
+
+  /** @param {OutboxDraft} draft */
+  send(draft) {
+    const { seenSeq, seenAt } = this.#seen;
+    const asOf = draft.asOf ?? (draft.reply ? this.#asOf(draft.answers ?? draft.reply) : undefined);
+    for (const conversation of this.#conversations) conversation.typing.sent();
+    return outcomeOf(this.#sender.say(this.#room, { ...draft, seenSeq, seenAt, asOf }, this.#title));
+  }
+
+  /**
+   * @param {number | string} id A message's sequence number, or its key while it is in the queue.
+   * @param {string} text
+   * @param {Pick<Fields, 'data' | 'asOf'>} [fields]
+   */
+  edit(id, text, fields = {}) {
+    const entry = this.#messageOf(id);
+    if (!entry) return this.#change('edit', id, { ...fields, text });
+    const isRevised = entry.isRevised || entry.wasUnkeyed !== undefined;
+    this.#store.queue.update(entry, { draft: { ...entry.draft, text, data: fields.data ?? entry.draft.data }, isRevised });
+    return entry.rejection ? this.retry(entry) : outcomeOf(entry);
+  }
+
+  /** @param {number | string} id */
+  delete(id) {
+    const entry = this.#messageOf(id);
+    if (!entry) return this.#change('delete', id, {});
+    this.#store.queue.remove(entry);
+    return Promise.resolve({ seq: 0 });
+  }
+
+  /**
+   * @param {number | string} id
+   * @param {string} emoji
+   * @param {boolean} isOn
+   */
+  react(id, emoji, isOn) { return this.#change('react', id, { text: emoji, off: !isOn || undefined }); }
+
+  /**
+   * @param {number | string} id
+   * @param {boolean} isOn
+   */
+  pin(id, isOn) { return this.#change(isOn ? 'pinMessage' : 'unpinMessage', id, {}); }
+
+  /** @param {number | string} id A message that is being streamed. */
+  stop(id) { return this.#change('stopMessage', id, {}); }
+
+  /** Marks all that the room has as read. */
+  readAll() {
+    const { list } = this.#store.connection;
+    const room = list.all.get(this.#room);
+    if (!room || room.kind === 'conference' || room.head <= room.position) return;
+    list.markRead(room, room.head, null);
+    this.sendPosition(room.head);
+  }
+
+  /** @param {number} seq The user has read up to here. */
+  sendPosition(seq) {
+    const isCovered = (/** @type {Entry} */ { room, command }) =>
+      room === this.#room && command?.kind === 'read' && Number(command.fields.seq) >= seq;
+    if (!this.#store.queue.waiting.some(isCovered)) this.#queue('read', { seq, asOf: this.#asOf() });
+  }
+
+  /** @param {{level?: NotifyLevel | 'default', until?: number}} choice */
+  notify({ level, until }) {
+    if (!level && until === undefined) throw new TypeError('Give level, until or both.');
+    const outcomes = [level && this.#queue('notify', { level }), until !== undefined && this.#queue('notify', { until })];
+    const all = Promise.all(outcomes).then(() => ({ seq: 0 }));
+    all.catch(() => {}); // The queue shows the rejection.
+    return all;
+  }
+
+  /** @param {boolean} isVisit */
+  join(isVisit = false) {
+    const { queue, connection } = this.#store;
+    const last = queue.waiting.findLast(entry => entry.room === this.#room && changesMembership(entry));
+    if (last?.command && (opensRoom(last) || isVisit)) {
+      if (last.command.isVisit && !isVisit) queue.update(last, { command: { ...last.command, isVisit } });
+      return outcomeOf(last);
+    }
+    const room = connection.list.all.get(this.#room);
+    if (room?.ending) {
+      room.ending = null;
+      connection.list.changed(room);
+    }
+    return outcomeOf(this.#sender.command(this.#room, { kind: 'join', fields: { newest: HISTORY_ITEMS }, isVisit }, this.#title));
+  }
+
+  /** @param {Pick<Fields, 'title' | 'topic' | 'sharedHistory'>} fields */
+  create(fields) { return outcomeOf(this.#sender.command(this.#room, { kind: 'create', fields }, fields.title)); }
+
+  /** A direct conversation is only hidden, and not if the other user writes meanwhile. */
+  leave() {
+    const room = this.#store.connection.list.all.get(this.#room);
+    const hides = room?.kind === 'direct' && room.head > 0;
+    return this.#queue('leave', hides ? { upTo: room.head, asOf: this.#asOf() } : this.#guard);
+  }
+
+  /**
+   * @param {string} act
+   * @param {Pick<Fields, 'whom' | 'text'>} fields
+   */
+  do(act, { whom, text } = {}) { return this.#queue('do', { act, whom, text, ...this.#guard }); }
+
+  /** @param {boolean} isOn */
+  block(isOn) { return this.#queue('block', { off: !isOn || undefined }); }
+
+  /**
+   * The user retries in the room as it is now, which may be another one of the same name.
+   * @param {Entry} entry
+   * @returns {Promise<Sequenced>}
+   */
+  retry(entry) {
+    if (!entry.rejection) return outcomeOf(entry);
+    if (!entry.command) return this.send(entry.draft);
+    const { kind, fields } = entry.command;
+    this.#store.queue.remove(entry);
+    return outcomeOf(this.#sender.command(entry.room, { kind, fields: { ...fields, ...(fields.seenSeq && this.#guard) } }, entry.title));
+  }
+
+  get #room() { return this.#store.connection.streams.resolve(this.#key); }
+
+  get #conversations() { return this.#store.connection.conversations.of(this.#room); }
+
+  get #title() { return this.#store.connection.list.entryOf(this.#room).title || undefined; }
+
+  get #sender() {
+    if (this.#store.isStopped) throw new ClusterClientError('Disposed', 'The store was closed.');
+    return this.#store.sender;
+  }
+
+  /** What tells this room from a later one of its name. */
+  get #seen() {
+    const room = this.#store.connection.list.all.get(this.#room);
+    const at = this.#conversations.at(-1)?.timeline?.items.at(-1)?.at;
+    return { seenSeq: (room?.isStreamed ? room.cursor : room?.head) || undefined, seenAt: at ?? (room?.isStreamed ? undefined : room?.at) };
+  }
+
+  get #guard() {
+    const { client } = this.#store.connection;
+    return client.takesOutboxKeys ? { seenSeq: this.#seen.seenSeq, ...client.seenIn(this.#room) } : {};
+  }
+
+  /** @param {number} [seq] Returns an item that a rollback loses if it loses that message: the message, or the stream's last. */
+  #asOf(seq) {
+    const message = seq ? this.#conversations.map(conversation => conversation.find(seq)).find(Boolean) : undefined;
+    const { seenSeq, seenAt } = this.#store.connection.client.seenIn(this.#room);
+    if (message) return { seq: message.seq, at: message.at };
+    return seenSeq && seenAt ? { seq: seenSeq, at: seenAt } : undefined;
+  }
+
+  /** @param {number | string} id */
+  #messageOf(id) { return this.#store.queue.entries.filter(isMessage).find(entry => entry.key === id && entry.room === this.#room); }
+
+  /**
+   * @param {CommandKind} kind
+   * @param {number | string} id
+   * @param {Fields} fields
+   */
+  #change(kind, id, fields) {
+    const seq = typeof id === 'string' ? this.#store.queue.sentAs.get(id) : id;
+    if (!seq) throw new ClusterClientError('NoSuchMessage', 'The message has not been sent yet, or was discarded.');
+    return this.#queue(kind, { ...fields, seq, asOf: fields.asOf ?? this.#asOf(seq) });
+  }
+
+  /**
+   * @param {CommandKind} kind
+   * @param {Fields} fields
+   */
+  #queue(kind, fields) {
+    const outcome = outcomeOf(this.#sender.command(this.#room, { kind, fields }, this.#title));
+    if (kind !== 'read') this.#store.connection.waits.watch(outcome).catch(() => {}); // The queue shows the rejection.
+    return outcome;
+  }
+}

@@ -1,0 +1,35 @@
+// The members of a ClusterClient that only the SDK uses.
+
+/** @import { ClusterClient, Joined } from '../actor-cluster-client.js' */
+/** @typedef {{kind: string, room: string, fields: import('../outbox/commands.js').Fields & {ifMember?: boolean}}} Submitted */
+
+export const RUN = Symbol('run');
+export const ON_REPLY = Symbol('onReply');
+export const LIMITS = Symbol('limits');
+/** An option of `say`, with the meaning of the `signal` of `run`. */
+export const SIGNAL = Symbol('signal');
+
+/**
+ * Sends a command with the protocol's fields.
+ * @param {ClusterClient} client
+ * @param {string} kind
+ * @param {string} room
+ * @param {object} fields
+ * @param {AbortSignal} [signal] Once it is aborted, the command is not sent again.
+ * @returns {Promise<{seq: number}>}
+ */
+export const run = (client, kind, room, fields, signal) => Object(client)[RUN](kind, room, fields, signal);
+
+/**
+ * Unlike a promise, the handler gets a command's success before the frames that follow it.
+ * @param {ClusterClient} client
+ * @param {(command: Submitted, reply: Joined) => void} handler
+ */
+export function onReply(client, handler) { Object(client)[ON_REPLY] = handler; }
+
+/**
+ * The largest file that the server accepts. A node before 0.5.0 does not say it.
+ * @param {ClusterClient} client
+ * @returns {number}
+ */
+export const fileBytesMaxOf = client => Object(client)[LIMITS]?.fileBytes ?? Infinity;

@@ -1,0 +1,50 @@
+// Finds the users whom a message can mention: the members of its room, and in a large room any user.
+
+import { bestMatches } from '../text/mentions.js';
+import { isOpaque } from './profiles.js';
+
+/** @import { ClusterClient, UserProfile } from '../actor-cluster-client.js' */
+
+const MEMBERS_MAX = 500;
+const KEPT_MS = 30_000;
+
+export class Mentionable {
+  #client;
+  #room;
+  #profiles;
+  /** @type {UserProfile[]} */
+  #members = [];
+  #readAt = -Infinity;
+
+  /**
+   * @param {ClusterClient} client
+   * @param {string} room
+   * @param {import('./profiles.js').Profiles} profiles
+   */
+  constructor(client, room, profiles) {
+    this.#client = client;
+    this.#room = room;
+    this.#profiles = profiles;
+  }
+
+  /** The room's members have changed. */
+  expire() { this.#readAt = -Infinity; }
+
+  /** @param {string} text The start of a name, or of one of its words. */
+  async find(text) {
+    const isOnline = this.#client.node !== '';
+    if (isOnline && Date.now() - this.#readAt > KEPT_MS) await this.#read();
+    const isComplete = this.#members.length > 0 && this.#members.length < MEMBERS_MAX;
+    const others = isComplete ? [] : [...this.#profiles.all, ...(text && isOnline ? (await this.#client.searchUsers(text)).profiles : [])];
+    const people = new Map([...this.#members, ...others].map(person => [person.user, person]));
+    people.delete(this.#client.user ?? '');
+    return bestMatches([...people.values()], text, ({ user, displayName }) => (isOpaque(user) ? [displayName] : [displayName, user]));
+  }
+
+  async #read() {
+    const users = (await this.#client.members(this.#room, { limit: MEMBERS_MAX })).members.map(({ user }) => user);
+    const profiles = new Map((await this.#client.users(users)).profiles.map(profile => [profile.user, profile]));
+    this.#members = users.map(user => profiles.get(user) ?? { user, displayName: user });
+    this.#readAt = Date.now();
+  }
+}

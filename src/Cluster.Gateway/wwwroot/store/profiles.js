@@ -1,0 +1,153 @@
+// A bounded cache of display names and avatars, which asks the server for those that it lacks.
+
+import { guestNameOf } from '../actor-cluster-guests.js';
+import { folded } from '../text/mentions.js';
+
+/** @import { ClusterClient, UserProfile } from '../actor-cluster-client.js' */
+
+const CACHED_MAX = 2000;
+const BATCH = 100;
+const FORMER_NAMES_MAX = 200;
+
+/** @param {string} user Returns whether the id tells a reader nothing. */
+export const isOpaque = user => /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(user);
+
+export class Profiles {
+  /** Increases whenever a profile changes. */
+  version = 0;
+  /** Increases whenever profiles become stale. */
+  expiries = 0;
+  #client;
+  #changed;
+  /** @type {Map<string, UserProfile & {isUnknown?: boolean}>} */
+  #cache = new Map();
+  /** The users whose profiles need not be requested. @type {Set<string>} */
+  #fresh = new Set();
+  /** The users whose display name another user has too. @type {Set<string>} */
+  #ambiguous = new Set();
+  /** @type {Set<string>} */
+  #wanted = new Set();
+  /** The names that users had before this page saw them change. @type {(UserProfile & {until: number})[]} */
+  #former = [];
+  /** @type {Promise<void> | null} */
+  #asking = null;
+
+  /**
+   * @param {ClusterClient} client
+   * @param {() => void} changed
+   */
+  constructor(client, changed) {
+    this.#client = client;
+    this.#changed = changed;
+  }
+
+  get all() { return [...this.#cache.values()]; }
+
+  /**
+   * The user's display name, or their id until the server has described them. Equal names get the id as well.
+   * @param {string} user Empty for the server.
+   * @param {import('../text/words.js').Words} words
+   */
+  nameOf(user, { t }) {
+    if (user === '') return t('System');
+    const guest = guestNameOf(user);
+    if (guest !== null) return t('{name} (guest)', { name: guest });
+    this.want(user);
+    if (isOpaque(user) && !this.#cache.has(user)) return '…';
+    if (isOpaque(user) && this.#cache.get(user)?.isUnknown) return t('Unknown user');
+    const { displayName, ambiguous, locked } = this.cached(user);
+    const plain = displayName || user;
+    const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${user})` : plain;
+    return locked ? t('{name} (locked)', { name }) : name;
+  }
+
+  /**
+   * Marks profiles as stale, so that those on display are requested again. Call it without an argument after a reconnect.
+   * @param {string[]} users
+   */
+  expire(users = [...this.#fresh]) {
+    if (users.filter(user => this.#fresh.delete(user)).length === 0) return;
+    this.expiries++;
+    this.#changed();
+  }
+
+  /**
+   * @param {string} user
+   * @returns {UserProfile}
+   */
+  cached(user) { return this.#cache.get(user) ?? { user, displayName: user }; }
+
+  /**
+   * The users whom a message can have mentioned, with the names that they had then.
+   * @param {number} at
+   */
+  knownAt(at) {
+    const me = this.#client.user ?? '';
+    this.want(me);
+    return [this.cached(me), ...this.all, ...this.#former.filter(({ until }) => at < until)];
+  }
+
+  /**
+   * Requests a profile unless it is current.
+   * @param {string} user
+   */
+  want(user) {
+    if (user === '' || this.#fresh.has(user) || this.#wanted.size >= CACHED_MAX) return;
+    this.#fresh.add(user);
+    this.#wanted.add(user);
+    this.#asking ??= this.#ask();
+  }
+
+  /** Resolves once the server has answered for all requested profiles. */
+  async loaded() { await this.#asking; }
+
+  async #ask() {
+    await Promise.resolve(); // Collects the users of all lines that are being drawn.
+    while (this.#wanted.size > 0) {
+      const users = [...this.#wanted].slice(0, BATCH);
+      for (const user of users) this.#wanted.delete(user);
+      // An older server does not know the query; the ids are shown then.
+      const { profiles, unknown = [] } = await this.#client.users(users)
+        .catch(() => ({ profiles: users.map(user => this.cached(user)), unknown: undefined }));
+      this.#keep(users.map(user =>
+        profiles.find(profile => profile.user === user) ?? { user, displayName: user, isUnknown: unknown.includes(user) }));
+    }
+    this.#asking = null;
+  }
+
+  /** @param {(UserProfile & {isUnknown?: boolean})[]} profiles */
+  #keep(profiles) {
+    const isChanged = profiles.some(profile => JSON.stringify(profile) !== JSON.stringify(this.#cache.get(profile.user)));
+    for (const profile of profiles) {
+      const known = this.#cache.get(profile.user);
+      if (known && known.displayName !== profile.displayName && !profile.isUnknown) {
+        this.#former = [...this.#former.slice(1 - FORMER_NAMES_MAX), { ...known, until: Date.now() }];
+      }
+      this.#cache.delete(profile.user); // The order is that of the last query.
+      this.#cache.set(profile.user, profile);
+    }
+    for (const oldest of [...this.#cache.keys()].slice(0, -CACHED_MAX)) {
+      this.#cache.delete(oldest);
+      this.#fresh.delete(oldest);
+    }
+    if (!isChanged) return;
+    this.#ambiguous = ambiguousIn(this.all);
+    this.version++;
+    this.#changed();
+  }
+}
+
+/** @param {string} name */
+export const initialOf = name => ([...name.replace(/^@/, '')][0] ?? '').toUpperCase();
+
+/** @param {string} user */
+export const hueOf = user => [...user].reduce((sum, character) => (sum * 31 + (character.codePointAt(0) ?? 0)) % 360, 0);
+
+/** @param {UserProfile[]} profiles */
+function ambiguousIn(profiles) {
+  const names = profiles.map(({ user, displayName }) => folded(displayName || user));
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return new Set(profiles.filter((_, index) => counts.get(names[index]) !== 1).map(({ user }) => user));
+}

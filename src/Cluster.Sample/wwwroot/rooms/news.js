@@ -1,0 +1,53 @@
+// Decides what deserves the user's attention now. It depends on what is unread or ringing, and not on how the page has learned of it.
+
+import { levelOf } from '../store/membership.js';
+import { isUnread } from '../store/read-position.js';
+
+/** @import { Item, OwnRoom } from '../actor-cluster-client.js' */
+
+export const CALL_TYPE = 'call';
+export const DECLINED_TYPE = 'call-declined';
+/** The reactions to a call's message that end its ringing. */
+export const [ANSWERED, HUNG_UP] = ['📞', '📴'];
+export const RING_MS = 45000;
+
+/** @param {Item} item Returns null unless it is a call's message. */
+export function conferenceOf({ type, data, edited }) {
+  const name = Object(data).conference;
+  return type === CALL_TYPE && typeof name === 'string' && !edited ? name : null;
+}
+
+/**
+ * How many of a room's unread messages the user wants to be notified of.
+ * @param {OwnRoom} entry
+ * @param {number} now
+ */
+export const wantedIn = (entry, now) => ({ all: entry.unread, mentions: entry.mentions ?? 0, none: 0 })[levelOf(entry, now)];
+
+/**
+ * @param {Item} call
+ * @param {Item[]} messages Those after it are among them.
+ * @param {string} me
+ */
+const isHandled = ({ seq, reactions }, messages, me) =>
+  reactions?.[ANSWERED]?.includes(me) || messages.some(({ user, reply }) => user === me && reply === seq);
+
+/**
+ * @param {Item[]} messages A room's newest.
+ * @param {number} position
+ * @param {string} me
+ */
+export const noticesIn = (messages, position, me) => messages.filter(message =>
+  isUnread(message, position, me) && message.stream !== 'open' && !(conferenceOf(message) && isHandled(message, messages, me)));
+
+/**
+ * Each caller's last call, if it still rings.
+ * @param {Item[]} messages A room's newest.
+ * @param {string} me
+ * @param {number} now By the server's clock.
+ */
+export function ringingIn(messages, me, now) {
+  const calls = new Map(messages.filter(message => conferenceOf(message) && message.user !== me).map(call => [call.user, call]));
+  return [...calls.values()].filter(call =>
+    now < call.at + RING_MS && !call.reactions?.[HUNG_UP]?.includes(call.user) && !isHandled(call, messages, me));
+}

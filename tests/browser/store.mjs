@@ -1,0 +1,364 @@
+// The public store in Node.js, against a real node.
+//   node store.mjs [a part of a case's name]
+
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { computed, isProxy, reactive, ref } from 'vue';
+import { WebSocket } from 'ws';
+import { directRoom, privateRoom } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-client.js';
+import { Outbox, countUnsent, forgetUnsent } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-outbox.js';
+import { openStore } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-store.js';
+import { addTexts } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-texts.js';
+import { runCases } from './cases.mjs';
+import { SampleNode, until } from './sample-node.mjs';
+import { Tab, watched } from './tabs.mjs';
+
+const node = await SampleNode.start();
+const textsOf = source => source.snapshot.messages.map(({ text }) => text);
+const shows = (source, isSo) => until(`${isSo}`, () => isSo(source.snapshot), 15000);
+const settled = store => shows(store.queue, acts => acts.every(act => act.rejection));
+let scenes = 0;
+
+/** Ann has a tab that shows the list and Bob's room, which has his message "first". */
+async function inScene(play) {
+  const [ann, other, key] = ['ann', 'bob', 'room'].map(name => name + scenes);
+  scenes++;
+  const items = new Map();
+  const opened = [await node.client(other)];
+  const [bob] = opened;
+  const openTab = (user = ann) => opened[opened.push(new Tab(items, { server: node.url, user })) - 1];
+  try {
+    await bob.join(key);
+    const { seq: first } = await bob.say(key, 'first');
+    const tab = openTab();
+    const { store } = tab;
+    const [rooms, room] = [watched(store.rooms), store.room({ room: key })];
+    await room.join();
+    const stop = room.subscribe(() => {});
+    await shows(room, ({ messages }) => messages.length === 1);
+    const setOnline = async isOnline => {
+      tab.setLink(isOnline ? 'up' : 'down');
+      await shows(tab.store.connection, ({ status }) => (status === 'connected') === isOnline);
+    };
+    const entry = (id = key) => rooms.snapshot.rooms.find(listed => listed.id === id);
+    await play({ ann, bob, key, first, tab, store, rooms, room, entry, items, openTab, setOnline, stop });
+  } finally {
+    for (const part of opened) part.close();
+  }
+}
+
+const cases = {
+  async 'each act shows at once, outlasts a reload, and takes effect'({ ann, bob, key, first, tab, room, entry, setOnline }) {
+    await bob.do(key, 'moderator', { whom: ann });
+    const [edited, deleted] = [await room.send('to edit'), await room.send('to delete')];
+    await shows(room, ({ messages }) => messages.every(({ state }) => state === 'sent'));
+    await setOnline(false);
+    room.edit(edited.seq, 'edited');
+    room.delete(deleted.seq);
+    room.react(first, '👍');
+    room.pin(first);
+    room.setNotify({ level: 'none' });
+    room.send('offline');
+    const summaryOf = ({ messages, pinned, notify }) =>
+      [messages.map(({ text, reactions }) => text + reactions.map(({ emoji }) => emoji)), pinned.map(({ seq }) => seq), notify];
+    const expected = [['first👍', 'edited', '', 'offline'], [first], 'none'];
+    assert.deepEqual([summaryOf(room.snapshot), entry().notify, countUnsent({ storage: tab.storage })], [expected, 'none', 6]);
+
+    const store = tab.reload();
+    await setOnline(true);
+    await settled(store);
+    const again = watched(store.room(key));
+    await shows(again, snapshot => JSON.stringify(summaryOf(snapshot)) === JSON.stringify(expected));
+    assert.equal(countUnsent({ storage: tab.storage }), 0);
+  },
+
+  async 'a waiting act is replaced, edited or cancelled, even if a dead link has swallowed it'({ bob, key, first, tab, store, room }) {
+    tab.setLink('mute');
+    room.send('swallowed');
+    room.send('tpyo');
+    for (const isOn of [true, false, true, false]) room.react(first, '👍', isOn);
+    const [swallowed, typo, ...reactions] = store.queue.snapshot;
+    assert.equal(reactions.length, 2);
+    store.cancel(swallowed.id);
+    room.edit(typo.id, 'typo');
+    assert.deepEqual(textsOf(room), ['first', 'typo']);
+    tab.setLink('up');
+    await settled(store);
+    const { items } = await bob.messagesBefore(key, 100, 10);
+    assert.deepEqual(items.map(({ text, reactions }) => [text, reactions]), [['first', {}], ['typo', {}]]);
+  },
+
+  async 'an edit of a message that has arrived without a reply follows it'({ bob, key, tab, store, room }) {
+    tab.setLink('deaf');
+    room.send('tpyo');
+    await until('it has arrived', async () => (await bob.messagesBefore(key, 100, 1)).items[0].text === 'tpyo');
+    room.edit(store.queue.snapshot[0].id, 'typo');
+    tab.setLink('up');
+    await settled(store);
+    assert.deepEqual((await bob.messagesBefore(key, 100, 10)).items.map(({ text }) => text), ['first', 'typo']);
+  },
+
+  async 'a ban rejects what waits, in words for users, and loses no text'({ ann, bob, key, first, store, room, entry, setOnline }) {
+    await setOnline(false);
+    room.send('too late');
+    room.react(first, '👍');
+    await bob.do(key, 'ban', { whom: ann });
+    await setOnline(true);
+    await settled(store);
+    await shows(room, ({ status }) => status === 'ended');
+    const reason = 'The room was deleted, or you are no longer in it.';
+    assert.deepEqual(store.queue.snapshot.map(({ text, rejection }) => [text, rejection.reason, rejection.canRetry]),
+      [['too late', reason, false], ['👍', reason, false]]);
+    assert.deepEqual([textsOf(room), entry()], [['too late'], undefined]);
+    await assert.rejects(room.join(), { code: 'Removed' });
+    assert.equal(room.snapshot.failure.reason, 'You are banned from this room.');
+  },
+
+  async 'what waits for a deleted room does not reach its successor'({ ann, bob, key, store, room, setOnline }) {
+    await setOnline(false);
+    room.send('for the former room');
+    await bob.deleteRoom(key);
+    await bob.join(key);
+    const phone = await node.client(ann);
+    await phone.join(key).finally(() => phone.close());
+    await setOnline(true);
+    await settled(store);
+    assert.deepEqual((await bob.messagesBefore(key, 100, 10)).items, []);
+    await shows(room, ({ status, messages }) => status === 'ready' && messages.length === 1 && messages[0].rejection?.canRetry);
+    store.retry(room.snapshot.messages[0].id);
+    await shows(room, ({ messages }) => messages[0].state === 'sent');
+  },
+
+  async 'another user of the browser gets nothing of the last one'({ bob, key, tab, room, openTab, setOnline }) {
+    await setOnline(false);
+    room.send('secret');
+    room.setDraft('a draft');
+    tab.close();
+    const { store } = openTab('eve');
+    const evesRoom = watched(store.room(key));
+    await evesRoom.join();
+    await shows(evesRoom, ({ status }) => status === 'ready');
+    assert.deepEqual([store.queue.snapshot, textsOf(evesRoom), evesRoom.snapshot.draft], [[], ['first'], '']);
+    assert.equal((await bob.messagesBefore(key, 100, 10)).items.length, 1);
+  },
+
+  async 'a full storage is reported, and the act still takes effect'({ first, tab, store, room, setOnline }) {
+    await setOnline(false);
+    tab.isFull = true;
+    const outcomes = [room.send('kept in memory'), room.react(first, '👍')];
+    room.setDraft('a draft');
+    assert.deepEqual([store.queue.snapshot.map(act => act.isStored), countUnsent({ storage: tab.storage })], [[false, false], 2]);
+    await setOnline(true);
+    await Promise.all(outcomes);
+    assert.equal(room.snapshot.draft, 'a draft');
+  },
+
+  async 'signing out forgets the whole queue, and an Outbox sees only its messages'({ ann, first, tab, store, room, items, setOnline }) {
+    await setOnline(false);
+    room.send('one');
+    room.react(first, '👍');
+    const outbox = new Outbox(store.client, { storage: tab.storage, scope: `${node.url} /ws`, user: ann });
+    assert.deepEqual(outbox.entries.map(({ draft }) => draft.text), ['one']);
+    outbox.close();
+    forgetUnsent({ storage: tab.storage, user: ann });
+    assert.deepEqual([store.queue.snapshot, textsOf(room), items.size], [[], ['first'], 0]);
+  },
+
+  async 'a full queue refuses at once, and keeps the draft'({ room, setOnline }) {
+    await setOnline(false);
+    for (let i = 0; i < 200; i++) room.send(`${i}`);
+    room.setDraft('one more');
+    assert.throws(() => room.send('one more'), { code: 'TooManyWaiting' });
+    assert.equal(room.snapshot.draft, 'one more');
+  },
+
+  async 'a subscriber that throws affects no other, and unchanged rows keep their identity'({ bob, key, room, store }) {
+    const reported = [];
+    globalThis.reportError = error => reported.push(error.message);
+    const stop = room.subscribe(() => { throw new Error('broken'); });
+    const seen = [];
+    room.subscribe(snapshot => seen.push(snapshot));
+    const before = room.snapshot;
+    await bob.say(key, 'second');
+    await until('the other subscriber is told', () => seen.at(-1)?.messages.length === 2);
+    stop();
+    delete globalThis.reportError;
+    assert.deepEqual([reported[0], store.connection.snapshot.status], ['broken', 'connected']);
+    assert.equal(room.snapshot.messages[0], before.messages[0]);
+    assert.equal(room.snapshot, room.snapshot);
+    assert.throws(() => room.snapshot.messages[0].reactions.push({}), TypeError);
+  },
+
+  async 'counts follow messages, edits and deletions, and sending marks the room as read'({ ann, bob, key, room, entry, openTab }) {
+    const counts = (unread, mentions) => until(`${unread} unread`, () => entry().unread === unread && entry().mentions === mentions);
+    const { seq } = await bob.say(key, `for @${ann}`);
+    await bob.say(key, 'plain');
+    await counts(2, 1);
+    await bob.edit(key, seq, 'for nobody');
+    await counts(2, 0);
+    await bob.delete(key, seq);
+    await counts(1, 0);
+    const otherTab = watched(openTab().store.rooms);
+    await shows(otherTab, ({ rooms }) => rooms[0]?.unread === 1 && rooms[0].last.text === 'plain');
+    room.send('an answer');
+    assert.equal(entry().unread, 0);
+    await shows(otherTab, ({ rooms }) => rooms[0].unread === 0);
+  },
+
+  async 'a position that was read offline is sent later'({ ann, bob, key, tab, room, stop, setOnline }) {
+    const { seq } = await bob.say(key, 'second');
+    await shows(room, ({ unread }) => unread === 1);
+    await setOnline(false);
+    room.markRead();
+    stop();
+    tab.reload();
+    await setOnline(true);
+    await until('it is stored', async () => (await bob.receipts(key)).receipts.some(({ user, read }) => user === ann && read === seq));
+  },
+
+  async 'showing a room does not join it, and a join elsewhere opens it'({ ann, bob, store }) {
+    await bob.join(`${ann}'s next`);
+    const room = watched(store.room(`${ann}'s next`));
+    await shows(room, ({ failure }) => failure?.code === 'NotInRoom');
+    const phone = await node.client(ann);
+    await phone.join(`${ann}'s next`).finally(() => phone.close());
+    await shows(room, ({ status, members }) => status === 'ready' && members === 2);
+  },
+
+  async 'a conversation begins with its first message, and hiding it covers only what its user knew'(scene) {
+    const { ann, bob, store, entry, setOnline } = scene;
+    const id = directRoom(bob.user);
+    const talk = watched(store.room({ direct: bob.user }));
+    await shows(talk, ({ status }) => status === 'ready');
+    assert.equal((await bob.rooms()).rooms.length, 1);
+    talk.send('hello');
+    await until('it is listed', () => entry(id)?.last?.text === 'hello' && talk.snapshot.messages[0]?.state === 'sent');
+    for (const [between, isListed] of [[() => {}, false], [() => bob.say(directRoom(ann), 'wait'), true]]) {
+      await talk.join();
+      await setOnline(false);
+      talk.send('bye');
+      talk.leave();
+      assert.equal(entry(id), undefined);
+      await between();
+      await setOnline(true);
+      await settled(store);
+      assert.equal((await store.client.rooms()).rooms.some(({ room }) => room === id), isListed);
+      await until('the list agrees', () => Boolean(entry(id)) === isListed);
+    }
+    await setOnline(false);
+    talk.leave();
+    talk.join();
+    assert.deepEqual(store.queue.snapshot.map(({ kind }) => kind), ['join']);
+  },
+
+  async 'a double click makes one room, which is usable offline'({ bob, store, entry, setOnline }) {
+    await setOnline(false);
+    const [id, second] = [0, 1].map(() => store.createRoom({ title: 'Budget' }));
+    const room = watched(store.room(id));
+    room.send('the plan');
+    room.manage('invite', { whom: bob.user });
+    assert.deepEqual([second, entry(id).label, textsOf(room)], [id, 'Budget', ['the plan']]);
+    await setOnline(true);
+    await shows(room, ({ rows }) => rows.at(-1).event === 'invite');
+    assert.deepEqual([textsOf(room), room.snapshot.role, store.queue.snapshot], [['the plan'], 'owner', []]);
+  },
+
+  async 'an invitation that was accepted offline precedes its message after a reload'({ ann, bob, tab, store, entry, setOnline }) {
+    const id = privateRoom(`ticket of ${ann}`);
+    await bob.create(id, { title: 'Ticket' });
+    await bob.do(id, 'invite', { whom: ann });
+    await until('it is listed', () => entry(id)?.isInvited);
+    await setOnline(false);
+    store.room(id).join();
+    store.room(id).send('on my way');
+    tab.reload();
+    await setOnline(true);
+    await until('it has arrived', async () => (await bob.messagesBefore(id, 100, 1)).items[0]?.text === 'on my way');
+  },
+
+  async 'only the server decides how a room is spelled'({ key, store }) {
+    const room = watched(store.room(` ${key} `));
+    room.setDraft('early');
+    await shows(room, ({ id, messages }) => id === key && messages.length === 1);
+    assert.deepEqual([room.snapshot.draft, store.rooms.snapshot.rooms.length], ['early', 1]);
+  },
+
+  async 'threads, typing, receipts and presence are kept for several rooms at once'({ bob, key, first, store, room }) {
+    const second = watched(store.room(`second ${key}`));
+    await Promise.all([bob.join(`second ${key}`), second.join()]);
+    await shows(second, ({ status }) => status === 'ready');
+    await store.client.ping();
+    await bob.typing(key);
+    await shows(room, ({ typing }) => typing[0]?.id === bob.user);
+    const thread = watched(room.thread(first));
+    await bob.read(key, (await thread.send('a reply')).seq);
+    await shows(thread, ({ messages }) => messages.length === 2 && messages[1].thread === first && messages[1].state === 'sent');
+    await shows(room, ({ receipts }) => receipts[0]?.users[0].id === bob.user);
+    await shows(watched(store.presence(bob.user)), person => person?.online);
+  },
+
+  async 'after a long absence, a room opens where the user has stopped reading elsewhere'({ ann, bob, key, room, setOnline }) {
+    await setOnline(false);
+    const sent = await Promise.all(Array.from({ length: 300 }, (_, i) => bob.say(key, `missed ${i}`)));
+    const phone = await node.client(ann);
+    await phone.read(key, sent[279].seq).finally(() => phone.close());
+    await setOnline(true);
+    await shows(room, ({ firstUnread, unread }) => firstUnread === sent[280].seq && unread === 20);
+  },
+
+  async 'without the list, only the recent rooms are streamed, and another opens in one exchange'({ bob, key, openTab }) {
+    const tab = openTab(bob.user);
+    const keys = Array.from({ length: 18 }, (_, i) => `${key} ${i}`);
+    for (const other of keys) await bob.join(other);
+    for (const other of [...keys, key]) {
+      const room = tab.store.room(other);
+      const stop = room.subscribe(() => {});
+      await shows(room, ({ status }) => status === 'ready');
+      stop();
+    }
+    await sleep(0);
+    const sent = name => tab.sent.filter(({ cmd }) => cmd === name).map(({ room }) => room);
+    assert.deepEqual([sent('unsubscribe'), sent('history')], [keys.slice(0, 4), []]);
+    assert.deepEqual(textsOf(tab.store.room(key)), ['first']);
+  },
+
+  async 'closing a borrowed client, or setting its handlers, does not affect the store'({ bob, key, store, room }) {
+    const { client } = store;
+    const heard = [];
+    client.onItems = (_, items) => heard.push(...items.map(({ text }) => text));
+    await bob.say(key, 'second');
+    await until('both have it', () => heard.includes('second') && textsOf(room).includes('second'));
+    const pending = client.info(key);
+    client.close();
+    await assert.rejects(pending, { code: 'Disposed' });
+    await room.send('third');
+    assert.deepEqual([heard, client.hasEnded, store.client.hasEnded], [['second'], true, false]);
+  },
+
+  async 'the same settings give the same store, which Vue can hold'({ ann, key, tab, store, room }) {
+    assert.equal(openStore({ server: node.url, user: ann, storage: tab.storage, WebSocket }), store);
+    assert.equal(store.room(key), room);
+    const client = await node.client(ann);
+    const state = reactive({ store, room, client, snapshot: ref(room.snapshot) });
+    const count = computed(() => state.snapshot.messages.length);
+    room.subscribe(snapshot => { state.snapshot = snapshot; });
+    state.room.send('from Vue');
+    await state.client.ping().finally(() => client.close());
+    assert.deepEqual([count.value, isProxy(state.store)], [2, false]);
+  },
+
+  async 'reasons and events have the language of the store'({ ann, bob, key, tab, store, room }) {
+    addTexts('es', { 'error Closed': 'La sala está cerrada.', '{user} joined': '{user} se ha unido' });
+    openStore({ server: node.url, user: ann, storage: tab.storage, language: 'es-MX' });
+    await bob.do(key, 'close');
+    await assert.rejects(room.send('hola'), { code: 'Closed' });
+    assert.equal(store.queue.snapshot[0].rejection.reason, 'La sala está cerrada.');
+    assert.ok(room.snapshot.rows.some(({ text }) => text === `${ann} se ha unido`));
+  },
+};
+
+try {
+  await runCases(Object.fromEntries(Object.entries(cases).filter(([name]) => name.includes(process.argv[2] ?? ''))), inScene);
+} finally {
+  await node.close();
+}
