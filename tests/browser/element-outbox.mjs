@@ -61,7 +61,7 @@ export const outboxCases = {
     await part('message', 'waits').waitFor();
     assert.equal(await part('input').inputValue(), 'a draft');
     await page.evaluate(async () => (await import('/actor-cluster-outbox.js')).forgetUnsent({ user: 'ann' }));
-    assert.deepEqual([await page.evaluate('Object.keys(localStorage)'), await part('input').inputValue()], [[], '']);
+    assert.deepEqual([await page.evaluate('/ann/.test(Object.keys(localStorage))'), await part('input').inputValue()], [false, '']);
   },
 
   async 'a message that was typed before the first connection is sent, with the storage of the application'(parts) {

@@ -60,6 +60,7 @@ export class Store {
   /** @type {Holder} */
   #lastHolder;
   #timer = 0;
+  #joins = 0;
   /** The page's events, by their names. */
   #handlers = Object.entries({
     storage: () => this.drafts.signal.raise(),
@@ -234,6 +235,9 @@ export class Store {
   }
 
   #queueChanged() {
+    const joins = this.queue.waiting.filter(opensRoom).length;
+    if (joins < this.#joins) this.connection.streams.update(); // A room is not subscribed to while its join waits.
+    this.#joins = joins;
     this.signal.raise();
     if (this.#holders.size === 0) queueMicrotask(() => this.#stopIfDone());
   }
