@@ -96,6 +96,54 @@ export const storeCases = {
     await part('message').waitFor();
   },
 
+  async 'a reload does not discard a waiting leave'(parts) {
+    const { gateway, open, part, page, room } = parts;
+    gateway.fill(1);
+    await open();
+    await part('message').waitFor();
+    await goOffline(parts);
+    await room.evaluate(element => void element.store.room('lobby').leave());
+    gateway.bye = null;
+    await page.reload();
+    await gateway.frame({ cmd: 'leave' });
+  },
+
+  async 'a visited room is joined for a new invitation, by reopen, and for the next user'({ gateway, open, part, page, room }) {
+    gateway.fill(1);
+    await open();
+    await part('message').waitFor();
+    const joinsAfter = async act => {
+      gateway.received = [];
+      await act();
+      await gateway.frame({ cmd: 'join', room: 'lobby', ifMember: undefined });
+    };
+    gateway.handlers.join = ({ ifMember }) => (ifMember ? { code: 'NotInRoom', message: '' } : { seq: 1, head: 1, after: 1 });
+    gateway.handlers.rooms = () => ({ rooms: [{ room: 'lobby', invited: true }] });
+    await joinsAfter(() => page.reload());
+    gateway.handlers.rooms = () => ({ rooms: [] });
+    gateway.send({ op: 'left', room: 'lobby', code: 'NotInRoom', message: '' });
+    await part('status', 'not in this room').waitFor();
+    await room.evaluate(element => element.setAttribute('room', 'yard'));
+    await joinsAfter(() => room.evaluate(element => {
+      element.setAttribute('room', 'lobby');
+      element.reopen();
+    }));
+    gateway.user = 'eve';
+    await joinsAfter(() => room.evaluate(element => element.store.reconnect()));
+  },
+
+  async 'another token with another room connects anew'({ gateway, open, part, room }) {
+    gateway.fill(1);
+    await open('<actor-cluster-room id="chat" room="lobby"></actor-cluster-room><script>chat.accessToken = () => "ann"</script>');
+    await part('message').waitFor();
+    await room.evaluate(element => {
+      element.accessToken = () => 'eve';
+      element.setAttribute('room', 'yard');
+      return element.send('from eve');
+    });
+    assert.equal(gateway.sockets.length, 2);
+  },
+
   async 'a banned user is told so, and is offered nothing that would fail'({ gateway, open, part }) {
     gateway.fill(1);
     await open();

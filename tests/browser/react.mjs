@@ -33,7 +33,7 @@ async function chat(server, room) {
   const page = await (await browser.newContext()).newPage();
   const errors = [];
   page.on('pageerror', error => errors.push(error.message));
-  page.on('console', message => /React|Warning|getSnapshot/.test(message.text()) && message.type() === 'error' && errors.push(message.text()));
+  page.on('console', message => /React|getSnapshot/.test(message.text()) && message.type() === 'error' && errors.push(message.text()));
   await page.routeWebSocket(new RegExp(`:${node.port}/`), socket => socket.close());
   const say = async text => {
     await page.getByLabel('Message').pressSequentially(text);

@@ -112,8 +112,8 @@ class Sequence {
     const hear = () => this.other.say(this.#pick(this.rooms), isOn ? `o${text}` : `o${text}. @${this.user}`);
     this.#pick([
       send, send, send, hear, hear,
-      () => own && act(`edit ${nameOf(own)}`, `${nameOf(own)}.${text}`, () => room.edit(own.id, `${nameOf(own)}.${text}`)),
-      () => waiting && act(`edit ${nameOf(waiting)}`, `${nameOf(waiting)}.${text}`, () => room.edit(waiting.id, `${nameOf(waiting)}.${text}`)),
+      ...[own, waiting].map(row => () =>
+        row && act(`edit ${nameOf(row)}`, `${nameOf(row)}.${text}`, () => room.edit(row.id, `${nameOf(row)}.${text}`))),
       () => own && isOn && act(`delete ${nameOf(own)}`, own.seq, () => room.delete(own.id)),
       ...EMOJIS.map(emoji => () => any && act(`react ${nameOf(any)} ${emoji}`, isOn, () => room.react(any.seq, emoji, isOn))),
       () => any && act(`pin ${nameOf(any)}`, isOn, () => room.pin(any.seq, isOn)),

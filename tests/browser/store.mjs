@@ -3,6 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { computed, isProxy, reactive, ref } from 'vue';
 import { WebSocket } from 'ws';
 import { directRoom, privateRoom } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-client.js';
@@ -320,6 +322,57 @@ const cases = {
     const sent = name => tab.sent.filter(({ cmd }) => cmd === name).map(({ room }) => room);
     assert.deepEqual([sent('unsubscribe'), sent('history')], [keys.slice(0, 4), []]);
     assert.deepEqual(textsOf(tab.store.room(key)), ['first']);
+  },
+
+  async 'a room shows while its join waits behind another tab'({ key, tab, room, openTab }) {
+    tab.setLink('mute');
+    room.send('stuck');
+    const again = watched(openTab().store.room(key));
+    again.join();
+    await shows(again, ({ status, messages }) => status === 'ready' && messages[0].text === 'first');
+  },
+
+  async 'a join right after the end of a stream misses nothing'({ bob, key, openTab }) {
+    const room = openTab(bob.user).store.room(key);
+    await room.join();
+    await sleep(0);
+    watched(room).join();
+    await until('it is loaded', () => textsOf(room)[0] === 'first', 3000);
+  },
+
+  async 'a subscription keeps its room, whoever has the handle'({ bob, key, openTab }) {
+    const { store } = openTab(bob.user);
+    await new Promise(loaded => store.room(key).subscribe(({ status }) => status === 'ready' && loaded()));
+    await sleep(0);
+    setFlagsFromString('--expose-gc');
+    runInNewContext('gc')();
+    assert.deepEqual(textsOf(store.room(key)), ['first']);
+  },
+
+  async 'many threads at once are each loaded once'({ bob, key, tab, room }) {
+    const roots = await Promise.all(Array.from({ length: 12 }, (_, i) => bob.say(key, `root ${i}`)));
+    await shows(room, ({ messages }) => messages.length === 13);
+    const threads = roots.map(({ seq }) => watched(room.thread(seq)));
+    await until('all are loaded', () => threads.every(({ snapshot }) => snapshot.status === 'ready'));
+    assert.equal(tab.sent.filter(({ cmd }) => cmd === 'search').length, 12);
+  },
+
+  async 'more names than the cache holds are each requested once'({ tab, store }) {
+    const profiles = Array.from({ length: 2500 }, (_, i) => watched(store.profile(`user${i}`)));
+    const requested = () => tab.sent.flatMap(({ cmd, users }) => (cmd === 'users' ? users : [])).filter(user => /^user/.test(user));
+    await until('all are requested', () => requested().length >= profiles.length);
+    for (let i = 0; i < 3; i++) await store.client.users(['ann']);
+    assert.equal(requested().length, profiles.length);
+  },
+
+  async 'a later edit keeps the data of a waiting one'({ room, setOnline }) {
+    const { seq } = await room.send('a card', { type: 'card', data: { n: 1 } });
+    await setOnline(false);
+    room.edit(seq, 'first', { data: { n: 2 } });
+    const outcome = room.edit(seq, 'second');
+    await setOnline(true);
+    await outcome;
+    await shows(room, ({ messages }) => messages.at(-1).text === 'second' && messages.at(-1).data.n === 2);
   },
 
   async 'closing a borrowed client, or setting its handlers, does not affect the store'({ bob, key, store, room }) {

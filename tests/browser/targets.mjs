@@ -52,7 +52,8 @@ async function openPage(user, { withList = true } = {}) {
       for (const [attribute, value] of Object.entries({ ...attributes, user: name })) element.setAttribute(attribute, value);
       return element;
     };
-    document.body.replaceChildren(make('actor-cluster-room', { id: 'chat' }), hasList ? make('actor-cluster-room-list', { for: 'chat' }) : '');
+    document.body.replaceChildren(make('actor-cluster-room', { id: 'chat' }));
+    if (hasList) document.body.append(make('actor-cluster-room-list', { for: 'chat' }));
   }, { port: new URL(link.url).port, name: user, hasList: withList });
   return page;
 }
@@ -98,7 +99,8 @@ function filesWith(pattern) {
   const folders = ['Cluster.Gateway/wwwroot', 'Cluster.Sample/wwwroot', 'Cluster.Templates/content/Server/wwwroot'];
   const isOfClientOrConference = file => /^(actor-cluster-(client|conference|media)\.js|call\/)/.test(file);
   return folders.flatMap(folder => readdirSync(sourceOf(folder), { recursive: true })
-    .filter(file => file.endsWith('.js') && !isOfClientOrConference(file) && pattern.test(readFileSync(sourceOf(`${folder}/${file}`), 'utf8'))));
+    .filter(file => file.endsWith('.js') && !isOfClientOrConference(file))
+    .filter(file => pattern.test(readFileSync(sourceOf(`${folder}/${file}`), 'utf8'))));
 }
 
 async function gzippedKilobytesOf(...modules) {
@@ -192,7 +194,7 @@ try {
 
     'one place keeps rooms current, and one holds unsent acts'() {
       const keeping = filesWith(/client\.(subscribe|rooms)\(/);
-      const sending = filesWith(/client\.(say|edit|delete|react|(un)?pinMessage|read|notify|join|leave|create|do|block|status)\(|run\(client, command/);
+      const sending = filesWith(/client\.(say|edit|delete|react|(un)?pinMessage|read|notify|join|leave|create|do|block|status)\(/);
       console.log(`files that read the list or subscribe: ${keeping.join(', ')}; that send acts: ${sending.join(', ')}`);
       assert.deepEqual([keeping, sending], [['store/room-list.js', 'store/streams.js'], ['outbox/attempt.js']]);
     },

@@ -82,7 +82,7 @@ async function visitTenRooms(page) {
   let sockets = 0;
   page.on('websocket', () => sockets++);
   await page.reload();
-  await client(await connected(page), own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`, { newest: 0 }))));
+  await client(await connected(page), own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`))));
   for (let index = 0; index < 10; index++) {
     await page.locator('[part~=room]', { hasText: `room-${index}` }).click();
     await page.getByRole('heading', { name: `room-${index}` }).waitFor();

@@ -448,7 +448,7 @@ export class ClusterClient {
       if (effect.send) socket?.send(JSON.stringify(effect.send));
       else if (effect.complete && effect.answer.code) effect.complete.reject(rejectionOf(effect.answer));
       else if (effect.complete) {
-        this.#raise(() => this[ON_REPLY]?.(effect.complete, effect.answer));
+        this.#raise(() => this[ON_REPLY]?.(effect.complete, effect.answer, this.#session.rooms.rooms.get(effect.complete.room)?.cursor));
         effect.complete.resolve(effect.answer);
       }
       else if (effect.reset) effect.reset.reject(new ClusterClientError('ClientReset', `Whether '${effect.reset.kind}' took effect is unknown: the session was lost.`));

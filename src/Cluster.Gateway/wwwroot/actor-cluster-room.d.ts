@@ -55,7 +55,7 @@ export class ActorClusterRoom extends HTMLElement {
   send(text: string, content?: MessageContent): Promise<Sequenced>;
   /** Opens the room at a message, however old it is. It may be called before the element has connected. */
   showMessage(seq: number): void;
-  /** Joins the room again if it has ended, as after a removal. Otherwise it does nothing. */
+  /** Joins the room unless the user is in it, as after a removal, and reconnects if the connection has ended. */
   reopen(): void;
   /** Puts the cursor into the text box. */
   focus(): void;

@@ -69,11 +69,10 @@ export class ActorClusterRoom extends ClientElement {
   reopen() {
     const link = this[LINK];
     link.apply();
-    const { ending, membership } = this.#lease?.conversation ?? {};
-    if (!ending) return;
-    const hasLostRoom = membership?.ending !== null;
-    if (link.store?.connection.ending) link.restart();
-    if (hasLostRoom) this.#lease?.conversation.acts.join();
+    const { membership, connection } = this.#lease?.conversation ?? {};
+    const isOutside = membership && (membership.ending || !(membership.isStreamed || membership.isMember));
+    if (connection?.ending) link.restart();
+    if (isOutside && (membership.ending || !connection?.ending)) this.#lease?.conversation.acts.join();
   }
 
   focus() {
@@ -153,7 +152,7 @@ export class ActorClusterRoom extends ClientElement {
       onEnded: (key, failure) => isShown(key) && this.#lease?.conversation.ending && link.dispatch('error', failure),
     });
     store.visit(room);
-    return new Lease(store, room);
+    return Object.assign(new Lease(store, room), { isVisit: true });
   }
 }
 

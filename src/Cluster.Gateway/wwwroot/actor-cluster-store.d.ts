@@ -184,6 +184,8 @@ export interface RoomSnapshot<Data = Json> extends RoomFacts {
 export interface ThreadSnapshot<Data = Json> {
   /** `ended`: the thread does not exist for this user. Its draft is then in the room's. */
   readonly status: 'loading' | 'ready' | 'ended';
+  /** Why it could not be loaded. `loadEarlier()` tries again. */
+  readonly failure: Failure | null;
   /** The first message and its replies. */
   readonly messages: readonly MessageRow<Data>[];
   readonly hasEarlier: boolean;
@@ -307,7 +309,7 @@ export interface ChatStore {
   readonly retry: (id: string) => void;
   /** For other commands, such as searches. It uses the store's connection. Read it anew for each use. */
   readonly client: ClusterClient;
-  /** Connects again after the connection has ended. The server may then name another user. */
+  /** Replaces the connection, as after a sign-in. The server may then name another user. */
   readonly reconnect: () => void;
   /** Ends the store for all that use it. The queue and the drafts stay in the storage. */
   readonly close: () => void;

@@ -127,6 +127,7 @@ export class Queue {
     const at = Math.max(Date.now(), ...this.entries.map(other => other.at + 1));
     for (const older of this.entries.filter(other => replaces(entry, other))) {
       const { settle } = older;
+      if (entry.command && older.command?.fields.data && !older.rejection) entry.command.fields.data ??= older.command.fields.data;
       if (settle) outcomeOf(entry).then(settle, settle);
       older.settle = undefined;
       if (older.key !== entry.key) this.#shelf.remove(older.key);

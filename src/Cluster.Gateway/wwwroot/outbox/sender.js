@@ -14,7 +14,6 @@ import { newKey } from './shelf.js';
  * @property {TextStorage | null} storage
  * @property {string} scope
  * @property {(entry: Entry) => boolean} [accepts] The entries that it sends; all by default.
- * @property {(entry: Entry) => boolean} [isObsolete] Such an entry is removed when it is its turn.
  */
 
 const MESSAGES_MAX = 200;
@@ -69,8 +68,12 @@ export class Sender {
     this.#timer = 0;
   }
 
-  /** @param {string} user What was added before the user was known becomes theirs. What was added for another user is rejected. */
-  assume(user) {
+  /**
+   * What was added before the user was known becomes theirs. What was added for another user is rejected.
+   * @param {string} user
+   * @param {() => void} prepare It may add entries that must precede those.
+   */
+  assume(user, prepare = () => {}) {
     const { storage, scope } = this.#options;
     const former = this.queue;
     const queue = this.queue = Queue.shared(storage, user, scope);
@@ -78,6 +81,7 @@ export class Sender {
     queuesIn(storage).delete(former.page);
     queue.watchers.add(this.#watcher);
     queue.load();
+    prepare();
     if (former.user === '') for (const entry of former.entries.splice(0)) queue.add(entry);
     else if (former !== queue) this.#reject(former, new ClusterClientError('OtherUser', 'Another user has signed in.'));
     queue.changed();
@@ -138,7 +142,6 @@ export class Sender {
     outcomeOf(entry);
     if (changesMembership(entry)) this.#readAt.delete(entry.room);
     this.queue.add(entry);
-    this.#run();
     return entry;
   }
 
@@ -171,7 +174,7 @@ export class Sender {
   #run() {
     const { queue } = this;
     const client = this.#client;
-    const { accepts = () => true, isObsolete = () => false } = this.#options;
+    const { accepts = () => true } = this.#options;
     const waiting = queue.waiting.filter(accepts);
     if (!client || client.hasEnded || waiting.length === 0) return;
     this.#timer ||= setTimeout(() => {
@@ -186,8 +189,7 @@ export class Sender {
       const isRead = entry.command?.kind === 'read';
       if ((isRead && this.#readAt.has(entry.room)) || !queue.claim(entry, this)) continue;
       if (isRead) this.#readAt.set(entry.room, performance.now());
-      if (isObsolete(entry)) queue.remove(entry);
-      else attempt(client, queue, entry);
+      attempt(client, queue, entry);
     }
   }
 }

@@ -98,7 +98,7 @@ class Link {
   constructor(host) {
     const link = this;
     this.#host = host;
-    this.#holder = { get token() { return link.accessToken; }, get isActive() { return host.isConnected; } };
+    this.#holder = { token: null, get newestToken() { return link.accessToken; }, get isActive() { return host.isConnected; } };
   }
 
   /** A new one after each change of the settings or of the store's connection. */
@@ -137,7 +137,8 @@ class Link {
     const all = valuesOf(/** @type {typeof ClientElement} */ (host.constructor).observedAttributes);
     const common = valuesOf(COMMON_ATTRIBUTES);
     if (isSame(all, this.#settings.all)) return;
-    const keepsStore = isSame(common, this.#settings.common);
+    // With another callback, the next room may be another user's.
+    const keepsStore = isSame(common, this.#settings.common) && (this.given !== null || this.#holder.token === this.accessToken);
     this.#settings = { all, common };
     this.#stopTexts();
     if (host.isConnected) {
@@ -198,6 +199,7 @@ class Link {
 
   #acquire() {
     if (this.given) return this.given; // The application holds it.
+    this.#holder.token = this.accessToken;
     const store = Store.open(storeSettingsOf(this.#host, this.storage), this.#holder, this.#former);
     if (store.connection.ending) store.reconnect();
     return store;

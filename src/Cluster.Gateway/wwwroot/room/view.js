@@ -178,6 +178,7 @@ export class View {
   #openPanel(panel) {
     const wasOpen = this.hasPanel;
     this.#panel = panel;
+    if (panel) this.#conversation?.openThread(panel);
     this.#draw();
     this.#side.focus();
     if (!wasOpen) this.#options.panelToggled?.(true);

@@ -51,13 +51,14 @@ export function borrowClient(store, closed = () => {}) {
   /** @param {'join' | 'subscribe' | 'create'} name The store does not end such a stream. */
   const keeping = name => (/** @type {string} */ room, /** @type {{}} */ options) => guarded(() => {
     joined.add(room);
-    streams.kept.add(room);
+    streams.kept.add(joined);
     return shared[name](room, options);
   });
 
   /** @param {string} room */
   function letGo(room) {
-    if (joined.delete(room)) streams.kept.delete(room);
+    joined.delete(room);
+    if (joined.size === 0) streams.kept.delete(joined);
     streams.update();
   }
 
@@ -95,14 +96,23 @@ export function borrowClient(store, closed = () => {}) {
       });
     },
     conference(name, handlers) {
-      const commands = shared.conference(name, handlers);
+      let isIn = false;
+      const onEnded = (/** @type {string} */ code, /** @type {string} */ message) => {
+        isIn = false;
+        handlers.onEnded(code, message);
+      };
+      const commands = shared.conference(name, { ...handlers, onEnded });
       closing.signal.addEventListener('abort', () => {
         if (shared.hasEnded) return;
         shared.conference(name, { onItems() {}, onEnded() {} });
-        commands.leave(); // The server would otherwise count the shared connection as a participant's.
+        if (isIn) commands.leave(); // The server would otherwise count the shared connection as a participant's.
         queueMicrotask(() => handlers.onClosed?.(error.code, error.message));
       });
-      return /** @type {typeof commands} */ (commandsOf(commands, Object.keys(commands)));
+      return /** @type {typeof commands} */ ({
+        ...commandsOf(commands, Object.keys(commands)),
+        join: fields => guarded(() => commands.join(fields).then(reply => (isIn = true) && reply)),
+        leave: fields => guarded(() => commands.leave(fields).finally(() => { isIn = false; })),
+      });
     },
     close() {
       if (closing.signal.aborted) return;

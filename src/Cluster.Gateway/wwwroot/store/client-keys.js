@@ -23,7 +23,7 @@ export const run = (client, kind, room, fields, signal) => Object(client)[RUN](k
 /**
  * Unlike a promise, the handler gets a command's success before the frames that follow it.
  * @param {ClusterClient} client
- * @param {(command: Submitted, reply: Joined) => void} handler
+ * @param {(command: Submitted, reply: Joined, cursor: number) => void} handler `cursor` is that of the room's stream.
  */
 export function onReply(client, handler) { Object(client)[ON_REPLY] = handler; }
 

@@ -63,7 +63,7 @@ export class Connection {
         store.emit(name, ...values);
       };
     }
-    onReply(client, (command, reply) => this.#replied(command, reply));
+    onReply(client, (...values) => this.#replied(...values));
   }
 
   /** A page that shows only single rooms reads the list only to learn of those that it cannot read yet. */
@@ -105,11 +105,16 @@ export class Connection {
   }
 
   /** @param {Failure} failure */
-  end(failure) {
+  close(failure) {
     if (this.ending) return;
+    this.client.close();
+    this.#end(failure);
+  }
+
+  /** @param {Failure} failure */
+  #end(failure) {
     this.state = 'ended';
     this.ending = failure;
-    this.client.close();
     for (const timer of this.#timers) clearTimeout(timer);
     this.list.isLoaded = false; // The user may have signed out.
     this.list.all.clear();
@@ -151,7 +156,7 @@ export class Connection {
     if (change.state === 'connected') this.#connected();
     if (change.state === 'ended') {
       console.warn(`ActorCluster: ${change.code}: ${change.reason}`); // Users get a short text. The cause is for the developer.
-      this.end({ code: change.code, message: change.reason });
+      this.#end({ code: change.code, message: change.reason });
       this.store.ended(change.code);
     }
     this.store.signal.raise();
@@ -174,15 +179,16 @@ export class Connection {
    * The server does not tell a connection what its own commands have changed in the list.
    * @param {import('./client-keys.js').Submitted} command
    * @param {Joined} reply
+   * @param {number} cursor
    */
-  #replied(command, reply) {
+  #replied(command, reply, cursor) {
     const { list, streams } = this;
     const { kind, room: key, fields } = command;
     if (key === '' || addressOf(key).kind === 'conference') return;
     const room = list.all.get(key);
     switch (kind) {
       case 'create':
-      case 'join': streams.opened(command, reply); break;
+      case 'join': streams.opened(command, reply, cursor); break;
       case 'unsubscribe': streams.closed(key); break;
       case 'leave':
         list.change(list.of(key), { isListed: false, isInvited: false });

@@ -222,9 +222,16 @@ export class Conversation {
     const thread = this.#threads.get(root) ?? new Excerpt(before => this.client.thread(this.room, root, { before }), root);
     this.#threads.delete(root);
     this.#threads.set(root, thread);
-    for (const oldest of [...this.#threads.keys()].slice(0, -THREADS_MAX)) this.#threads.delete(oldest);
+    const unused = [...this.#threads.keys()].filter(other => !this.lease?.threads.includes(other));
+    for (const oldest of unused.slice(0, -THREADS_MAX)) this.#threads.delete(oldest);
     if (this.isStarted && !thread.isRequested) this.#load(thread);
     return thread;
+  }
+
+  /** @param {number} root Like `thread`, for the user's own action, which tries again after a failure. */
+  openThread(root) {
+    if (this.#threads.get(root)?.failure) this.#threads.get(root)?.clear();
+    return this.thread(root);
   }
 
   /** @param {number} seq The user has read up to here. */
@@ -327,7 +334,7 @@ export class Conversation {
     if (known) thread.add([known]);
     if (!thread.isLost && await this.attempt(Promise.all([known ?? loadRoot(), thread.loadEarlier()]))) {
       thread.isLost = thread.isLoaded && thread.items.length === 0 && !thread.hasEarlier;
-    }
+    } else if (!thread.isLost) thread.failure = this.failure;
     if (thread.isLost) this.connection.store.drafts.move(draftKeyOf(room, root), room);
     this.changed();
   }

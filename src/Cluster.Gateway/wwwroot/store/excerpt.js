@@ -14,6 +14,8 @@ export class Excerpt {
   /** Whether the query has more results. They are left out while the excerpt is full. */
   hasEarlier = false;
   isRequested = false;
+  /** Why its first page could not be loaded. @type {import('./failures.js').Failure | null} */
+  failure = null;
   isLoaded = false;
   /** A thread that a rollback has lost, whose messages have expired, or that precedes the user's membership. */
   isLost = false;
@@ -52,6 +54,7 @@ export class Excerpt {
     this.#turn++;
     this.#changes = new Changes();
     this.#before = undefined;
+    this.failure = null;
     this.items = [];
     this.hasEarlier = this.isRequested = this.isLoaded = false;
   }

@@ -15,6 +15,10 @@ export class Lease {
   listener = {};
   /** The message to open as soon as the room has started. */
   wanted = 0;
+  /** Whether it is an element's, which joins a room that it shows for the first time. */
+  isVisit = false;
+  /** The first messages of the threads that have a subscriber. @type {number[]} */
+  threads = [];
   #key;
   #conversation;
   #isReleased = false;

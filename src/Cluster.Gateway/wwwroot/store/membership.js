@@ -78,6 +78,8 @@ export class Membership {
 
   /** Nothing up to this item is unread. */
   #clearTo = 0;
+  /** Only the list knows what the items up to this one have changed; 0 once it has said so. */
+  #gapTo = 0;
   /** The items as of which the title, the role and the number of members are known. */
   #asOf = { title: 0, role: 0, members: 0 };
   /** The newest item of the stream that has ended another user's streamed message. */
@@ -90,6 +92,9 @@ export class Membership {
   }
 
   get isMember() { return this.isListed && !this.isInvited; }
+
+  /** False while the entry must be read again. */
+  get isCurrent() { return this.counts.isExact && this.#gapTo === 0; }
 
   get position() { return Math.max(this.counts.read, this.since, this.#clearTo); }
 
@@ -111,6 +116,7 @@ export class Membership {
     }
     if (since > this.since) this.ending = null;
     if (head >= this.head) this.last = last;
+    if (head >= this.head || (head >= this.#gapTo && (this.last?.seq ?? 0) > this.#gapTo)) this.#gapTo = 0;
     if (head >= this.#asOf.title) this.#set('title', title, head);
     if (head >= this.#asOf.role) this.#set('role', role, head);
     this.type = type;
@@ -155,6 +161,7 @@ export class Membership {
 
   /** @param {number} after The stream begins or continues after this item. */
   skip(after) {
+    if (after > this.head) this.#gapTo = after;
     this.cursor = after;
     this.head = Math.max(this.head, after);
     this.counts.doubt(after);

@@ -6,6 +6,9 @@ import { folded } from '../text/mentions.js';
 /** @import { ClusterClient, UserProfile } from '../actor-cluster-client.js' */
 
 const CACHED_MAX = 2000;
+/** Profiles that are in use stay beyond the cache's size, or each drawing would request them again. A full list names this many. */
+const IN_USE_MAX = 12000;
+const IN_USE_MS = 60000;
 const BATCH = 100;
 const FORMER_NAMES_MAX = 200;
 
@@ -21,8 +24,8 @@ export class Profiles {
   #changed;
   /** @type {Map<string, UserProfile & {isUnknown?: boolean}>} */
   #cache = new Map();
-  /** The users whose profiles need not be requested. @type {Set<string>} */
-  #fresh = new Set();
+  /** The users whose profiles need not be requested, and when each was last needed. @type {Map<string, number>} */
+  #fresh = new Map();
   /** The users whose display name another user has too. @type {Set<string>} */
   #ambiguous = new Set();
   /** @type {Set<string>} */
@@ -65,7 +68,7 @@ export class Profiles {
    * Marks profiles as stale, so that those on display are requested again. Call it without an argument after a reconnect.
    * @param {string[]} users
    */
-  expire(users = [...this.#fresh]) {
+  expire(users = [...this.#fresh.keys()]) {
     if (users.filter(user => this.#fresh.delete(user)).length === 0) return;
     this.expiries++;
     this.#changed();
@@ -92,8 +95,10 @@ export class Profiles {
    * @param {string} user
    */
   want(user) {
-    if (user === '' || this.#fresh.has(user) || this.#wanted.size >= CACHED_MAX) return;
-    this.#fresh.add(user);
+    const isFresh = this.#fresh.has(user);
+    if (user === '' || (!isFresh && this.#fresh.size >= IN_USE_MAX && !this.#evict())) return;
+    this.#fresh.set(user, performance.now());
+    if (isFresh) return;
     this.#wanted.add(user);
     this.#asking ??= this.#ask();
   }
@@ -126,14 +131,22 @@ export class Profiles {
       this.#cache.delete(profile.user); // The order is that of the last query.
       this.#cache.set(profile.user, profile);
     }
-    for (const oldest of [...this.#cache.keys()].slice(0, -CACHED_MAX)) {
-      this.#cache.delete(oldest);
-      this.#fresh.delete(oldest);
-    }
+    this.#evict();
     if (!isChanged) return;
     this.#ambiguous = ambiguousIn(this.all);
     this.version++;
     this.#changed();
+  }
+
+  /** Returns whether it has made room. */
+  #evict() {
+    const now = performance.now();
+    const unused = [...this.#cache.keys()].slice(0, -CACHED_MAX).filter(user => !(now - (this.#fresh.get(user) ?? NaN) < IN_USE_MS));
+    for (const user of unused) {
+      this.#cache.delete(user);
+      this.#fresh.delete(user);
+    }
+    return unused.length > 0;
   }
 }
 

@@ -152,7 +152,7 @@ export class RoomList {
 
   /** @param {Membership} room */
   changed(room) {
-    if (room.isMember && !room.counts.isExact) this.#recountLater();
+    if (room.isMember && !room.isCurrent) this.#recountLater();
     this.#connection.store.listSignal.raise();
     for (const conversation of this.#connection.conversations.of(room.key)) conversation.update();
   }
@@ -208,7 +208,7 @@ export class RoomList {
     return entries;
   }
 
-  get #isExact() { return [...this.all.values()].every(room => !room.isMember || room.counts.isExact); }
+  get #isExact() { return [...this.all.values()].every(room => !room.isMember || room.isCurrent); }
 
   #recountLater() {
     const recount = this.#recount;

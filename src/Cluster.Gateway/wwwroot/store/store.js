@@ -19,7 +19,8 @@ import { Visits } from './visits.js';
 /** @import { Settings } from './settings.js' */
 /**
  * @typedef {object} Holder An element, or the application.
- * @property {AccessTokenCallback | string | null} token
+ * @property {AccessTokenCallback | string | null} token The one with which it has opened the store, which stands for the user.
+ * @property {AccessTokenCallback | null} [newestToken]
  * @property {boolean} isActive False for an element that has been removed, whose successor may be another user's.
  */
 /**
@@ -55,6 +56,8 @@ export class Store {
   /** @type {Drafts} */
   drafts = new Drafts(room => this.connection.list.lacks(room));
   #visits = new Visits(null);
+  /** The rooms that elements have shown before the connection has named its user. @type {Set<string>} */
+  #earlyVisits = new Set();
   /** @type {Set<Holder>} */
   #holders = new Set();
   /** @type {Holder} */
@@ -75,8 +78,7 @@ export class Store {
   constructor(settings, holder) {
     const { storage, scope } = this.settings = settings;
     this.#lastHolder = holder;
-    const isObsolete = (/** @type {Entry} */ entry) => entry.command?.isVisit === true && !this.#isFirstVisit(entry.room);
-    this.sender = new Sender({ storage, scope, isObsolete }, {
+    this.sender = new Sender({ storage, scope }, {
       changed: () => this.#queueChanged(),
       confirmed: (entry, seq) => this.#confirmed(entry, seq),
       rejected: (entry, error) => this.#rejected(entry, failureOf(error)),
@@ -142,7 +144,7 @@ export class Store {
   reconnect() {
     if (this.isClosed || this.#holders.size === 0) return;
     const former = this.connection;
-    former.end(CLOSED);
+    former.close(CLOSED);
     this.connection = this.#connect(former.client);
     if (this.list) this.#readList();
     this.connection.presence.refresh();
@@ -169,11 +171,20 @@ export class Store {
     this.connection.presence.refresh();
   }
 
-  /** @param {string} room An element shows it, which joins it the first time. */
-  visit(room) {
-    if (this.isStopped) return;
-    if (this.#isFirstVisit(room)) this.actsIn(room).join(true);
-    else this.#visits.add(room);
+  /** @param {string} room An element shows it, which joins it the first time, or accepts an invitation. */
+  async visit(room) {
+    const { list, conversations, client } = this.connection;
+    if (!client.clientId) this.#earlyVisits.add(room);
+    if (this.isStopped || this.user === '') return;
+    const { isMember, isInvited } = list.all.get(room) ?? {};
+    if (isInvited || !(isMember || this.#visits.has(room))) {
+      this.actsIn(room).join(true);
+      return;
+    }
+    this.#visits.add(room);
+    await Promise.resolve(); // By then the element has asked for the list.
+    await list.current();
+    if (list.all.get(room)?.isInvited && conversations.shown.some(shown => shown.room === room)) this.actsIn(room).join(true);
   }
 
   /**
@@ -191,7 +202,10 @@ export class Store {
     const { storage, scope, draftPrefixOf } = this.settings;
     if (user !== this.user) this.#visits = new Visits(new Shelf(storage, prefixOf('visits', user, scope)));
     this.drafts.assign(user, new Shelf(storage, draftPrefixOf?.(user) ?? prefixOf('draft', user, scope)));
-    this.sender.assume(user);
+    const { client, conversations } = this.connection;
+    const shown = client.failOvers > 0 ? [] : conversations.shown.filter(({ lease }) => lease?.isVisit).map(({ room }) => room);
+    this.sender.assume(user, () => new Set([...this.#earlyVisits, ...shown]).forEach(room => this.visit(room)));
+    this.#earlyVisits.clear();
   }
 
   /** @param {string} code The connection has given up. */
@@ -205,7 +219,7 @@ export class Store {
     const { hosts, path, user, tokenUrl, newestMax, WebSocket } = this.settings;
     /** @type {AccessTokenCallback} */
     const getToken = signal => {
-      const { token } = this.#lastHolder;
+      const token = this.#lastHolder.newestToken ?? this.#lastHolder.token;
       return typeof token === 'function' ? token(signal) : token ?? (tokenUrl && fetchToken(tokenUrl, signal));
     };
     const accessToken = this.#lastHolder.token !== null || tokenUrl ? getToken : null;
@@ -226,12 +240,6 @@ export class Store {
     list.refresh();
     list.readBlocked();
     conversations.updateFocus();
-  }
-
-  /** @param {string} key */
-  #isFirstVisit(key) {
-    const room = this.connection.list.all.get(key);
-    return room?.isInvited || !(room?.isMember || this.#visits.has(key));
   }
 
   #queueChanged() {
@@ -273,7 +281,7 @@ export class Store {
     if (this.isStopped) return;
     this.isStopped = true;
     clearTimeout(this.#timer);
-    this.connection.end(CLOSED);
+    this.connection.close(CLOSED);
     this.sender.giveUp(Object.assign(new Error('The chat was closed before it could connect.'), { code: 'Unreachable' }));
     this.sender.stop();
     for (const [name, handler] of this.#handlers) globalThis.removeEventListener?.(name, handler);

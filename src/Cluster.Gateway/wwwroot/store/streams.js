@@ -1,6 +1,6 @@
 // Decides which rooms are streamed, and passes each stream to its room's entry and conversations.
 
-import { opensRoom } from '../outbox/commands.js';
+import { firstInLine, opensRoom } from '../outbox/commands.js';
 import { failureOf } from './failures.js';
 
 /** @import { Item, Joined } from '../actor-cluster-client.js' */
@@ -23,7 +23,7 @@ export class Streams {
   #lacksUnsubscribeAt = -1;
   /** The server's spelling of rooms that were named otherwise. @type {Map<string, string>} */
   #aliases = new Map();
-  /** The rooms that the application has joined through a client, which it may listen to. @type {Set<string>} */
+  /** The rooms that the application has joined through each of its clients, which it may listen to. @type {Set<Set<string>>} */
   kept = new Set();
 
   /** @param {import('./connection.js').Connection} connection */
@@ -46,10 +46,11 @@ export class Streams {
    * The server has accepted a join, a subscription or the creation of a room.
    * @param {import('./client-keys.js').Submitted} command
    * @param {Joined} reply
+   * @param {number} after Where the client's stream begins.
    */
-  opened({ kind, room: key, fields }, reply) {
+  opened({ kind, room: key, fields }, reply, after) {
     const { list } = this.#connection;
-    const { seq, head, after, stored } = reply;
+    const { seq, head, stored } = reply;
     const room = list.of(key);
     if (stored) this.#alias(key, stored);
     const isNew = seq >= head || (room.isStreamed && seq > room.cursor);
@@ -67,7 +68,10 @@ export class Streams {
       this.#restart(room, after < head);
     }
     const listed = list.of(stored ?? key);
-    if (!fields.ifMember && !listed.isMember) list.change(listed, { isListed: true, isInvited: false, at: listed.at || Date.now() });
+    if (!fields.ifMember && !listed.isMember) {
+      const at = isNew ? Math.max(...[...list.all.values()].map(other => other.at)) : listed.at; // The device's clock may be wrong.
+      list.change(listed, { isListed: true, isInvited: false, at });
+    }
     list.changed(room);
     this.update();
   }
@@ -169,16 +173,17 @@ export class Streams {
     const shown = conversations.all.filter(conversation => conversation.isChatRoom).map(conversation => conversation.membership);
     const members = store.list ? [...list.all.values()].filter(room => room.isMember) : [];
     if (members.length + shown.length > STREAMS_MAX) members.sort((one, other) => +other.isStreamed - +one.isStreamed || other.at - one.at);
-    const needed = new Set([...shown, ...[...this.kept].flatMap(key => list.all.get(key) ?? [])]);
+    const needed = new Set([...shown, ...[...this.kept].flatMap(keys => [...keys]).flatMap(key => list.all.get(key) ?? [])]);
     const wanted = new Set([...new Set([...needed, ...members])].filter(room => !room.ending && !room.isAbsent).slice(0, STREAMS_MAX));
-    const joining = new Set(store.queue.waiting.filter(opensRoom).map(entry => entry.room));
+    const joining = new Set(firstInLine(store.queue.waiting).filter(opensRoom).map(entry => entry.room));
+    const isJoining = (/** @type {Membership} */ room) => joining.has(room.key) && !room.isMember;
     for (const room of list.all.values()) {
       if (room.isSwitching || wanted.has(room) || room.kind === 'conference') continue;
       if (room.isStreamed && this.#lacksUnsubscribeAt !== client.failOvers) this.#switch(room, client.unsubscribe(room.key));
       else if (!room.isStreamed && !room.isListed && !needed.has(room)) list.all.delete(room.key);
     }
     for (const room of wanted) {
-      if (room.isStreamed || room.isSwitching || joining.has(room.key) || (this.#switching >= SWITCHING_MAX && !needed.has(room))) continue;
+      if (room.isStreamed || room.isSwitching || isJoining(room) || (this.#switching >= SWITCHING_MAX && !needed.has(room))) continue;
       this.#switch(room, client.subscribe(room.key, { newest: shown.includes(room) ? HISTORY_ITEMS : 0 }));
     }
   }

@@ -20,6 +20,8 @@ export class PublicRoom {
   /** Held while the room or one of its threads has a subscriber. @type {Lease | null} */
   #lease = null;
   #sources = 0;
+  /** The store's cache holds it weakly, and a subscription holds only this object. @type {RoomHandle | undefined} */
+  #handle;
   /** The message to open once there is a subscriber. */
   #wanted = 0;
 
@@ -90,7 +92,8 @@ export class PublicRoom {
       },
       fileUrl: id => store.connection.client.file(this.#room, id),
     };
-    return withActions(sourceOf(() => this.#snapshot(), () => this.#start()), actions);
+    this.#handle = withActions(sourceOf(() => this.#snapshot(), () => this.#start()), actions);
+    return this.#handle;
   }
 
   /**
@@ -104,11 +107,11 @@ export class PublicRoom {
       setDraft: text => this.#setDraft(text, root),
       loadEarlier: () => {
         const conversation = this.#lease?.conversation;
-        const thread = conversation?.thread(root);
+        const thread = conversation?.openThread(root);
         if (thread?.hasEarlier && !thread.isFull) conversation?.attempt(thread.loadEarlier());
       },
     };
-    return withActions(sourceOf(() => this.#threadSnapshot(root), () => this.#start()), actions);
+    return withActions(sourceOf(() => this.#threadSnapshot(root), () => this.#start(root)), actions);
   }
 
   get #room() { return this.#context.store.connection.streams.resolve(this.#key); }
@@ -116,13 +119,17 @@ export class PublicRoom {
   /** Without a subscriber, it is the one that a subscriber would get. */
   get #conversation() { return this.#lease?.conversation ?? this.#context.store.connection.conversations.hiddenOf(this.#room); }
 
-  #start() {
+  /** @param {number} [thread] */
+  #start(thread = 0) {
     const { store } = this.#context;
     const lease = this.#lease ??= new Lease(store, this.#key);
     if (this.#wanted) lease.conversation.openMessage(this.#wanted);
     this.#wanted = 0;
     this.#sources++;
+    lease.threads.push(thread);
+    if (thread) lease.conversation.openThread(thread);
     const stop = () => {
+      lease.threads.splice(lease.threads.indexOf(thread), 1);
       if (--this.#sources > 0) return;
       this.#lease = null;
       lease.release();
@@ -211,11 +218,12 @@ export class PublicRoom {
     const { store } = context;
     const conversation = this.#lease?.conversation;
     const room = this.#room;
-    const thread = conversation?.thread(root);
+    const thread = this.#lease?.threads.includes(root) ? conversation?.thread(root) : undefined;
     const outgoing = store.connection.unconfirmed.messagesOf(room).filter(entry => entry.draft.reply === root);
     const items = conversation?.shown(thread?.items ?? []) ?? [];
     return {
       status: thread?.isLost || conversation?.ending ? 'ended' : thread?.isLoaded ? 'ready' : 'loading',
+      failure: failureRow(thread?.failure, context),
       messages: [
         ...items.map(item => messageRow(item, room, context)),
         ...outgoing.filter(({ seq }) => !items.some(item => item.seq === seq)).map(entry => outgoingRow(entry, context)),

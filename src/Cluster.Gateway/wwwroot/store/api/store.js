@@ -88,7 +88,7 @@ function createFace(store) {
       const entry = store.queue.find(id);
       if (entry) store.actsIn(entry.room).retry(entry);
     },
-    reconnect() { if (store.connection.ending) store.reconnect(); },
+    reconnect: () => store.reconnect(),
     close: () => store.close(),
   };
   // These are called while a framework renders, when no subscriber may run.
