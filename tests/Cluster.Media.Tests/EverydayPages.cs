@@ -234,7 +234,7 @@ internal static class EverydayPages
         Console.WriteLine("a call begins in a conversation, and a person is blocked");
     }
 
-    /// <summary>Drops the page's frames until <c>window.reconnect()</c> is called.</summary>
+    /// <summary>Drops the frames in both directions until <c>window.reconnect()</c> is called.</summary>
     private static async Task HoldCommandsAsync(IPage ann)
     {
         await ann.EvaluateAsync(
@@ -242,6 +242,7 @@ internal static class EverydayPages
             () => {
               const { send } = WebSocket.prototype;
               WebSocket.prototype.send = function () {
+                this.onmessage = null;
                 window.reconnect = () => {
                   WebSocket.prototype.send = send;
                   this.close();

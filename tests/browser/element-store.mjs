@@ -164,6 +164,8 @@ export const storeCases = {
     await say('changed');
     await part('message', 'changed (edited)').getByText('Not saved yet.').waitFor();
     for (const text of ['tpyo', 'never mind']) await say(text);
+    await part('input').press('ArrowUp');
+    assert.equal(await part('input').inputValue(), 'never mind');
     await part('pending', 'tpyo').getByRole('button', { name: 'Edit' }).click();
     await say('typo');
     await part('pending', 'never mind').getByRole('button', { name: 'Cancel' }).click();
@@ -303,6 +305,7 @@ export const storeCases = {
     await addTexts(page, 'ar', { '{user} joined': 'انضم {user}' });
     const arabic = part('event', 'انضم');
     assert.equal((await boxOf(arabic.locator('bdi'))).left, (await boxOf(arabic)).left);
+    assert.equal(await part('input').evaluate(node => getComputedStyle(node).direction), 'rtl');
     assert.ok((await part('send').boundingBox()).x < (await part('input').boundingBox()).x);
   },
 };

@@ -151,10 +151,10 @@ class Sequence {
       await sleep(200); // The pins and the names follow the timeline.
       const { rows, pinned } = room.snapshot;
       stop();
-      const sorted = row => ({ ...row, reactions: row.reactions?.toSorted((one, other) => one.emoji.localeCompare(other.emoji)) });
+      const sorted = row => ({ ...row, key: '', reactions: row.reactions?.toSorted((one, other) => one.emoji.localeCompare(other.emoji)) });
       return [key, { rows: rows.filter(row => row.state !== 'rejected').map(sorted), pinned: pinned.map(sorted) }];
     }));
-    return { list: list.snapshot.rooms, ...Object.fromEntries(rooms) };
+    return { list: list.snapshot.rooms.map(entry => ({ ...entry, last: { ...entry.last, key: '' } })), ...Object.fromEntries(rooms) };
   }
 
   #checkActs(state) {

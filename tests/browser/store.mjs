@@ -78,7 +78,10 @@ const cases = {
     tab.setLink('mute');
     room.send('swallowed');
     room.send('tpyo');
-    for (const isOn of [true, false, true, false]) room.react(first, '👍', isOn);
+    for (const isOn of [true, false, true, false]) {
+      room.react(first, '👍', isOn);
+      await sleep(0);
+    }
     const [swallowed, typo, ...reactions] = store.queue.snapshot;
     assert.equal(reactions.length, 2);
     store.cancel(swallowed.id);
@@ -87,7 +90,8 @@ const cases = {
     tab.setLink('up');
     await settled(store);
     const { items } = await bob.messagesBefore(key, 100, 10);
-    assert.deepEqual(items.map(({ text, reactions }) => [text, reactions]), [['first', {}], ['typo', {}]]);
+    assert.deepEqual(items.map(({ text, reactions }) => [text, reactions]), [['first', {}], ['', {}], ['typo', {}]]);
+    assert.equal(tab.sent.filter(({ text }) => text === 'swallowed').length, 1);
   },
 
   async 'an edit of a message that has arrived without a reply follows it'({ bob, key, tab, store, room }) {
@@ -98,6 +102,60 @@ const cases = {
     tab.setLink('up');
     await settled(store);
     assert.deepEqual((await bob.messagesBefore(key, 100, 10)).items.map(({ text }) => text), ['first', 'typo']);
+  },
+
+  async 'a message that is deleted on its way is deleted where it has arrived, also after a reload'({ bob, key, tab, store, room }) {
+    tab.setLink('deaf');
+    room.send('secret');
+    const last = async () => (await bob.messagesBefore(key, 100, 1)).items[0];
+    await until('it has arrived', async () => (await last()).text === 'secret');
+    room.delete(room.snapshot.messages[1].id);
+    assert.deepEqual([textsOf(room), store.queue.snapshot], [['first'], []]);
+    tab.reload();
+    tab.setLink('up');
+    await until('it is deleted', async () => (await last()).deleted);
+  },
+
+  async 'the list shows a waiting message, whose row keeps its key, and a blank one is not sent'(scene) {
+    const { bob, store, rooms, room, setOnline } = scene;
+    await setOnline(false);
+    for (const text of [' ', 'offline']) room.send(text);
+    store.room({ direct: bob.user }).send('hello');
+    const lasts = rooms.snapshot.rooms.map(({ last }) => [last.text, last.state]);
+    assert.deepEqual(lasts, [['hello', 'waiting'], ['offline', 'waiting']]);
+    const keys = new Set();
+    room.subscribe(({ messages }) => messages.forEach(({ key }) => keys.add(key)));
+    await setOnline(true);
+    await settled(store);
+    await store.client.ping();
+    assert.deepEqual([keys.size, textsOf(room)], [2, ['first', 'offline']]);
+  },
+
+  async 'offline, a jump keeps the rows until the connection is back'({ bob, key, first, openTab }) {
+    await Promise.all(Array.from({ length: 120 }, (_, i) => bob.say(key, `later ${i}`)));
+    const tab = openTab(bob.user);
+    const room = watched(tab.store.room(key));
+    await shows(room, ({ status, isLoading }) => status === 'ready' && !isLoading);
+    const before = textsOf(room);
+    tab.setLink('down');
+    await shows(tab.store.connection, ({ status }) => status === 'offline');
+    room.showMessage(first);
+    assert.deepEqual(textsOf(room), before);
+    tab.setLink('up');
+    await shows(room, ({ messages }) => messages[0]?.seq === first);
+  },
+
+  async 'when the server names another user, the texts of the last one wait for them out of sight'({ key, tab, store, room, setOnline }) {
+    await setOnline(false);
+    room.send('secret');
+    room.setDraft('a draft');
+    tab.signedInAs = 'eve';
+    tab.setLink('up');
+    await shows(store.connection, ({ failure }) => failure?.code === 'OtherUser');
+    assert.deepEqual([textsOf(room), room.snapshot.draft, store.queue.snapshot], [[], '', []]);
+    tab.signedInAs = null;
+    store.reconnect();
+    await shows(store.room(key), ({ messages, draft }) => messages[1]?.state === 'sent' && draft === 'a draft');
   },
 
   async 'a ban rejects what waits, in words for users, and loses no text'({ ann, bob, key, first, store, room, entry, setOnline }) {
@@ -260,6 +318,7 @@ const cases = {
     room.send('the plan');
     room.manage('invite', { whom: bob.user });
     assert.deepEqual([second, entry(id).label, textsOf(room)], [id, 'Budget', ['the plan']]);
+    await sleep(3100); // An older message is checked against the time at which its room was made.
     await setOnline(true);
     await shows(room, ({ rows }) => rows.at(-1).event === 'invite');
     assert.deepEqual([textsOf(room), room.snapshot.role, store.queue.snapshot], [['the plan'], 'owner', []]);

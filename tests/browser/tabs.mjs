@@ -13,6 +13,8 @@ export class Tab {
   /** 'up', 'down', 'mute' (nothing is sent) or 'deaf' (nothing is received). */
   link = 'up';
   isFull = false;
+  /** The user whom the server sees in place of the store's own. */
+  signedInAs = null;
   #items;
   #options;
   #sockets = new Set();
@@ -33,9 +35,9 @@ export class Tab {
       ...this.#options,
       storage: this.storage,
       WebSocket: class extends WebSocket {
-        constructor(...values) {
+        constructor(url) {
           if (tab.link === 'down') throw new Error('The link is down.');
-          super(...values);
+          super(tab.signedInAs ? url.replace(/user=.*/, `user=${tab.signedInAs}`) : url);
           tab.#sockets.add(this);
           this.on('close', () => tab.#sockets.delete(this));
           this.on('error', () => {}); // A close follows.

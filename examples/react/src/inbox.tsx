@@ -77,12 +77,12 @@ function Room({ id }: { id: string }) {
       <div className="scroller" ref={scroller} onScroll={look} tabIndex={0}>
         <div>
           {room.hasEarlier && <button onClick={room.loadEarlier}>Earlier messages</button>}
-          {messages.map(message => <Message key={message.id} message={message} react={room.react} remove={room.delete} />)}
+          {messages.map(message => <Message key={message.key} message={message} react={room.react} remove={room.delete} />)}
           {room.hasLater && <button onClick={room.loadLater}>Later messages</button>}
         </div>
       </div>
       <p>{typing.length > 0 && `${typing.map(user => user.name).join(', ')} typing…`}</p>
-      <form onSubmit={event => { event.preventDefault(); if (draft.trim()) room.send(draft.trim()); }}>
+      <form onSubmit={event => { event.preventDefault(); room.send(draft); }}>
         <input value={draft} onChange={event => room.setDraft(event.target.value)} aria-label="Message" autoFocus />
         <button>Send</button>
       </form>

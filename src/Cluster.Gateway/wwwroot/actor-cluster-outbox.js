@@ -35,7 +35,7 @@ export class Outbox {
 
   get user() { return this.#sender.queue.user; }
 
-  get entries() { return this.#sender.queue.entries.filter(isMessage); }
+  get entries() { return this.#sender.queue.entries.filter(isMessage).filter(entry => !entry.isWithdrawn); }
 
   /**
    * @param {string} room

@@ -66,7 +66,8 @@ export class ActorClusterRoomList extends ClientElement {
   /** @returns {OwnRoom[]} */
   get #entries() {
     const list = this[LINK].store?.connection.list;
-    const isOwnField = (/** @type {[string, unknown]} */ [name, value]) => !['isListed', 'topic'].includes(name) && value !== undefined;
+    const isOwnField = (/** @type {[string, unknown]} */ [name, value]) =>
+      !['isListed', 'topic', 'waiting'].includes(name) && value !== undefined;
     const entries = list?.isLoaded ? list.entries : [];
     return entries.map(entry => /** @type {any} */ (Object.fromEntries(Object.entries(entry).filter(isOwnField))));
   }

@@ -69,10 +69,11 @@ export class ActorClusterRoom extends ClientElement {
   reopen() {
     const link = this[LINK];
     link.apply();
-    const { membership, connection } = this.#lease?.conversation ?? {};
-    const isOutside = membership && (membership.ending || !(membership.isStreamed || membership.isMember));
-    if (connection?.ending) link.restart();
-    if (isOutside && (membership.ending || !connection?.ending)) this.#lease?.conversation.acts.join();
+    if (!this.#lease) return;
+    const { membership, ending } = this.#lease.conversation;
+    const isOutside = ending ? membership.ending !== null : !membership.isStreamed && !membership.isMember;
+    if (ending) link.restart();
+    if (isOutside) this.#lease?.conversation.acts.join();
   }
 
   focus() {

@@ -72,6 +72,8 @@ export interface Reaction {
 
 interface MessageContents<Data> {
   readonly kind: 'message';
+  /** For a framework's lists. Unlike `id`, it stays the same when the message is sent. */
+  readonly key: string;
   readonly author: Profile;
   /** Unix time in milliseconds. */
   readonly at: number;
@@ -104,6 +106,7 @@ export type MessageRow<Data = Json> = MessageContents<Data> & (
 /** Something else that has happened in a room, such as a join. */
 export interface EventRow {
   readonly kind: 'event';
+  readonly key: string;
   readonly id: number;
   readonly seq: number;
   readonly at: number;
@@ -193,7 +196,7 @@ export interface ThreadSnapshot<Data = Json> {
 }
 
 export interface SendOptions {
-  files?: Iterable<File>;
+  files?: ArrayLike<File> | null;
   type?: string;
   data?: {};
   /** The message that this one answers. It joins that message's thread. */
@@ -207,7 +210,7 @@ export interface SendOptions {
 export type Outcome = Promise<Sequenced>;
 
 export interface ThreadActions {
-  /** It clears the draft if that is this text. */
+  /** It clears the draft if that is this text. A blank text without files, type and data is not sent. */
   readonly send: (text: string, options?: SendOptions) => Outcome;
   /** Stores the text box's content, and tells the others that the user is typing. */
   readonly setDraft: (text: string) => void;
@@ -220,7 +223,7 @@ export interface RoomActions extends ThreadActions {
   readonly send: (text: string, options?: SendOptions) => Outcome;
   /** A waiting message keeps its place, and a rejected one is sent again. */
   readonly edit: (id: MessageId, text: string, options?: { data?: {} }) => Outcome;
-  /** A waiting or rejected message is removed from the queue. */
+  /** A waiting or rejected message is cancelled. */
   readonly delete: (id: MessageId) => Outcome;
   readonly react: (seq: number, emoji: string, isOn?: boolean) => Outcome;
   readonly pin: (seq: number, isOn?: boolean) => Outcome;
@@ -303,7 +306,7 @@ export interface ChatStore {
   /** Returns the `id` of a new private room, which can be used at once. While one with this title waits, it returns that one. */
   readonly createRoom: (options: { title: string; topic?: string; sharedHistory?: boolean }) => Room;
   readonly setStatus: (show: Availability, text?: string) => Outcome;
-  /** Removes an act from the queue. One that the server has already received still takes effect. */
+  /** Removes an act from the queue. If the server may have it already, a message is deleted, and another act takes effect. */
   readonly cancel: (id: string) => void;
   /** Queues a rejected act again. */
   readonly retry: (id: string) => void;

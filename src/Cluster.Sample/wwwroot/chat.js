@@ -147,6 +147,13 @@ async function leave(room) {
   await reported(store, room.acts.leave());
 }
 
+/** A hidden conversation needs no notice, and a rejected join has its own. */
+function reportEnd({ key, kind, label }) {
+  const room = store.connection.list.of(key);
+  const reason = words.explain(endingOf(room) ?? { code: 'NotInRoom' });
+  if (kind !== 'direct' && room.since > 0) notices.ended(key, `${label}: ${reason}`);
+}
+
 function draw() {
   const { connection } = store;
   const { entries } = connection.list;
@@ -162,6 +169,7 @@ function draw() {
   const unread = entries.filter(entry => entry.unread > 0 || entry.invited).length;
   document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster`;
   if (current && !current.entry.isListed) {
+    reportEnd(current);
     show(null);
     $('room-name').blur(); // The user may still be typing a message.
   } else if (current && current.isInvited === $('invitation').hidden) show(current); // Accepted on another device, or not after all.
@@ -181,11 +189,7 @@ const listener = {
     if (key === current?.key) about.reload();
   },
   onRewound: key => listener.onSkipped(key),
-  onEnded(key, failure, wasListed) {
-    search.revise(key);
-    const ending = endingOf(store.connection.list.of(key)) ?? failure;
-    if (key === current?.key && wasListed && !current.entry.isListed) notices.ended(key, `${current.label}: ${words.explain(ending)}`);
-  },
+  onEnded: key => search.revise(key),
   onListFailed: failure => notice(words.explain(failure)),
   onPeople(changed) {
     const self = changed.find(person => person.user === client.user);

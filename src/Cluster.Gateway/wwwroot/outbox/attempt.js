@@ -32,6 +32,7 @@ export async function attempt(client, queue, entry) {
   } finally {
     control.abort();
     entry.attempt = undefined;
+    queue.announce();
     queue.changed();
   }
 }
@@ -83,8 +84,8 @@ async function sendMessage(client, queue, entry, signal) {
 const isKeyed = (client, { room }) => client.takesOutboxKeys && addressOf(room).kind !== 'conference';
 
 /** @param {MessageEntry} entry Returns what identifies its room among those of the same name. */
-function seenOf({ room, at, draft: { seenSeq, seenAt } }) {
-  const assumed = Date.now() - at > FRESH_MS ? { seq: 1, at: Math.ceil(at) } : null;
+function seenOf({ room, at, followsJoin, draft: { seenSeq, seenAt } }) {
+  const assumed = Date.now() - at > FRESH_MS && !followsJoin ? { seq: 1, at: Math.ceil(at) } : null;
   return { seenSeq: seenSeq || assumed?.seq, seenAt: addressOf(room).kind === 'private' ? seenAt || assumed?.at : undefined };
 }
 

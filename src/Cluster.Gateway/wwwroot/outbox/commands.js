@@ -41,8 +41,8 @@
  */
 export const isMessage = entry => !entry.command;
 
-/** @param {Pick<Entry, 'command'>} entry Returns whether the user is unaware of it. It is then neither counted nor reported. */
-export const isQuiet = ({ command }) => command?.kind === 'read' || command?.isVisit === true;
+/** @param {Pick<Entry, 'command' | 'isWithdrawn'>} entry Returns whether it is neither shown, counted nor reported. */
+export const isQuiet = ({ command, isWithdrawn }) => command?.kind === 'read' || command?.isVisit === true || isWithdrawn === true;
 
 /** @param {Entry} entry */
 export const opensRoom = ({ command }) => command?.kind === 'join' || command?.kind === 'create';

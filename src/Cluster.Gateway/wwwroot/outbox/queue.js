@@ -2,7 +2,7 @@
 // Each entry has a storage key of its own, so that two tabs never overwrite each other's. Pages of 0.4.0 read only the messages.
 
 import { ClusterClientError } from '../actor-cluster-client.js';
-import { isQuiet, replaces } from './commands.js';
+import { isQuiet, opensRoom, replaces } from './commands.js';
 import { Shelf, newKey, prefixOf } from './shelf.js';
 
 /** @import { Sequenced } from '../actor-cluster-client.js' */
@@ -17,6 +17,8 @@ import { Shelf, newKey, prefixOf } from './shelf.js';
  * @property {boolean} [wasSent] A command may have reached the server.
  * @property {boolean} [wasUnkeyed] Set once a message may have reached the server: whether a repeat would not be recognized.
  * @property {boolean} [isRevised] The server may have the message with an earlier text.
+ * @property {boolean} [isWithdrawn] The user has cancelled a message that the server may have.
+ * @property {boolean} [followsJoin] The message is for the room that an earlier entry has joined or created.
  * @property {{isOpen: boolean}} [sender] The sender of this page that sends it.
  * @property {AbortController} [attempt] Set while it is being sent.
  * @property {Promise<Sequenced>} [outcome]
@@ -149,6 +151,7 @@ export class Queue {
     const own = entry.command ? { command: entry.command, wasSent: entry.wasSent } : {
       draft: { ...entry.draft, files: undefined },
       fileNames: entry.fileNames, uploaded: entry.uploaded, wasUnkeyed: entry.wasUnkeyed, isRevised: entry.isRevised,
+      isWithdrawn: entry.isWithdrawn, followsJoin: entry.followsJoin,
     };
     entry.isStored = this.#shelf.write(key, { room, title, rejection, at, page, ...own });
     if (!entry.isStored) this.#shelf.remove(key); // Another page would send the outdated version.
@@ -165,6 +168,9 @@ export class Queue {
     this.load();
     for (const watcher of this.watchers) watcher.confirmed?.(entry, seq);
     if (!entry.command) this.#followUp(entry, seq);
+    const isChosen = opensRoom(entry) && !isQuiet(entry);
+    const following = isChosen ? this.waiting.filter(other => other.room === entry.room && !other.command) : [];
+    for (const message of following) this.update(message, { followsJoin: true });
     this.remove(entry);
   }
 
@@ -178,6 +184,21 @@ export class Queue {
     if (isQuiet(entry)) this.remove(entry);
     else this.update(entry, { rejection: { code: error.code ?? 'Failed', message: error.message }, progress: null });
     this.announce();
+  }
+
+  /**
+   * Only a repeat can tell whether a message has arrived, and where. So it is repeated without its content, and then deleted.
+   * @param {Entry} entry
+   */
+  cancel(entry) {
+    if (entry.command || entry.rejection || entry.wasUnkeyed !== false) {
+      this.remove(entry);
+      return;
+    }
+    const { key, seenSeq, seenAt } = entry.draft;
+    entry.attempt?.abort();
+    entry.settle?.(discarded());
+    this.update(entry, { draft: { key, seenSeq, seenAt, text: '', files: [] }, fileNames: [], uploaded: undefined, isWithdrawn: true });
   }
 
   /** @param {Entry} entry */
@@ -218,10 +239,12 @@ export class Queue {
    * @param {MessageEntry} message
    * @param {number} seq
    */
-  #followUp({ key, room, title, draft, isRevised, sender }, seq) {
+  #followUp({ key, room, title, draft: { text, data }, isRevised, isWithdrawn, sender }, seq) {
     this.sentAs.set(key, seq);
     for (const oldest of [...this.sentAs.keys()].slice(0, -SENT_KEYS_MAX)) this.sentAs.delete(oldest);
-    if (isRevised) this.add({ ...commandEntryOf(room, { kind: 'edit', fields: { seq, text: draft.text } }), title, sender });
+    /** @type {Command} */
+    const change = isWithdrawn ? { kind: 'delete', fields: { seq } } : { kind: 'edit', fields: { seq, text, data } };
+    if (isRevised || isWithdrawn) this.add({ ...commandEntryOf(room, change), title, sender });
     // Hiding a conversation covers the user's own waiting messages, but nothing that the other user has written meanwhile.
     for (const entry of this.waiting.filter(other => other.room === room)) {
       const { command } = entry;
@@ -233,9 +256,11 @@ export class Queue {
   #drop(entry) {
     this.entries = this.entries.filter(other => other.key !== entry.key);
     entry.attempt?.abort();
-    entry.settle?.(new ClusterClientError('Discarded', 'The message was discarded, or another page has sent it.'));
+    entry.settle?.(discarded());
   }
 }
+
+const discarded = () => new ClusterClientError('Discarded', 'The message was discarded, or another page has sent it.');
 
 /**
  * @param {string} room
@@ -263,10 +288,12 @@ function entryOf(key, stored) {
  */
 function merge(known, stored, page) {
   const { rejection } = stored;
+  const isWithdrawn = stored.isWithdrawn && !known.isWithdrawn;
   const isChanged = rejection?.code !== known.rejection?.code;
   const own = known.command ? {} : { progress: known.progress, draft: { ...stored.draft, files: known.draft.files } };
   Object.assign(known, { wasSent: undefined, wasUnkeyed: undefined }, stored, own, { rejection: isChanged ? rejection : known.rejection });
   if (stored.page !== page) known.sender = undefined;
+  if (isWithdrawn) known.attempt?.abort();
   if (!isChanged || !rejection) return;
   known.attempt?.abort();
   known.settle?.(new ClusterClientError(rejection.code, rejection.message));

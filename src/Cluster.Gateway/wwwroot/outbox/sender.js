@@ -87,6 +87,17 @@ export class Sender {
     queue.changed();
   }
 
+  /** The user's entries stay for their next sender. */
+  forget() {
+    const former = this.queue;
+    for (const entry of former.entries) if (entry.sender === this) entry.sender = undefined;
+    former.watchers.delete(this.#watcher);
+    former.announce();
+    this.queue = new Queue(null, '', '');
+    if (this.#client) this.start(this.#client);
+    this.#watcher.changed();
+  }
+
   /** @param {Error} error Why the user will not become known. */
   giveUp(error) {
     if (this.queue.user === '') this.#reject(this.queue, error);

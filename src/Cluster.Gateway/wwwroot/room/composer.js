@@ -212,7 +212,9 @@ export class Composer {
 
   #lastOwnMessage() {
     if (!this.#conversation?.isChatRoom) return undefined;
-    const { me } = this.#conversation;
+    const { me, outgoing } = this.#conversation;
+    const waiting = outgoing.findLast(({ rejection, draft }) => !rejection && (!this.#thread || draft.reply === this.#thread));
+    if (waiting) return { seq: waiting.key, text: waiting.draft.text };
     return this.#options.items().findLast(item => item.kind === 'message' && item.user === me && !item.deleted);
   }
 

@@ -170,6 +170,7 @@ dialog .title { overflow-wrap: anywhere; }
   flex: 1; min-width: 0; max-height: 8em; padding: .48em .7em; font: inherit; color: inherit; background: none;
   border: 1px solid var(--_border); resize: none; field-sizing: content;
 }
+.row textarea:placeholder-shown { direction: inherit; }
 .attach { width: 2.5em; border: 1px solid var(--_border); }
 .send { padding: 0 1em; font-weight: 600; color: var(--_on-accent); background: var(--_accent); }
 .send:focus-visible { outline-offset: 2px; }

@@ -2,8 +2,8 @@
 // An act that cannot be queued throws.
 
 import { ClusterClientError } from '../actor-cluster-client.js';
-import { changesMembership, isMessage, opensRoom } from '../outbox/commands.js';
-import { outcomeOf } from '../outbox/queue.js';
+import { changesMembership, isMessage, isQuiet, opensRoom } from '../outbox/commands.js';
+import { needsUpload, outcomeOf } from '../outbox/queue.js';
 import { HISTORY_ITEMS } from './streams.js';
 
 /** @import { NotifyLevel, Sequenced } from '../actor-cluster-client.js' */
@@ -29,7 +29,7 @@ export class Acts {
     const { seenSeq, seenAt } = this.#seen;
     const asOf = draft.asOf ?? (draft.reply ? this.#asOf(draft.answers ?? draft.reply) : undefined);
     for (const conversation of this.#conversations) conversation.typing.sent();
-    return outcomeOf(this.#sender.say(this.#room, { ...draft, seenSeq, seenAt, asOf }, this.#title));
+    return this.#watched(this.#sender.say(this.#room, { ...draft, seenSeq, seenAt, asOf }, this.#title));
   }
 
   /**
@@ -49,7 +49,7 @@ export class Acts {
   delete(id) {
     const entry = this.#messageOf(id);
     if (!entry) return this.#change('delete', id, {});
-    this.#store.queue.remove(entry);
+    this.#store.queue.cancel(entry);
     return Promise.resolve({ seq: 0 });
   }
 
@@ -174,7 +174,9 @@ export class Acts {
   }
 
   /** @param {number | string} id */
-  #messageOf(id) { return this.#store.queue.entries.filter(isMessage).find(entry => entry.key === id && entry.room === this.#room); }
+  #messageOf(id) {
+    return this.#store.queue.entries.filter(isMessage).find(entry => entry.key === id && entry.room === this.#room && !entry.isWithdrawn);
+  }
 
   /**
    * @param {CommandKind} kind
@@ -192,8 +194,14 @@ export class Acts {
    * @param {Fields} fields
    */
   #queue(kind, fields) {
-    const outcome = outcomeOf(this.#sender.command(this.#room, { kind, fields }, this.#title));
-    if (kind !== 'read') this.#store.connection.waits.watch(outcome).catch(() => {}); // The queue shows the rejection.
+    return this.#watched(this.#sender.command(this.#room, { kind, fields }, this.#title));
+  }
+
+  /** @param {Entry} entry A long wait for it says that the server is slow, unless an upload explains it. */
+  #watched(entry) {
+    const { queue, connection } = this.#store;
+    const outcome = outcomeOf(entry);
+    if (!isQuiet(entry) && !queue.waiting.some(needsUpload)) connection.waits.watch(outcome).catch(() => {}); // The queue shows it.
     return outcome;
   }
 }

@@ -110,7 +110,11 @@ export function borrowClient(store, closed = () => {}) {
       });
       return /** @type {typeof commands} */ ({
         ...commandsOf(commands, Object.keys(commands)),
-        join: fields => guarded(() => commands.join(fields).then(reply => (isIn = true) && reply)),
+        join: fields => guarded(async () => {
+          const reply = await commands.join(fields);
+          isIn = true;
+          return reply;
+        }),
         leave: fields => guarded(() => commands.leave(fields).finally(() => { isIn = false; })),
       });
     },

@@ -201,7 +201,7 @@ export class Connection {
       case 'block': list.block(addressOf(key).name, !fields.off); break;
       case 'say':
         if (room?.isMember) break;
-        list.change(list.of(key), { isAbsent: false });
+        list.change(list.of(key), { isAbsent: false, isListed: true, isInvited: false });
         streams.update();
     }
   }

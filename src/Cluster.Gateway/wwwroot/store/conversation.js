@@ -41,6 +41,8 @@ export class Conversation {
   /** The list may fail for long because of another room. The room then opens without its read position. */
   #hasWaited = false;
   #lacksPosition = false;
+  /** Where to go once there is a connection. The loaded rows stay until then. @type {import('./pager.js').Target | null} */
+  #deferred = null;
   /** The most recently used comes last. @type {Map<number, Excerpt>} */
   #threads = new Map();
   /** A message keeps its identity while the same commands wait for it. @type {WeakMap<Item, {commands: Command[], result: Item}>} */
@@ -140,6 +142,7 @@ export class Conversation {
     const { isStreamed, isAbsent, hasPosition, cursor, liveFrom } = this.membership;
     this.changed();
     if (!this.lease || this.ending) return;
+    if (this.isStarted && this.#deferred) this.#goTo(this.#deferred);
     if (this.isStarted && this.#lacksPosition && hasPosition) this.#learnPosition();
     if (this.isStarted || !(isStreamed || isAbsent)) return;
     if (isAbsent || (hasPosition && cursor >= liveFrom) || this.#hasWaited) {
@@ -211,7 +214,7 @@ export class Conversation {
 
   openNewest() {
     this.place = null;
-    if (this.timeline) this.pager.open({ kind: 'newest', seq: this.pager.head + 1 });
+    if (this.timeline) this.#goTo({ kind: 'newest', seq: this.pager.head + 1 });
   }
 
   /**
@@ -316,7 +319,14 @@ export class Conversation {
   #openAt(target) {
     if (!this.isStarted) return;
     this.newAfter = this.position < this.pager.head ? this.position : Infinity;
-    this.pager.open(target);
+    this.#goTo(target);
+  }
+
+  /** @param {import('./pager.js').Target} target */
+  #goTo(target) {
+    const mustWait = this.connection.state !== 'connected' && this.timeline?.covers(Math.min(target.seq, this.pager.head + 1)) === false;
+    this.#deferred = mustWait ? target : null;
+    if (!mustWait) this.pager.open(target);
   }
 
   #shrink() {

@@ -9,7 +9,7 @@ import { lacksPosition } from './read-position.js';
 import { STREAMS_MAX } from './streams.js';
 
 /** @import { Item, OwnRoom } from '../actor-cluster-client.js' */
-/** @typedef {ReturnType<typeof entryWith>} Listed */
+/** @typedef {ReturnType<typeof entryWith> & {waiting?: import('./unconfirmed.js').Outgoing}} Listed It has its last unsent message. */
 
 const ROOMS_MAX = 5000;
 /** By then the server has resolved the mentions of a message. */
@@ -44,20 +44,28 @@ export class RoomList {
   get entries() {
     const queued = new Set(this.#connection.store.queue.entries.map(({ room }) => room));
     const keys = new Set([...this.all.keys(), ...queued].filter(key => key && addressOf(key).kind !== 'conference'));
-    const timeOf = (/** @type {Listed} */ entry) => (entry.since === 0 && !entry.invited ? Infinity : entry.last?.at ?? entry.at);
+    const isNew = (/** @type {Listed} */ entry) => Boolean(entry.waiting) || (entry.since === 0 && !entry.invited);
+    const timeOf = (/** @type {Listed} */ entry) => entry.waiting?.at ?? entry.last?.at ?? entry.at;
     return [...keys].map(key => this.entryOf(key, queued.has(key))).filter(entry => entry.isListed)
-      .sort((one, other) => +other.invited - +one.invited || timeOf(other) - timeOf(one) || (one.room < other.room ? -1 : 1));
+      .sort((one, other) => +other.invited - +one.invited || +isNew(other) - +isNew(one) || timeOf(other) - timeOf(one)
+        || (one.room < other.room ? -1 : 1));
   }
 
   /**
    * A room's entry with the user's waiting commands. The room need not be listed.
    * @param {string} key
+   * @returns {Listed}
    */
   entryOf(key, mayHaveCommands = true) {
     const { unconfirmed, store } = this.#connection;
     const { entry, isListed, topic } = this.all.get(key) ?? new Membership(key);
     const commands = mayHaveCommands ? unconfirmed.commandsOf(key).filter(command => !command.isVisit) : [];
-    return entryWith({ ...entry, isListed, topic }, commands, store.user);
+    const waiting = mayHaveCommands ? unconfirmed.messagesOf(key).findLast(message => !message.rejection) : undefined;
+    const listed = entryWith({ ...entry, isListed, topic }, commands, store.user);
+    if (!waiting) return listed;
+    // A message shows a direct conversation, unless the user has hidden it afterwards.
+    const isHidden = store.queue.waiting.some(({ room, command, at }) => room === key && command?.kind === 'leave' && at > waiting.at);
+    return { ...listed, waiting, isListed: listed.isListed || (addressOf(key).kind === 'direct' && !isHidden) };
   }
 
   /** @param {string} key */

@@ -26,7 +26,7 @@ import { Visits } from './visits.js';
 /**
  * @typedef {object} OwnEvents
  * @property {(room: string, items: Item[]) => void} [onNews] Like `onItems`, without history.
- * @property {(room: string, failure: Failure, wasListed: boolean) => void} [onEnded] The user cannot read a room, or no longer.
+ * @property {(room: string, failure: Failure) => void} [onEnded] The user cannot read a room, or no longer.
  * @property {(failure: Failure) => void} [onListFailed]
  */
 /** @typedef {Partial<Pick<ClusterClient, typeof import('./connection.js').EVENTS[number]>> & OwnEvents} StoreListener */
@@ -138,6 +138,7 @@ export class Store {
     stores.delete(this);
     this.sender.flush();
     this.#stop();
+    this.#forgetUser();
   }
 
   /** Replaces the connection. The server may then name another user. */
@@ -210,6 +211,7 @@ export class Store {
 
   /** @param {string} code The connection has given up. */
   ended(code) {
+    if (code === 'OtherUser') this.#forgetUser();
     if (code !== 'Unreachable') this.sender.giveUp(Object.assign(new Error(this.connection.ending?.message), { code }));
     else if (this.#holders.size > 0) this.#timer = setTimeout(() => this.reconnect(), RESTART_MS * (0.5 + Math.random()));
   }
@@ -235,6 +237,12 @@ export class Store {
     return connection;
   }
 
+  /** Their texts stay in the storage. */
+  #forgetUser() {
+    this.sender.forget();
+    this.drafts.assign('', null);
+  }
+
   #readList() {
     const { list, conversations } = this.connection;
     list.refresh();
@@ -258,7 +266,8 @@ export class Store {
     const { conversations, unconfirmed } = this.connection;
     const isAwaited = conversations.of(entry.room).some(({ pager }) => seq > pager.head);
     if (entry.command?.isVisit) this.#visits.add(entry.room);
-    if (isAwaited && !opensRoom(entry) && entry.command?.kind !== 'leave') unconfirmed.acknowledge(entry, seq);
+    if (!entry.command) unconfirmed.name(entry, seq);
+    if (isAwaited && !isQuiet(entry) && !opensRoom(entry) && entry.command?.kind !== 'leave') unconfirmed.acknowledge(entry, seq);
   }
 
   /**

@@ -126,14 +126,13 @@ export class Streams {
     const { list, unconfirmed, store } = this.#connection;
     const room = list.of(key);
     const isOutside = ['NotInRoom', 'Removed', 'RoomDeleted'].includes(failure.code);
-    const wasListed = room.isListed;
     room.isAbsent = room.kind === 'direct' && failure.code === 'NotInRoom';
     Object.assign(room, { isStreamed: false, cursor: 0, ending: room.isAbsent ? null : failure });
     unconfirmed.advance(key, Infinity);
     this.#restart(room, false);
     if (isOutside && room.isMember) list.change(room, { isListed: false });
     list.changed(room);
-    store.emit('onEnded', key, failure, wasListed);
+    store.emit('onEnded', key, failure);
     this.update();
   }
 

@@ -6,7 +6,7 @@ import { isMessage } from '../outbox/commands.js';
 /** @import { Entry, MessageEntry } from '../outbox/queue.js' */
 /** @typedef {MessageEntry & {seq?: number}} Outgoing It has a `seq` once the server has stored it. */
 
-const ACKNOWLEDGED_MAX = 500;
+const KEPT_MAX = 500;
 
 export class Unconfirmed {
   #sender;
@@ -14,6 +14,8 @@ export class Unconfirmed {
   #acknowledged = [];
   /** The stream seems to have brought these. That only hides them. @type {WeakSet<Entry>} */
   #echoed = new WeakSet();
+  /** The keys that the user's last messages had in the queue, by sequence number and room. @type {Map<string, string>} */
+  #keys = new Map();
 
   /** @param {import('../outbox/sender.js').Sender} sender */
   constructor(sender) { this.#sender = sender; }
@@ -23,7 +25,26 @@ export class Unconfirmed {
    * @param {string} room
    * @returns {Outgoing[]}
    */
-  messagesOf(room) { return this.#of(room).filter(isMessage).filter(entry => entry.rejection || !this.#echoed.has(entry)); }
+  messagesOf(room) {
+    return this.#of(room).filter(isMessage).filter(entry => !entry.isWithdrawn && (entry.rejection || !this.#echoed.has(entry)));
+  }
+
+  /**
+   * A message's key stays the same when the server confirms it.
+   * @param {string} room
+   * @param {number} seq
+   */
+  keyOf(room, seq) { return this.#keys.get(`${seq} ${room}`) ?? `${seq}`; }
+
+  /**
+   * @param {Entry} message
+   * @param {number} seq
+   */
+  name({ key, room }, seq) {
+    for (const [place, known] of this.#keys) if (known === key) this.#keys.delete(place); // An echo may have been another's.
+    this.#keys.set(`${seq} ${room}`, key);
+    for (const oldest of [...this.#keys.keys()].slice(0, -KEPT_MAX)) this.#keys.delete(oldest);
+  }
 
   /** @param {string} room */
   commandsOf(room) { return this.#of(room).flatMap(({ command, rejection }) => (command && !rejection ? [command] : [])); }
@@ -32,7 +53,7 @@ export class Unconfirmed {
    * @param {Entry} entry
    * @param {number} seq It is beyond the room's stream.
    */
-  acknowledge(entry, seq) { this.#acknowledged = [...this.#acknowledged.slice(1 - ACKNOWLEDGED_MAX), { ...entry, seq }]; }
+  acknowledge(entry, seq) { this.#acknowledged = [...this.#acknowledged.slice(1 - KEPT_MAX), { ...entry, seq }]; }
 
   /**
    * @param {string} room
@@ -42,7 +63,10 @@ export class Unconfirmed {
     const { queue } = this.#sender;
     if (kind === 'message' && user === queue.user && !this.#acknowledged.some(entry => entry.room === room && entry.seq === seq)) {
       const first = queue.waiting.filter(isMessage).find(entry => entry.room === room);
-      if (first?.draft.text === text && first.wasUnkeyed !== undefined) this.#echoed.add(first);
+      if (first?.draft.text === text && first.wasUnkeyed !== undefined) {
+        this.#echoed.add(first);
+        this.name(first, seq);
+      }
     }
     this.advance(room, seq);
   }

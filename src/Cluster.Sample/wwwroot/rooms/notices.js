@@ -19,7 +19,7 @@ export class RoomNotices {
   #lines = new Map();
   /** The rooms that have ended while they were shown, with their label and reason. @type {Map<string, string>} */
   #endings = new Map();
-  /** The rejections that the user has seen. @type {WeakSet<object>} */
+  /** The rejections that the user has seen, and can find again in their rooms. @type {WeakSet<object>} */
   #known = new WeakSet();
 
   /**
@@ -44,10 +44,11 @@ export class RoomNotices {
 
   draw() {
     const store = this.#store;
-    const isShown = (/** @type {string} */ room) => this.#isSeen(room) && store.connection.list.entryOf(room).isListed;
+    const isListed = (/** @type {string} */ room) => store.connection.list.entryOf(room).isListed;
+    const isShown = (/** @type {string} */ room) => this.#isSeen(room) && isListed(room);
     for (const { room, rejection } of store.queue.entries) if (rejection && isShown(room)) this.#known.add(rejection);
     for (const room of this.#endings.keys()) if (isShown(room)) this.#endings.delete(room);
-    const rejected = store.queue.entries.filter(({ rejection }) => rejection && !this.#known.has(rejection));
+    const rejected = store.queue.entries.filter(({ room, rejection }) => rejection && !(this.#known.has(rejection) && isListed(room)));
     const rooms = new Set([...this.#endings.keys(), ...rejected.map(({ room }) => room)]);
     for (const [room, line] of this.#lines) if (!rooms.has(room) && this.#lines.delete(room)) line.remove();
     for (const room of rooms) {

@@ -12,6 +12,7 @@ import { LIST_CSS } from './styles.js';
 /**
  * @typedef {object} Looks
  * @property {string} label
+ * @property {string} [author] Of the preview.
  * @property {string} [preview]
  * @property {string} [time]
  * @property {import('../../outbox/queue.js').Entry} [rejected]
@@ -117,7 +118,7 @@ class Line {
   #note = element('span', { part: 'note', class: 'aside' });
   #mentions = element('span', { part: 'mentions', class: 'mentions' });
   #mark = element('span', { part: 'count', class: 'mark' });
-  #preview = isolated('', { part: 'preview', class: 'preview' });
+  #preview = element('span', { part: 'preview', class: 'preview' });
 
   /** @param {() => unknown} choose */
   constructor(choose) {
@@ -133,14 +134,16 @@ class Line {
    * @param {import('../../text/words.js').Words} words
    */
   fill(entry, isSelected, { t }) {
-    const { room, label, preview = '', time, invited, unread, mentions = 0, presence, rejected, content } = entry;
+    const { room, label, author, preview = '', time, invited, unread, mentions = 0, presence, rejected, content } = entry;
     const parts = content ? [content] : [this.#label, this.#note, this.#mentions, this.#mark, this.#preview];
     if (this.button.firstChild !== parts[0]) this.button.replaceChildren(...parts);
     const joined = (/** @type {unknown[]} */ parts, separator = ' ') => parts.filter(Boolean).join(separator);
     const silence = entry.notify === 'none' ? t('Silent') : levelOf(entry, Date.now()) === 'none' && t('Muted');
     const failure = rejected && (mayHaveArrived(rejected) ? t('Possibly not sent') : t('Not sent'));
     setText(this.#label, label);
-    setText(this.#preview, preview);
+    if (this.#preview.textContent !== joined([author, preview], ': ')) {
+      this.#preview.replaceChildren(...author ? [isolated(author), ': '] : [], ...preview ? [isolated(preview)] : []);
+    }
     setText(this.#note, failure ?? joined([silence, time], ' · '));
     setText(this.#mentions, mentions > 0 ? `@${mentions}` : '');
     setText(this.#mark, invited ? t('invited') : unread > COUNT_MAX ? `${COUNT_MAX}+` : `${unread || ''}`);

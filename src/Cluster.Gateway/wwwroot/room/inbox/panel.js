@@ -67,7 +67,7 @@ export class InboxPanel {
   draw(store, rooms, selected, renderRow) {
     const words = this.#words;
     const { list, profiles, conversations } = (this.#store = store).connection;
-    const messages = store.queue.entries.filter(isMessage);
+    const messages = store.queue.entries.filter(isMessage).filter(entry => !entry.isWithdrawn);
     const rejected = new Map(messages.filter(entry => entry.rejection).map(entry => [entry.room, entry]));
     const waiting = new Set(messages.filter(entry => !entry.rejection && entry.room !== selected).map(entry => entry.room));
     this.#banner.draw(store.connection);
@@ -82,10 +82,11 @@ export class InboxPanel {
     this.#list.show(rooms.map(entry => {
       const looks = {
         label: labelOf(entry, profiles, words),
+        author: '',
         preview: '',
         ...(entry.last && this.#previewOf(entry.last, store)),
-        ...(waiting.has(entry.room) && { preview: words.t('Sending…') }),
-        ...(rejected.has(entry.room) && { preview: rejected.get(entry.room)?.draft.text ?? '' }),
+        ...(waiting.has(entry.room) && { author: '', preview: words.t('Sending…') }),
+        ...(rejected.has(entry.room) && { author: '', preview: rejected.get(entry.room)?.draft.text ?? '' }),
       };
       const content = renderRow && this.#render(renderRow, entry, looks, former.get(entry.room));
       return { ...entry, ...looks, content, rejected: rejected.get(entry.room) };
@@ -101,10 +102,11 @@ export class InboxPanel {
   /**
    * @param {RoomRenderer} renderRow
    * @param {OwnRoom} entry
-   * @param {{label: string, preview: string}} looks
+   * @param {{label: string, author: string, preview: string}} looks
    * @param {{inputs: unknown[], node: Node | null}} [known]
    */
-  #render(renderRow, entry, { label, preview }, known) {
+  #render(renderRow, entry, { label, author, preview: text }, known) {
+    const preview = author ? `${author}: ${text}` : text;
     const inputs = [renderRow, JSON.stringify(entry), label, preview];
     const isCurrent = known && inputs.every((input, index) => input === known.inputs[index]);
     const content = isCurrent ? known.node : custom('renderRow', () => renderRow(structuredClone(entry), { label, preview }));
@@ -123,6 +125,6 @@ export class InboxPanel {
     const time = (new Date(at).toDateString() === new Date().toDateString() ? formats.time : formats.date).format(at);
     if (deleted) return { time, preview: t('This message was deleted.') };
     const content = unformatted(text, this.#hasMarkdown) || files[0]?.name || (stream === 'open' ? t('(writing…)') : t('Message'));
-    return { time, preview: `${user === store.user ? t('You') : store.connection.profiles.nameOf(user, words)}: ${content}` };
+    return { time, author: user === store.user ? t('You') : store.connection.profiles.nameOf(user, words), preview: content };
   }
 }

@@ -47,6 +47,7 @@ export class PublicRoom {
     const actions = {
       thread,
       send: (text, options) => {
+        if (isBlank(text, options)) return Promise.resolve({ seq: 0 });
         const outcome = this.#send(text, 0, options);
         acts.readAll();
         actions.showNewest();
@@ -103,7 +104,7 @@ export class PublicRoom {
   threadHandle(root) {
     /** @type {Omit<ThreadHandle, 'snapshot' | 'subscribe'>} */
     const actions = {
-      send: (text, options) => this.#send(text, root, options),
+      send: (text, options) => (isBlank(text, options) ? Promise.resolve({ seq: 0 }) : this.#send(text, root, options)),
       setDraft: text => this.#setDraft(text, root),
       loadEarlier: () => {
         const conversation = this.#lease?.conversation;
@@ -156,7 +157,7 @@ export class PublicRoom {
     const { store } = this.#context;
     const answered = replyTo ? this.#conversation?.find(replyTo) : undefined;
     const reply = root || answered?.reply || replyTo || undefined;
-    const message = { text: checked(text), files: [...files ?? []], type, data, reply, answers: replyTo || undefined };
+    const message = { text, files: Array.from(files ?? []), type, data, reply, answers: replyTo || undefined };
     const outcome = store.actsIn(this.#key).send(message);
     const key = draftKeyOf(this.#room, root);
     const draft = store.drafts.get(key);
@@ -233,6 +234,13 @@ export class PublicRoom {
     };
   }
 }
+
+/**
+ * @param {string} text
+ * @param {SendOptions} [options]
+ */
+const isBlank = (text, { files = [], type, data } = {}) =>
+  checked(text).trim() === '' && Array.from(files ?? []).length === 0 && !type && data === undefined;
 
 /** @param {string} text An event that is passed by mistake would otherwise be stored. */
 function checked(text) {

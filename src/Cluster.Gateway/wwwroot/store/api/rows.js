@@ -77,12 +77,12 @@ export const roomLabelOf = ({ room, title = '' }, { store: { connection }, words
  */
 export function messageRow(item, room, context) {
   const { store } = context;
-  const { client, mentions } = store.connection;
+  const { client, mentions, unconfirmed } = store.connection;
   const { seq, stream = null } = item;
   const reactions = Object.entries(item.reactions ?? {})
     .map(([emoji, users]) => ({ emoji, users: users.map(user => profileRow(user, context)), isMine: users.includes(store.user) }));
   return {
-    kind: 'message', id: seq, seq, state: 'sent', author: profileRow(item.user, context), at: item.at,
+    kind: 'message', key: unconfirmed.keyOf(room, seq), id: seq, seq, state: 'sent', author: profileRow(item.user, context), at: item.at,
     text: (stream === 'open' ? client.textSoFar(room, seq) : undefined) ?? item.text ?? '',
     type: item.type ?? '', data: item.data, files: item.files ?? [], reactions, thread: item.reply || null, answers: item.answers ?? null,
     isEdited: item.edited === true, isDeleted: item.deleted === true, isSystem: item.system === true,
@@ -101,7 +101,7 @@ export function outgoingRow(entry, context) {
     ({ id: '', name, type: draft.files[index]?.type ?? '', bytes: draft.files[index]?.size ?? 0 }));
   const content = {
     author: { ...profileRow(context.store.user, context), isMe: true, ...(!context.store.user && { name: context.words.t('You') }) },
-    at, text: draft.text, type: draft.type ?? '', data: /** @type {Item['data']} */ (draft.data), files, reactions: [],
+    key, at, text: draft.text, type: draft.type ?? '', data: /** @type {Item['data']} */ (draft.data), files, reactions: [],
     thread: draft.reply || null, answers: draft.answers ?? null, isEdited: false, isDeleted: false, isSystem: false, mentionsMe: false,
     stream: null, progress,
   };
@@ -120,7 +120,8 @@ export function eventRow(item, context) {
   const { seq, at, kind, act, user, whom } = item;
   const nameOf = (/** @type {string} */ id) => profileRow(id, context).name;
   return {
-    kind: 'event', id: seq, seq, at, event: act ?? kind, user: profileRow(user, context), whom: whom ? profileRow(whom, context) : null,
+    kind: 'event', key: `${seq}`, id: seq, seq, at, event: act ?? kind,
+    user: profileRow(user, context), whom: whom ? profileRow(whom, context) : null,
     text: sentenceOf(item, { user: nameOf(user), whom: nameOf(whom || user), text: item.text ?? '' }, context.words).join(''),
   };
 }
@@ -131,11 +132,11 @@ export function eventRow(item, context) {
  * @returns {RoomEntry}
  */
 export function entryRow(entry, context) {
-  const { room, title, type, role, invited, unread, mentions = 0, last, at, mutedUntil = null } = entry;
+  const { room, title, type, role, invited, unread, mentions = 0, last, waiting, at, mutedUntil = null } = entry;
   return {
     id: room, ...addressOf(room), label: labelOf(entry, context.store.connection.profiles, context.words), title, type, role,
-    isInvited: invited, unread, mentions, at: last?.at ?? at, notify: chosenLevelOf(entry), mutedUntil,
-    last: last ? messageRow(last, room, context) : null,
+    isInvited: invited, unread, mentions, at: (waiting ?? last)?.at ?? at, notify: chosenLevelOf(entry), mutedUntil,
+    last: waiting ? outgoingRow(waiting, context) : last ? messageRow(last, room, context) : null,
   };
 }
 

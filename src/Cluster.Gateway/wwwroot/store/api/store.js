@@ -82,7 +82,7 @@ function createFace(store) {
     setStatus: (show, text = '') => setStatus(store, { show, text }),
     cancel(id) {
       const entry = store.queue.find(id);
-      if (entry) store.queue.remove(entry);
+      if (entry) store.queue.cancel(entry);
     },
     retry(id) {
       const entry = store.queue.find(id);
