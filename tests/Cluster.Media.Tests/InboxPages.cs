@@ -136,6 +136,19 @@ internal static class InboxPages
         Console.WriteLine("the list follows invitations, messages, mutes and deletions");
     }
 
+    private static async Task NotifyOfAnEditAsync(IPage fay, ClusterClient eve)
+    {
+        await fay.JoinAsync("news");
+        await eve.JoinAsync("news");
+        var message = await eve.SayAsync("news", "Lunch?");
+        await Expect(fay.Line("Lunch?")).ToBeVisibleAsync();
+        await eve.EditAsync("news", message, "Lunch, @fay?");
+        await fay.WaitForFunctionAsync("() => shown.at(-1).text === 'eve in news: Lunch, @fay?'");
+        await eve.DeleteAsync("news", message);
+        await fay.WaitForFunctionAsync("() => shown.at(-1).isClosed");
+        Console.WriteLine("a mention that an edit adds notifies, until its message is deleted");
+    }
+
     private static async Task NotifyAndRingAsync(IBrowser browser, ClusterClient eve)
     {
         var fay = await browser.OpenChatAsync(0, "fay");
@@ -147,7 +160,7 @@ internal static class InboxPages
               window.shown = [];
               window.Notification = class {
                 static permission = 'granted';
-                constructor(title, { body }) { shown.push(Object.assign(this, { text: `${title}: ${body}`, close() {} })); }
+                constructor(title, { body }) { shown.push(Object.assign(this, { text: `${title}: ${body}`, close() { this.isClosed = true; } })); }
               };
             }
             """
@@ -161,6 +174,7 @@ internal static class InboxPages
         Assert.Equal("eve: First words", await fay.EvaluateAsync<string>("shown.map(({ text }) => text).join()"));
         await fay.EvaluateAsync("() => shown[0].onclick()");
         await Expect(fay.Line("First words")).ToBeFocusedAsync();
+        await NotifyOfAnEditAsync(fay, eve);
 
         var gil = await browser.OpenChatAsync(0, "gil");
         await gil.FillAsync("#room-name", "fay");
@@ -178,6 +192,8 @@ internal static class InboxPages
         await call.CloseAsync();
         await Expect(fay.Locator("#ringing")).ToBeEmptyAsync();
         call = await gil.RunAndWaitForPopupAsync(() => gil.ClickAsync("#call"));
+        await fay.ReadsAsync("#ringing", "gil is calling.");
+        await fay.ReloadAsync();
         await fay.ReadsAsync("#ringing", "gil is calling.");
         await call.GetByRole(AriaRole.Link, new() { Name = "Chat" }).ClickAsync();
         await call.WaitForSelectorAsync("#room-name");
