@@ -30,6 +30,7 @@ cases() { # script, arguments
   cases texts.mjs
   cases markdown.mjs
   cases unread.mjs
+  cases timeline.mjs
   cases news.mjs
   cases package.mjs "$work"
   cases store.mjs

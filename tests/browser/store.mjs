@@ -153,6 +153,8 @@ const cases = {
     tab.setLink('up');
     await shows(store.connection, ({ failure }) => failure?.code === 'OtherUser');
     assert.deepEqual([textsOf(room), room.snapshot.draft, store.queue.snapshot], [[], '', []]);
+    assert.throws(() => room.send('as eve'), { code: 'OtherUser' });
+    room.setDraft('for eve');
     tab.signedInAs = null;
     store.reconnect();
     await shows(store.room(key), ({ messages, draft }) => messages[1]?.state === 'sent' && draft === 'a draft');
@@ -293,6 +295,9 @@ const cases = {
     assert.equal((await bob.rooms()).rooms.length, 1);
     talk.send('hello');
     await until('it is listed', () => entry(id)?.last?.text === 'hello' && talk.snapshot.messages[0]?.state === 'sent');
+    await shows(talk, ({ status, isLoading }) => status === 'ready' && !isLoading);
+    await talk.edit(talk.snapshot.messages[0].id, ' ');
+    assert.deepEqual(talk.snapshot.rows.map(({ text }) => text), ['hello']);
     for (const [between, isListed] of [[() => {}, false], [() => bob.say(directRoom(ann), 'wait'), true]]) {
       await talk.join();
       await setOnline(false);
@@ -317,7 +322,7 @@ const cases = {
     const room = watched(store.room(id));
     room.send('the plan');
     room.manage('invite', { whom: bob.user });
-    assert.deepEqual([second, entry(id).label, textsOf(room)], [id, 'Budget', ['the plan']]);
+    assert.deepEqual([second, entry(id).label, textsOf(room), room.snapshot.status], [id, 'Budget', ['the plan'], 'ready']);
     await sleep(3100); // An older message is checked against the time at which its room was made.
     await setOnline(true);
     await shows(room, ({ rows }) => rows.at(-1).event === 'invite');

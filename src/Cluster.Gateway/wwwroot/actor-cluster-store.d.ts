@@ -19,7 +19,7 @@ export interface StoreOptions {
   user?: string | null;
   /** Keeps drafts and the queue. `localStorage` by default; null for none. */
   storage?: TextStorage | null;
-  /** The language of labels and reasons. The browser's by default. */
+  /** The language of labels and reasons. The browser's by default. It also changes that of a store that is open. */
   language?: string;
   /** The WebSocket class, where there is no global one. */
   WebSocket?: ClusterClientOptions['WebSocket'];
@@ -217,11 +217,14 @@ export interface ThreadActions {
   readonly loadEarlier: () => void;
 }
 
-/** Those with an `Outcome` show at once and go through the queue. They throw if the queue is full, or the store is closed. */
+/**
+ * Those with an `Outcome` show at once and go through the queue. They throw if the queue is full, the store is closed,
+ * or it has ended with `OtherUser`.
+ */
 export interface RoomActions extends ThreadActions {
   /** It also marks the room as read, and shows its end. */
   readonly send: (text: string, options?: SendOptions) => Outcome;
-  /** A waiting message keeps its place, and a rejected one is sent again. */
+  /** A waiting message keeps its place, and a rejected one is sent again. A text that would leave it blank is ignored. */
   readonly edit: (id: MessageId, text: string, options?: { data?: {} }) => Outcome;
   /** A waiting or rejected message is cancelled. */
   readonly delete: (id: MessageId) => Outcome;

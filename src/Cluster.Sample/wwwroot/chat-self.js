@@ -4,7 +4,6 @@ import { t } from './language.js';
 import { Shelf, defaultStorage } from './outbox/shelf.js';
 import { $, attempt } from './page.js';
 import { reported } from './shell/acts.js';
-import { setStatus } from './store/api/store.js';
 
 /** So long after a connection it may take until the cluster has noticed it. */
 const NOTICED_MS = 5000;
@@ -24,7 +23,7 @@ export class OwnStatus {
       const said = { show: $('status').value, text: $('doing').value.trim() };
       const keepShow = target === $('doing'); // This page may not know yet that another device has made the user invisible.
       if (!keepShow) this.#show(said);
-      attempt(() => reported(store, setStatus(store, { ...said, keepShow: keepShow || undefined })));
+      attempt(() => reported(store, store.actsIn('').status({ ...said, keepShow: keepShow || undefined })));
     });
     $('own-status').addEventListener('submit', event => {
       event.preventDefault();

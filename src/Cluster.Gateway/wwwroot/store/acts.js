@@ -82,7 +82,7 @@ export class Acts {
   sendPosition(seq) {
     const isCovered = (/** @type {Entry} */ { room, command }) =>
       room === this.#room && command?.kind === 'read' && Number(command.fields.seq) >= seq;
-    if (!this.#store.queue.waiting.some(isCovered)) this.#queue('read', { seq, asOf: this.#asOf() });
+    if (!this.#store.refusal && !this.#store.queue.waiting.some(isCovered)) this.#queue('read', { seq, asOf: this.#asOf() });
   }
 
   /** @param {{level?: NotifyLevel | 'default', until?: number}} choice */
@@ -126,6 +126,9 @@ export class Acts {
    */
   do(act, { whom, text } = {}) { return this.#queue('do', { act, whom, text, ...this.#guard }); }
 
+  /** @param {Pick<Fields, 'show' | 'text' | 'keepShow'>} fields It concerns no room. */
+  status(fields) { return this.#queue('status', fields); }
+
   /** @param {boolean} isOn */
   block(isOn) { return this.#queue('block', { off: !isOn || undefined }); }
 
@@ -149,8 +152,9 @@ export class Acts {
   get #title() { return this.#store.connection.list.entryOf(this.#room).title || undefined; }
 
   get #sender() {
-    if (this.#store.isStopped) throw new ClusterClientError('Disposed', 'The store was closed.');
-    return this.#store.sender;
+    const { refusal, sender } = this.#store;
+    if (refusal) throw new ClusterClientError(refusal.code, refusal.message);
+    return sender;
   }
 
   /** What tells this room from a later one of its name. */

@@ -17,6 +17,8 @@ import { SLOW_MS } from './waits.js';
 /** @import { Command } from '../outbox/commands.js' */
 
 const ROOM_PAGES = { kinds: ['message', 'created', 'joined', 'left', 'digest', 'did', 'pinned', 'blocked', 'erased'], pageSize: 50 };
+/** A direct conversation has no beginning that its users would know of. */
+const DIRECT_PAGES = { ...ROOM_PAGES, kinds: ROOM_PAGES.kinds.filter(kind => kind !== 'created') };
 /** Most items of a conference are about its participants, so its pages are larger and keep only messages. */
 const CONFERENCE_PAGES = { kinds: ['message'], pageSize: 200 };
 /** How many items a timeline keeps while no view shows it. */
@@ -65,7 +67,7 @@ export class Conversation {
     /** A conference has only messages and deletions. */
     this.isChatRoom = kind !== 'conference';
     this.acts = store.actsIn(room);
-    const pages = this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
+    const pages = kind === 'direct' ? DIRECT_PAGES : this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
     this.pager = new Pager(client, room, { ...pages, attempt: query => this.attempt(query), changed });
     this.pager.restart(membership.cursor, false);
     this.receipts = new Receipts(client, room, changed);

@@ -45,7 +45,7 @@ export class Pager {
   /** @param {Item} item The next item of the stream. */
   take(item) {
     this.head = Math.max(this.head, item.seq);
-    this.timeline?.take(item, this.follows);
+    this.timeline?.take(item, this.follows, this.isLoading);
   }
 
   /**

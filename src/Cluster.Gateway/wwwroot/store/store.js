@@ -107,6 +107,12 @@ export class Store {
 
   get queue() { return this.sender.queue; }
 
+  /** Why it takes no acts. After another user has signed in, it is unknown whose they would be. */
+  get refusal() {
+    const { ending } = this.connection;
+    return this.isStopped ? CLOSED : ending?.code === 'OtherUser' ? ending : null;
+  }
+
   /** Whether closing the page would delay or lose something that the user has done. */
   get needsPage() {
     const isAtRisk = (/** @type {Entry} */ { rejection, isStored, draft }) =>
@@ -176,7 +182,7 @@ export class Store {
   async visit(room) {
     const { list, conversations, client } = this.connection;
     if (!client.clientId) this.#earlyVisits.add(room);
-    if (this.isStopped || this.user === '') return;
+    if (this.refusal || this.user === '') return;
     const { isMember, isInvited } = list.all.get(room) ?? {};
     if (isInvited || !(isMember || this.#visits.has(room))) {
       this.actsIn(room).join(true);

@@ -12,6 +12,8 @@ export class Timeline {
   /** In order. @type {Item[]} */
   items = [];
   #changes = new Changes();
+  /** The stream's items that have overtaken a page. @type {Item[]} */
+  #ahead = [];
   #isShown;
 
   /**
@@ -37,11 +39,13 @@ export class Timeline {
   /**
    * @param {Item} item The next item of the stream.
    * @param {boolean} mayDrop Whether the oldest item may be dropped for it. Otherwise a full window stops following the stream.
+   * @param {boolean} isLoading Whether a page is on its way.
    */
-  take(item, mayDrop) {
+  take(item, mayDrop, isLoading) {
     const isAtHead = !this.hasLater;
     this.head = Math.max(this.head, item.seq);
     if (isAtHead && (mayDrop || this.items.length < ITEMS_MAX)) this.#append([item]);
+    else if (isLoading && this.#ahead.length < ITEMS_MAX) this.#ahead.push(item);
     this.#changes.take(item, this.items);
   }
 
@@ -56,6 +60,7 @@ export class Timeline {
   addLater({ items }) {
     if (items.length === 0) this.to = this.head; // The items have expired.
     this.#append(this.#changes.applyTo([...items]));
+    for (const item of this.#changes.applyTo(this.#ahead.splice(0))) if (item.from <= this.to + 1) this.#append([item]);
   }
 
   /**

@@ -54,7 +54,10 @@ export class PublicRoom {
         return outcome;
       },
       setDraft: text => this.#setDraft(text, 0),
-      edit: (id, text, { data } = {}) => acts.edit(id, checked(text), { data }),
+      edit: (id, text, { data } = {}) => {
+        const { files = [], type } = this.#snapshot().messages.find(message => message.id === id) ?? {};
+        return isBlank(text, { files, type, data }) ? Promise.resolve({ seq: 0 }) : acts.edit(id, text, { data });
+      },
       delete: id => acts.delete(id),
       react: (id, emoji, isOn = true) => acts.react(id, checked(emoji), isOn),
       pin: (id, isOn = true) => acts.pin(id, isOn),
@@ -170,7 +173,8 @@ export class PublicRoom {
    * @param {number} root
    */
   #setDraft(text, root) {
-    const { drafts } = this.#context.store;
+    const { drafts, refusal } = this.#context.store;
+    if (refusal) return;
     const key = draftKeyOf(this.#room, root);
     drafts.set(key, { ...drafts.get(key), text: checked(text) });
     if (text !== '') this.#lease?.conversation.reportTyping();
@@ -192,10 +196,11 @@ export class PublicRoom {
       ...items.map(item => (item.kind === 'message' ? messageRow(item, room, context) : eventRow(item, context))),
       ...unconfirmed.messagesOf(room).map(outgoing => outgoingRow(outgoing, context)),
     ];
+    const isCreating = unconfirmed.commandsOf(room).some(command => command.kind === 'create');
     const isFirstNewKnown = timeline && timeline.from <= newAfter + 1;
     return {
       id: room, kind, name, label: labelOf(entry, profiles, words), title: entry.title, topic: entry.topic,
-      status: ending ? 'ended' : !timeline || (isLoading && items.length === 0) ? 'loading' : 'ready',
+      status: ending ? 'ended' : !isCreating && (!timeline || (isLoading && items.length === 0)) ? 'loading' : 'ready',
       failure: failureRow(ending ?? conversation?.failure, context),
       role: entry.role, mayModerate: conversation?.mayModerate ?? false, members: list.all.get(room)?.members ?? null,
       rows, messages: rows.filter(row => row.kind === 'message'),
@@ -237,7 +242,7 @@ export class PublicRoom {
 
 /**
  * @param {string} text
- * @param {SendOptions} [options]
+ * @param {{files?: ArrayLike<unknown> | null, type?: string, data?: unknown}} [options]
  */
 const isBlank = (text, { files = [], type, data } = {}) =>
   checked(text).trim() === '' && Array.from(files ?? []).length === 0 && !type && data === undefined;

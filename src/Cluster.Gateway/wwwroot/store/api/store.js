@@ -2,7 +2,6 @@
 
 import { privateRoom } from '../../actor-cluster-client.js';
 import { newKey } from '../../outbox/shelf.js';
-import { outcomeOf } from '../../outbox/queue.js';
 import { preferredLanguage, textsSignal, wordsFor } from '../../text/words.js';
 import { borrowClient } from '../borrowed-client.js';
 import { fileBytesMaxOf } from '../client-keys.js';
@@ -79,7 +78,7 @@ function createFace(store) {
       return { signals: [store.presenceSignal], stop: () => store.watch(part, []) };
     })),
     createRoom: fields => createRoom(store, fields),
-    setStatus: (show, text = '') => setStatus(store, { show, text }),
+    setStatus: (show, text = '') => store.actsIn('').status({ show, text }),
     cancel(id) {
       const entry = store.queue.find(id);
       if (entry) store.queue.cancel(entry);
@@ -132,12 +131,6 @@ export function createRoom(store, { title, topic, sharedHistory }) {
   store.actsIn(key).create({ title, topic, sharedHistory });
   return key;
 }
-
-/**
- * @param {Store} store
- * @param {{show: string, text: string, keepShow?: true}} fields
- */
-export const setStatus = (store, fields) => outcomeOf(store.sender.command('', { kind: 'status', fields }));
 
 /** Gives the same object for a key as long as somebody has it. */
 function weakCache() {
