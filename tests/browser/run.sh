@@ -31,6 +31,7 @@ cases() { # script, arguments
   cases markdown.mjs
   cases unread.mjs
   cases timeline.mjs
+  cases membership.mjs
   cases news.mjs
   cases package.mjs "$work"
   cases store.mjs

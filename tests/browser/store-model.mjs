@@ -51,14 +51,12 @@ class Sequence {
 
   /** Nothing is known of an act that has left the queue by now, or of one that concerns a message that the restore loses. */
   restored(since) {
-    const waiting = new Set(this.tabs.flatMap(tab => tab.store.queue.snapshot.map(({ id }) => id)));
-    for (const act of this.#acts.slice(since)) act.mayBeLost = !waiting.has(act.id) || !act.target.startsWith('text');
+    for (const act of this.#acts.slice(since)) act.mayBeLost = !this.#waits(act) || !act.target.startsWith('text');
   }
 
   /** Acts that wait at the backup take effect after it. */
   get firstUnsettled() {
-    const waiting = new Set(this.tabs.flatMap(tab => tab.store.queue.snapshot.map(({ id }) => id)));
-    const index = this.#acts.findIndex(act => waiting.has(act.id));
+    const index = this.#acts.findIndex(act => this.#waits(act));
     return index < 0 ? this.#acts.length : index;
   }
 
@@ -85,6 +83,12 @@ class Sequence {
   }
 
   #pick(all) { return all[this.#random(all.length)]; }
+
+  /** A tab shows the stored acts only once it has been connected. */
+  #waits({ id }) {
+    const isStored = [...this.#items.keys()].some(key => key.endsWith(id));
+    return isStored || this.tabs.some(tab => tab.store.queue.snapshot.some(queued => queued.id === id));
+  }
 
   #show(tab, room) {
     tab.stop?.();

@@ -113,6 +113,9 @@ export class Membership {
     if (!this.isStreamed) { // Without a stream, a rollback goes unnoticed.
       this.counts = new UnreadCounts();
       this.rewind(head);
+    } else if (Math.max(head, this.cursor) < this.head) { // So does a rollback of items that the stream had not brought yet.
+      this.rewind(Math.max(head, this.cursor));
+      this.#gapTo = this.cursor;
     }
     if (since > this.since) this.ending = null;
     if (head >= this.head) this.last = last;
