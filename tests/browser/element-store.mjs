@@ -288,6 +288,13 @@ export const storeCases = {
     assert.equal(gateway.sockets.length, 1);
   },
 
+  async 'a mention does not decide the direction of its message'({ gateway, open, part }) {
+    gateway.store({ text: '@ann مرحبا بك!' });
+    await open(BOTH);
+    await part('mention', '@ann').waitFor();
+    assert.equal(await part('text').evaluate(node => getComputedStyle(node).direction), 'rtl');
+  },
+
   async 'right to left, names are on the right and sentences keep their order'({ gateway, open, part, page }) {
     gateway.store({ kind: 'joined' });
     await open(`<main dir="rtl">${BOTH}</main>`);

@@ -104,6 +104,34 @@ const cases = {
     assert.deepEqual((await bob.messagesBefore(key, 100, 10)).items.map(({ text }) => text), ['first', 'typo']);
   },
 
+  async 'a message that is edited or deleted on its way shows once, as the user has left it'({ tab, store, room }) {
+    const shown = new Set();
+    for (const change of [id => room.edit(id, 'typo'), id => room.delete(id)]) {
+      const sent = tab.sent.length;
+      room.send('tpyo');
+      for (let turns = 0; turns < 100; turns++) await Promise.resolve(); // It is sent, and no reply can have come.
+      change(room.snapshot.messages.at(-1).id);
+      const stop = room.subscribe(() => shown.add(textsOf(room).filter(Boolean).join()));
+      await until('it is changed', () => room.snapshot.messages.every(({ state }) => state === 'sent') && tab.sent.slice(sent)
+        .some(({ seq, text }) => seq && text !== 'tpyo'));
+      await settled(store);
+      stop();
+    }
+    assert.deepEqual([...shown], ['first,typo']);
+  },
+
+  async 'a thread that is opened offline has the replies that its room shows'({ bob, key, first, room, setOnline }) {
+    await bob.say(key, 'a reply', { reply: first });
+    await shows(room, ({ messages }) => messages.length === 2);
+    await setOnline(false);
+    await shows(watched(room.thread(first)), ({ messages }) => messages.at(-1)?.text === 'a reply');
+  },
+
+  async 'a title that is too long is rejected with the limit of titles'({ store }) {
+    store.createRoom({ title: 'x'.repeat(101) });
+    await shows(store.queue, acts => /title has at most 100 /.test(acts[0]?.rejection?.reason));
+  },
+
   async 'a message that is deleted on its way is deleted where it has arrived, also after a reload'({ bob, key, tab, store, room }) {
     tab.setLink('deaf');
     room.send('secret');

@@ -222,7 +222,7 @@ export interface ThreadActions {
  * or it has ended with `OtherUser`.
  */
 export interface RoomActions extends ThreadActions {
-  /** It also marks the room as read, and shows its end. */
+  /** It also marks as read what the store has received of the room, and shows its end. */
   readonly send: (text: string, options?: SendOptions) => Outcome;
   /** A waiting message keeps its place, and a rejected one is sent again. A text that would leave it blank is ignored. */
   readonly edit: (id: MessageId, text: string, options?: { data?: {} }) => Outcome;

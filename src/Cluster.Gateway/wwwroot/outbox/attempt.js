@@ -72,6 +72,7 @@ async function sendMessage(client, queue, entry, signal) {
   signal.throwIfAborted();
   queue.update(entry, { page: queue.page, uploaded, progress: null, wasUnkeyed: !isKeyed(client, entry) });
   const { text, key, reply, ...fields } = entry.draft;
+  entry.sentText ??= text;
   const keys = isKeyed(client, entry) ? { outboxKey: key, ...seenOf(entry) } : { seenSeq: undefined, seenAt: undefined };
   const options = { ...fields, ...keys, reply: reply || undefined, files: uploaded, [SIGNAL]: signal };
   return client.say(entry.room, text, options);

@@ -106,3 +106,14 @@ export function firstInLine(waiting) {
  */
 export const isDoneAlready = ({ kind }, code, isRepeat) =>
   (kind === 'delete' && code === 'NoSuchMessage') || (isRepeat && ['RoomExists', 'NobodyThere'].includes(code));
+
+/**
+ * The command that brings a stored message to what its user has made of it meanwhile, if any.
+ * @param {MessageEntry} entry
+ * @param {number} seq
+ * @returns {Command | null}
+ */
+export function followUpOf({ draft: { text, data }, isRevised, isWithdrawn }, seq) {
+  if (isWithdrawn) return { kind: 'delete', fields: { seq } };
+  return isRevised ? { kind: 'edit', fields: { seq, text, data } } : null;
+}

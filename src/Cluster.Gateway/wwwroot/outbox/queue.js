@@ -2,7 +2,7 @@
 // Each entry has a storage key of its own, so that two tabs never overwrite each other's. Pages of 0.4.0 read only the messages.
 
 import { ClusterClientError } from '../actor-cluster-client.js';
-import { isQuiet, opensRoom, replaces } from './commands.js';
+import { followUpOf, isQuiet, opensRoom, replaces } from './commands.js';
 import { Shelf, newKey, prefixOf } from './shelf.js';
 
 /** @import { Sequenced } from '../actor-cluster-client.js' */
@@ -16,6 +16,7 @@ import { Shelf, newKey, prefixOf } from './shelf.js';
  * @property {string} [title] Of its room, which the user may have lost by the time of a rejection.
  * @property {boolean} [wasSent] A command may have reached the server.
  * @property {boolean} [wasUnkeyed] Set once a message may have reached the server: whether a repeat would not be recognized.
+ * @property {string} [sentText] The text with which this page has first sent the message.
  * @property {boolean} [isRevised] The server may have the message with an earlier text.
  * @property {boolean} [isWithdrawn] The user has cancelled a message that the server may have.
  * @property {boolean} [followsJoin] The message is for the room that an earlier entry has joined or created.
@@ -239,12 +240,12 @@ export class Queue {
    * @param {MessageEntry} message
    * @param {number} seq
    */
-  #followUp({ key, room, title, draft: { text, data }, isRevised, isWithdrawn, sender }, seq) {
+  #followUp(message, seq) {
+    const { key, room, title, sender } = message;
     this.sentAs.set(key, seq);
     for (const oldest of [...this.sentAs.keys()].slice(0, -SENT_KEYS_MAX)) this.sentAs.delete(oldest);
-    /** @type {Command} */
-    const change = isWithdrawn ? { kind: 'delete', fields: { seq } } : { kind: 'edit', fields: { seq, text, data } };
-    if (isRevised || isWithdrawn) this.add({ ...commandEntryOf(room, change), title, sender });
+    const change = followUpOf(message, seq);
+    if (change) this.add({ ...commandEntryOf(room, change), title, sender });
     // Hiding a conversation covers the user's own waiting messages, but nothing that the other user has written meanwhile.
     for (const entry of this.waiting.filter(other => other.room === room)) {
       const { command } = entry;

@@ -69,7 +69,7 @@ function withMentions(text, { conversation: { isChatRoom, profiles }, nameOf, at
   const parts = mentions.flatMap(({ users, from, to }) => {
     const before = text.slice(end, from);
     end = to;
-    return [before, element('span', { part: 'mention', class: 'at', title: users.map(nameOf).join(', ') }, text.slice(from, to))];
+    return [before, isolated(text.slice(from, to), { part: 'mention', class: 'at', title: users.map(nameOf).join(', ') })];
   });
   return [...parts, text.slice(end)];
 }

@@ -344,6 +344,7 @@ export class Conversation {
     thread.isRequested = true;
     thread.isLost = root > this.pager.head;
     if (known) thread.add([known]);
+    if (this.timeline?.hasLater === false) thread.add(this.timeline.items.filter(item => item.kind === 'message' && item.reply === root));
     if (!thread.isLost && await this.attempt(Promise.all([known ?? loadRoot(), thread.loadEarlier()]))) {
       thread.isLost = thread.isLoaded && thread.items.length === 0 && !thread.hasEarlier;
     } else if (!thread.isLost) thread.failure = this.failure;

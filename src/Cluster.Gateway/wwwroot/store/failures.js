@@ -33,6 +33,8 @@ export const canRetry = ({ rejection }, isMember) =>
 export function reasonOf({ rejection, command }, { t, explain }) {
   if (!rejection) return '';
   if (rejection.code === 'NotInRoom') return t('The room was deleted, or you are no longer in it.');
+  const namesRoom = command?.kind === 'create' || command?.kind === 'do';
+  if (rejection.code === 'TextTooLong' && namesRoom) return t('A title has at most 100 characters, and a topic 1,000.');
   if (rejection.code !== 'Removed') return explain(rejection);
   return command?.kind === 'do' ? t('That person is banned from this room.') : explain({ ...rejection, code: 'Banned' });
 }

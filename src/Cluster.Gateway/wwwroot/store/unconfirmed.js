@@ -1,6 +1,6 @@
 // The queue's entries as a room shows them. An item and its acknowledgement arrive in either order, and it is shown once throughout.
 
-import { isMessage } from '../outbox/commands.js';
+import { followUpOf, isMessage } from '../outbox/commands.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { Entry, MessageEntry } from '../outbox/queue.js' */
@@ -12,8 +12,8 @@ export class Unconfirmed {
   #sender;
   /** The stream has not brought these yet. @type {(Entry & {seq: number})[]} */
   #acknowledged = [];
-  /** The stream seems to have brought these. That only hides them. @type {WeakSet<Entry>} */
-  #echoed = new WeakSet();
+  /** The stream seems to have brought these, with these numbers. That changes only how they are shown. @type {WeakMap<Entry, number>} */
+  #echoed = new WeakMap();
   /** The keys that the user's last messages had in the queue, by sequence number and room. @type {Map<string, string>} */
   #keys = new Map();
 
@@ -47,7 +47,12 @@ export class Unconfirmed {
   }
 
   /** @param {string} room */
-  commandsOf(room) { return this.#of(room).flatMap(({ command, rejection }) => (command && !rejection ? [command] : [])); }
+  commandsOf(room) {
+    return this.#of(room).filter(entry => !entry.rejection).flatMap(entry => {
+      const seq = this.#echoed.get(entry);
+      return entry.command ?? (seq ? followUpOf(entry, seq) : null) ?? [];
+    });
+  }
 
   /**
    * @param {Entry} entry
@@ -63,8 +68,8 @@ export class Unconfirmed {
     const { queue } = this.#sender;
     if (kind === 'message' && user === queue.user && !this.#acknowledged.some(entry => entry.room === room && entry.seq === seq)) {
       const first = queue.waiting.filter(isMessage).find(entry => entry.room === room);
-      if (first?.draft.text === text && first.wasUnkeyed !== undefined) {
-        this.#echoed.add(first);
+      if (first?.wasUnkeyed !== undefined && (first.draft.text === text || first.sentText === text)) {
+        this.#echoed.set(first, seq);
         this.name(first, seq);
       }
     }

@@ -108,6 +108,7 @@ export default {
   'Join': 'Beitreten',
   'Not saved yet.': 'Noch nicht gespeichert.',
   'Not saved: {reason}': 'Nicht gespeichert: {reason}',
+  'A title has at most 100 characters, and a topic 1,000.': 'Ein Titel hat höchstens 100 Zeichen, ein Thema 1.000.',
   'That person is banned from this room.': 'Diese Person ist aus diesem Raum verbannt.',
   'The chat was closed.': 'Der Chat wurde geschlossen.',
   'The chat is not set up for this page. Tell its administrator.':

@@ -107,6 +107,7 @@ export default {
   'Join': 'Rejoindre',
   'Not saved yet.': 'Pas encore enregistré.',
   'Not saved: {reason}': 'Non enregistré : {reason}',
+  'A title has at most 100 characters, and a topic 1,000.': 'Un titre compte au plus 100 caractères, et un sujet 1 000.',
   'That person is banned from this room.': 'Cette personne est bannie de ce salon.',
   'The chat was closed.': 'Le chat a été fermé.',
   'The chat is not set up for this page. Tell its administrator.':

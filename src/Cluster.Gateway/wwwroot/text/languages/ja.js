@@ -106,6 +106,7 @@ export default {
   'Join': '参加',
   'Not saved yet.': 'まだ保存されていません。',
   'Not saved: {reason}': '未保存: {reason}',
+  'A title has at most 100 characters, and a topic 1,000.': 'タイトルは100文字まで、トピックは1,000文字までです。',
   'That person is banned from this room.': 'この人はこのルームへの参加を禁止されています。',
   'The chat was closed.': 'チャットは終了しました。',
   'The chat is not set up for this page. Tell its administrator.': 'このページではチャットが設定されていません。管理者に連絡してください。',
