@@ -148,7 +148,7 @@ try {
       const page = await openPage('kim');
       await visit(page, room);
       await Promise.all(Array.from({ length: 520 }, (_, index) => bob.say(room, `Filler ${index}.`)));
-      await page.getByText('Filler 519.', { exact: true }).waitFor();
+      await page.locator('[part=messages]').getByText('Filler 519.', { exact: true }).waitFor();
       await page.evaluate(() => {
         const list = document.getElementById('chat').shadowRoot.querySelector('[part=messages]');
         globalThis.drawn = 0;
@@ -157,7 +157,7 @@ try {
       });
       await bob.join(room, { newest: 0 });
       await bob.say(room, 'One more.');
-      await page.getByText('One more.', { exact: true }).waitFor();
+      await page.locator('[part=messages]').getByText('One more.', { exact: true }).waitFor();
       const [drawn, rows] = [await page.evaluate('drawn'), await page.locator('[part~=message]').count()];
       await page.context().close();
       console.log(`rows drawn for a new message in a timeline of ${rows}: ${drawn}`);

@@ -1,14 +1,10 @@
-// Shows the chat page's rooms, and the user's invitations to conferences, in the SDK's list.
+// Puts the SDK's list into the chat page, and opens what the user chooses in it.
 
 import { addressOf } from './actor-cluster-client.js';
-import { titleOf } from './call/names.js';
 import { $, attempt } from './page.js';
 import { ListView } from './room/inbox/list-view.js';
 import { addressOfPage } from './shell/header.js';
 import { words } from './shell/names.js';
-import { labelOf } from './store/membership.js';
-
-/** @import { OwnRoom } from './actor-cluster-client.js' */
 
 /** @param {(key: string) => unknown} choose */
 export function createList(choose) {
@@ -20,22 +16,3 @@ export function createList(choose) {
   root.append(list.node);
   return list;
 }
-
-/**
- * @param {import('./store/store.js').Store} store
- * @param {OwnRoom[]} entries
- * @param {{of: (user: string) => {show: string, words: string}}} people
- * @returns {import('./room/inbox/list-view.js').Listed[]}
- */
-export const linesOf = ({ connection: { list, profiles }, queue }, entries, people) => [
-  ...list.invitations.map(entry => ({ ...entry, label: titleOf(addressOf(entry.room).name) })),
-  ...entries.map(entry => {
-    const { kind, name } = addressOf(entry.room);
-    return {
-      ...entry,
-      label: labelOf(entry, profiles, words),
-      presence: kind === 'direct' ? people.of(name) : undefined,
-      rejected: queue.entries.findLast(({ room, rejection, draft }) => room === entry.room && rejection && draft),
-    };
-  }),
-];

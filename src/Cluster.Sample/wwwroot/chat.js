@@ -2,11 +2,12 @@
 
 import { addressOf, directRoom } from './actor-cluster-client.js';
 import { About } from './chat-about.js';
-import { createList, linesOf } from './chat-list.js';
+import { createList } from './chat-list.js';
 import { Messages } from './chat-messages.js';
 import { Notifications, offerNotifications } from './chat-notify.js';
 import { People } from './chat-people.js';
 import { Room } from './chat-room.js';
+import { linesOf } from './chat-rooms.js';
 import { Search } from './chat-search.js';
 import { OwnStatus } from './chat-self.js';
 import { storageSettings } from './chat-writer.js';
