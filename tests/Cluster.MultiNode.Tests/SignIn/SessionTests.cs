@@ -120,7 +120,14 @@ public sealed class SessionTests : IAsyncDisposable
             request.Content = new StringContent(json, Encoding.UTF8, "application/json");
         if (cookie is not null)
             request.Headers.Add("Cookie", cookie);
-        return await _http.SendAsync(request);
+        try
+        {
+            return await _http.SendAsync(request);
+        }
+        catch (HttpRequestException cause)
+        {
+            throw new HttpRequestException($"No answer to {action}. {await node.DescribeAsync()}", cause);
+        }
     }
 
     private void Execute(string sql)
