@@ -17,7 +17,7 @@ const EMOJIS = ['👍', '🎉'];
 class Sequence {
   #random;
   #items = new Map();
-  /** What the user has asked for: {room, target, value, isVoid}. A void act was cancelled, rejected or may be lost in the restore. */
+  /** What the user has asked for: {room, target, value, rivals}. A void act was cancelled, rejected or may be lost in the restore. */
   #acts = [];
   #texts = 0;
 
@@ -90,6 +90,12 @@ class Sequence {
     return isStored || this.tabs.some(tab => tab.store.queue.snapshot.some(queued => queued.id === id));
   }
 
+  /** A page does not know its user before its first connection. So its acts join the shared queue only then, after newer ones. */
+  #rivalsOf(tab, room, target) {
+    const apart = this.tabs.filter(other => other !== tab).flatMap(other => other.store.queue.snapshot).filter(act => !act.isStored);
+    return this.#acts.filter(act => act.room === room && act.target === target && apart.some(({ id }) => id === act.id));
+  }
+
   #show(tab, room) {
     tab.stop?.();
     watched(tab.store.rooms);
@@ -108,7 +114,7 @@ class Sequence {
       const before = new Set(store.queue.snapshot.map(({ id }) => id));
       perform();
       const { id } = store.queue.snapshot.findLast(queued => !before.has(queued.id)) ?? waiting;
-      this.#acts.push({ id, room: key, target, value });
+      this.#acts.push({ id, room: key, target, value, rivals: this.#rivalsOf(tab, key, target) });
     };
     const nameOf = row => row.text.split('.')[0];
     const isOn = this.#random(2) === 0;
@@ -176,7 +182,8 @@ class Sequence {
         const [kind, name, emoji] = target.split(' ');
         const [message] = named(name);
         const isDeleted = acts.some(other => other.target === `delete ${name}`);
-        const isUnsure = isVoid(act) || (kind !== 'text' && sends.some(send => send.value === name && isVoid(send)));
+        const contenders = [act, ...act.rivals];
+        const isUnsure = contenders.some(isVoid) || (kind !== 'text' && sends.some(send => send.value === name && isVoid(send)));
         if (isUnsure || (isDeleted && kind !== 'delete') || (!message && ['react', 'pin'].includes(kind) && name.startsWith('o'))) continue;
         const found = {
           text: () => message && name,
@@ -186,7 +193,8 @@ class Sequence {
           pin: () => pinned.some(row => row.seq === message?.seq),
           notify: () => state.list.find(entry => entry.id === key).notify,
         }[kind]();
-        assert.equal(found, act.value, `${target} in ${key}: ${JSON.stringify(acts.filter(other => other.target.includes(name)))}`);
+        const related = JSON.stringify(acts.filter(other => other.target.includes(name ?? kind)));
+        assert.ok(contenders.some(({ value }) => value === found), `${target} in ${key} is ${found}: ${related}`);
       }
     }
   }
