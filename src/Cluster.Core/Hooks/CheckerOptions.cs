@@ -23,28 +23,43 @@ public enum CheckerDeed
 /// </summary>
 public sealed class CheckerOptions
 {
-    /// <summary>The name of a process that must be running on this machine.</summary>
+    /// <summary>
+    /// The name of a process that must be running on this machine. A checker has exactly one of <c>Process</c>,
+    /// <c>Disk</c>, <c>Store</c> and <c>Run</c>.
+    /// </summary>
     public string Process { get; set; } = "";
 
-    /// <summary>A folder whose disk must have <see cref="FreeMegabytes"/>.</summary>
+    /// <summary>A folder whose disk must have <c>FreeMegabytes</c> free.</summary>
     public string Disk { get; set; } = "";
 
-    /// <summary>The free space that <see cref="Disk"/> must have, in megabytes.</summary>
+    /// <summary>The free space that <c>Disk</c> requires, in megabytes.</summary>
     public long FreeMegabytes { get; set; } = 1_000;
 
     /// <summary>Whether to check that the database accepts a new connection and responds.</summary>
     public bool Store { get; set; }
 
-    /// <summary>A program that must exit with code 0, specified as in <see cref="HookOptions"/>.</summary>
+    /// <summary>A program that must exit with code 0, as an array of its full path and its arguments.</summary>
     public IReadOnlyList<string> Run { get; set; } = [];
 
     /// <summary>The interval between checks, 100 ms to 1 day.</summary>
     public TimeSpan Every { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How many consecutive checks must fail, and later pass, before the node acts; 1 to 100.</summary>
+    /// <summary>
+    /// How many checks in a row must fail before the node acts, and how many must pass before it recovers: 1 to 100. At
+    /// startup, a single check decides whether a <c>Drain</c> checker drains the node, and whether a <c>Leave</c>
+    /// checker lets it join.
+    /// </summary>
     public int Times { get; set; } = 3;
 
-    /// <summary>The action that the node takes while the checker fails.</summary>
+    /// <summary>
+    /// What the node does while the checker fails. <c>Tell</c> raises a notification and a diagnostic warning.
+    /// <c>Drain</c> also drains the node, unless no other node can host rooms. <c>Leave</c> also leaves the cluster,
+    /// even as its last node.
+    /// </summary>
+    /// <remarks>
+    /// With <c>Leave</c>, the node runs <c>NodeStop</c> and then <c>NodeStart</c>, and rejoins when the checker passes.
+    /// A node that does not restart within its process exits with code 75 instead of rejoining.
+    /// </remarks>
     public CheckerDeed Does { get; set; }
 
     internal IEnumerable<string> Validate(string name)

@@ -18,12 +18,15 @@ public sealed class NotifyOptions
     public WebhookOptions Webhook { get; set; } = new();
 
     /// <summary>
-    /// How long the first event waits to be batched with others, and how long the database may be unavailable before
-    /// that is reported; up to 1 hour.
+    /// How long events are collected before they are sent together, up to 1 hour. One notification holds up to 200
+    /// events. It is also how long a database problem must last before it is reported.
     /// </summary>
     public TimeSpan Gather { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The pause between two messages or attempts; 1 s to 1 hour.</summary>
+    /// <summary>
+    /// The interval between two notifications, and between retries: 1 s to 1 hour. A node that takes over the sending
+    /// does not wait for it.
+    /// </summary>
     public TimeSpan Pause { get; set; } = TimeSpan.FromMinutes(1);
 
     internal bool IsOn => Mail.To.Length + Webhook.Url.Length > 0;
@@ -50,12 +53,14 @@ public sealed class NotifyOptions
 /// <summary>The settings for notifications as plain-text mails.</summary>
 public sealed class MailOptions
 {
-    /// <summary>
-    /// The recipients' addresses, separated by commas. If it is empty, the default, no mails are sent.
-    /// </summary>
+    /// <summary>The recipients of notifications, separated by commas. Without any, no emails are sent.</summary>
+    /// <remarks>
+    /// If the mail server rejects one of several recipients, that email is not retried for that recipient.
+    /// </remarks>
     public string To { get; set; } = "";
 
-    /// <summary>The sender's address. If it is empty, the first address of <see cref="To"/> is used.</summary>
+    /// <summary>The sender's address.</summary>
+    /// <value>The first recipient</value>
     public string From { get; set; } = "";
 
     /// <summary>
@@ -67,16 +72,18 @@ public sealed class MailOptions
     /// <summary>The user name for the mail server; empty if it requires none.</summary>
     public string User { get; set; } = "";
 
-    /// <summary>The password of that user.</summary>
+    /// <summary>The password of that user. It is sent to another machine only over TLS.</summary>
     public string Password { get; set; } = "";
 
     /// <summary>
-    /// The path of the certificate (PEM or DER) of a private authority that signed the SMTP relay's certificate. If it
-    /// is set, TLS is required. If it is empty, the default, the machine's certificate authorities are trusted.
+    /// The certificate file (PEM or DER) of the mail server's private certificate authority. If it is set, TLS is
+    /// required, and revocation is not checked.
     /// </summary>
+    /// <value>The system's certificate authorities</value>
     public string RootCertificate { get; set; } = "";
 
-    /// <summary>The kinds of events to send, separated by commas; by default, all but <c>task</c>.</summary>
+    /// <summary>The kinds of event to send, separated by commas. The list replaces the default.</summary>
+    /// <value>All except <c>task</c></value>
     public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
     internal string[] Receivers =>
@@ -131,15 +138,20 @@ public sealed class MailOptions
 /// <summary>The settings for notifications as signed JSON, sent by HTTP POST.</summary>
 public sealed class WebhookOptions
 {
-    /// <summary>The URL to post to. If it is empty, the default, nothing is posted.</summary>
+    /// <summary>
+    /// The URL that receives the notifications. The node uses no proxy, follows no redirect, and rejects link-local
+    /// addresses.
+    /// </summary>
     public string Url { get; set; } = "";
 
     /// <summary>
-    /// The signing key, 16 characters or more. The receiver also knows it, so it must differ from the cluster's secret.
+    /// The key that signs the requests, 16 characters or more. The receiver also knows it, so it must differ from
+    /// <c>Cluster:Secret</c>.
     /// </summary>
     public string Secret { get; set; } = "";
 
-    /// <inheritdoc cref="MailOptions.Events" />
+    /// <summary>The kinds of event to send, separated by commas. The list replaces the default.</summary>
+    /// <value>All except <c>task</c></value>
     public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
     internal IEnumerable<string> Validate()

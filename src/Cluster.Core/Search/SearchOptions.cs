@@ -4,8 +4,8 @@ namespace ActorCluster.Hosting;
 public sealed class SearchOptions
 {
     /// <summary>
-    /// Whether a search index is kept, which is the default. Once all nodes have it turned off, the index is deleted.
-    /// In a large database, a search of all of a user's rooms then covers only their newest messages.
+    /// Whether the cluster keeps a search index. Once all nodes have it turned off, the index is deleted. In a large
+    /// database, a search of all of a user's rooms then covers only their newest messages.
     /// </summary>
     public bool Index { get; set; } = true;
 }

@@ -22,14 +22,22 @@ public sealed class ClusterOptions : ISettingsRoot
     public NodeOptions Node { get; set; } = new();
 
     /// <summary>
-    /// Node names, separated by commas, in the order in which clients fail over with the default
-    /// <see cref="Affinity"/>; if empty, nodes are ordered by age. Nodes do not need this list to find each other,
-    /// which they do through the database. If it is set, the <see cref="Downing"/> settings are validated against it as
-    /// the list of all nodes.
+    /// Node names, separated by commas, in the order in which clients try them. Nodes that are not listed follow, the
+    /// oldest first. The <c>Downing</c> settings are validated against this list, so list all nodes if you set a
+    /// quorum, referee or role.
     /// </summary>
+    /// <value>The oldest node first</value>
+    /// <remarks>
+    /// Nodes do not need this list to find each other, which they do through the database. For conference placement, it
+    /// only sets the order in which explanations and a custom policy get the nodes.
+    /// </remarks>
     public string Hosts { get; set; } = "";
 
-    /// <summary>How the host list that a client receives is ordered.</summary>
+    /// <summary>
+    /// How each client's list of nodes is ordered. With <c>list</c>, all clients fail over in the order of
+    /// <c>Hosts</c>. With <c>user</c>, <c>ip</c> or <c>none</c>, the order differs for each user, IP address or client,
+    /// which spreads the clients of a failed node. It can be changed at run time.
+    /// </summary>
     public Affinity Affinity { get; set; } = Affinity.List;
 
     /// <summary>
@@ -39,22 +47,30 @@ public sealed class ClusterOptions : ISettingsRoot
     public string Origins { get; set; } = "";
 
     /// <summary>
-    /// The URL at which users reach the application through a reverse proxy, such as <c>https://example.com/chat</c>.
-    /// With <c>AddClusterGateway</c>, every request then has this scheme, host and path base. Empty by default.
+    /// The URL that users open behind a reverse proxy, such as <c>https://example.com/chat</c>. With
+    /// <c>AddClusterGateway</c>, every request then has this scheme, host and path base.
     /// </summary>
     public string PublicUrl { get; set; } = "";
 
     /// <summary>The cluster's database.</summary>
     public StoreOptions Store { get; set; } = new();
 
-    /// <summary>This node's data folder, on a local file system. It is created if it is missing.</summary>
+    /// <summary>
+    /// The folder for this node's local files, on a local file system. It is created if it is missing. A relative path
+    /// starts from the process's working directory.
+    /// </summary>
     public string Data { get; set; } = "data";
 
     /// <summary>
-    /// The cluster's secret, the same on every node. It encrypts the links between nodes and the keys of
-    /// <c>PersistKeysToCluster</c>, and signs tokens, such as those of sessions, file URLs and the command-line tool.
-    /// During a rotation, give two values separated by a comma: the first is used, and both are accepted.
+    /// A long random text of at least 8 characters, the same on every node, such as the output of <c>openssl rand -hex
+    /// 32</c>. During a rotation, give two values separated by a comma: the first is used, and both are accepted.
     /// </summary>
+    /// <value>None; the sample server generates the file <c>secret</c> in the folder <c>Data</c></value>
+    /// <remarks>
+    /// It authenticates and encrypts the links between nodes, encrypts the keys of <c>PersistKeysToCluster</c>, and
+    /// signs tokens, such as those of sessions, file URLs and the command-line tool. In an existing cluster it is
+    /// optional, but the secret that is generated in its place is stored in the database.
+    /// </remarks>
     public string Secret { get; set; } = "";
 
     /// <summary>
@@ -102,12 +118,12 @@ public sealed class ClusterOptions : ISettingsRoot
     public ImportOptions Import { get; set; } = new();
 
     /// <summary>
-    /// Human-readable descriptions of the nodes, by node name. Each node publishes its own description, truncated to
-    /// about 200 UTF-16 code units.
+    /// The display name of a node, for clients and the control centre. A node uses only the entry for its own name,
+    /// truncated to about 200 UTF-16 code units.
     /// </summary>
     public Dictionary<string, string> Descriptions { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>A description of the whole cluster, which the control centre shows. Empty by default.</summary>
+    /// <summary>A description of the whole cluster, which the control centre shows.</summary>
     public string Description { get; set; } = "";
 
     /// <summary>The limits of this node.</summary>
@@ -123,8 +139,9 @@ public sealed class ClusterOptions : ISettingsRoot
     public InboxOptions Inbox { get; set; } = new();
 
     /// <summary>
-    /// What a running node does when it is downed: <c>Rejoin</c> as a new incarnation in the same process, or
-    /// <c>Exit</c> with code 75.
+    /// What a running node does when it is downed. With <c>Rejoin</c>, it restarts within the same process and joins
+    /// again, for which your own server needs <c>ClusterHost.RunAsync</c>. With <c>Exit</c>, the process exits with
+    /// code 75.
     /// </summary>
     public OnDown OnDown { get; set; } = OnDown.Rejoin;
 
@@ -164,10 +181,14 @@ public sealed class ClusterOptions : ISettingsRoot
 public sealed class PlacementOptions
 {
     /// <summary>
-    /// The placement policy. <c>weighted-participants</c> chooses the node with the least load after the conference is
-    /// added. <c>least-conferences</c> chooses the node with the fewest conferences for its capacity. An
-    /// <see cref="IPlacementPolicy"/> in the application's services takes precedence over both.
+    /// How a conference's node is chosen. <c>weighted-participants</c> picks the node that would have the lowest load
+    /// with the new conference. <c>least-conferences</c> picks the one with the fewest conferences for its capacity.
+    /// Use the same value on every node.
     /// </summary>
+    /// <remarks>
+    /// Ties are broken at random, or by the order of the hosts in an imported <c>cam.ini</c>. An <see
+    /// cref="IPlacementPolicy"/> in the application's services takes precedence over both policies.
+    /// </remarks>
     public string Policy { get; set; } = WeightedParticipants.Instance.Name;
 
     /// <summary>
@@ -206,34 +227,45 @@ public sealed class LimitOptions
     public int Connections { get; set; } = 20_000;
 
     /// <summary>
-    /// The maximum number of one user's connections to this node: 1 to 1,000,000, or 0 (the default) for no limit.
-    /// Further ones are rejected with <c>Full</c>.
+    /// The maximum number of one user's connections to this node: 1 to 1,000,000, or 0 for no limit. Further ones are
+    /// rejected with <c>Full</c>.
     /// </summary>
+    /// <value>0; 100 in the template</value>
     public int UserConnections { get; set; }
 
     /// <summary>
     /// The maximum number of streamed messages that one user's clients keep open through this node: 1 to 1,000,000, or
-    /// 0 (the default) for no limit. Further ones are rejected with <c>TooManyOpen</c>.
+    /// 0 for no limit. Further ones are rejected with <c>TooManyOpen</c>.
     /// </summary>
+    /// <value>0; 20 in the template</value>
     public int UserOpenMessages { get; set; }
 
     /// <summary>
-    /// How many megabytes this node buffers for all its clients, 16 to 1,000,000; 128 by default. Beyond that, it
-    /// drops the connections that hold most. One user may hold half. Open streamed messages may take as much again;
-    /// beyond that, users who have more than a few get <c>TooManyOpen</c>.
+    /// How many megabytes this node buffers for all its clients, 16 to 1,000,000. Beyond that, it drops the connections
+    /// that hold most, whose clients resume, and logs the event id 3014. Open streamed messages may take as much again.
     /// </summary>
+    /// <remarks>
+    /// A user who holds more than half of it is dropped, and gets <c>Full</c> for 10 s. By default, there is room for
+    /// about 5,000 short streamed messages, or 500 of the greatest length. Beyond that, users who have more than a few
+    /// get <c>TooManyOpen</c>.
+    /// </remarks>
     public int BufferedMegabytes { get; set; } = 128;
 
     /// <summary>
-    /// The rate limit for messages and other changes that one user sends through this node. It is both the burst size
-    /// and the refill per minute: 1 to 1,000,000, or 0 (the default) for no limit. A client that reaches the limit is
-    /// told to wait, and then sends its remaining messages.
+    /// The rate limit for the messages and other changes that one user's clients send through this node. It is both the
+    /// burst size and the number a minute: 1 to 1,000,000, or 0 for no limit.
     /// </summary>
+    /// <remarks>
+    /// A command beyond the limit is rejected with <c>Busy</c> and a time to wait, after which the client libraries
+    /// retry it. The limit does not apply to server code. It does not count leaving a room, nor these actions in a
+    /// conference: muting or removing a participant, moving a speaker to the audience, and locking or ending the
+    /// conference.
+    /// </remarks>
     public int UserMessages { get; set; }
 
     /// <summary>
-    /// The rate limit for all messages that are sent to one room through this node, with the same meaning and range as
-    /// <see cref="UserMessages"/>.
+    /// The rate limit for the messages that clients send to one room through this node, with the same meaning and range
+    /// as <c>Limits:UserMessages</c>.
     /// </summary>
     public int RoomMessages { get; set; }
 }
@@ -242,12 +274,15 @@ public sealed class LimitOptions
 public sealed class RetentionOptions
 {
     /// <summary>
-    /// The maximum age of events, 2 days to 100 years, or zero for no limit. Older events are never returned, and are
-    /// deleted with their files.
+    /// How long a room's events are retained: 2 to 36,500 days, or 0 for no limit. Older events are never returned, and
+    /// are deleted with their files.
     /// </summary>
     public TimeSpan JournalAge { get; set; } = TimeSpan.FromDays(365);
 
-    /// <summary>The maximum number of events of one room: 10,000 or more, or zero for no limit.</summary>
+    /// <summary>
+    /// How many events of each room are retained: at least 10,000, or 0 for no limit. The events of the last day are
+    /// always kept.
+    /// </summary>
     public long JournalRows { get; set; } = 1_000_000;
 }
 

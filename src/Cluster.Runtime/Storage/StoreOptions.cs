@@ -6,7 +6,11 @@ namespace ActorCluster.Hosting;
 /// <summary>The cluster's database. Set one of the two properties.</summary>
 public sealed class StoreOptions : IRereadsSecret
 {
-    /// <summary>The path of a SQLite file, for nodes on one machine.</summary>
+    /// <summary>
+    /// The SQLite file that the nodes of one machine share. It cannot be an in-memory database. Set either this or
+    /// <c>Store:Postgres</c>.
+    /// </summary>
+    /// <value>None; <c>data/cluster.db</c> in the sample server</value>
     public string Sqlite { get; set; } = "";
 
     /// <summary>

@@ -10,8 +10,9 @@ namespace ActorCluster.Controller;
 public sealed class FailoverOptions
 {
     /// <summary>
-    /// If false, a controller whose node is lost or stops waits for that node or for a manual switch. Rooms still fail
-    /// over.
+    /// If false, a controller whose node is lost or stops waits until that node returns, or until an operator runs
+    /// <c>actorcluster switch CONTROLLER --to NODE</c>. Rooms, and the controllers of notifications and feed handlers,
+    /// still fail over.
     /// </summary>
     public bool Enabled { get; set; } = true;
 
@@ -24,17 +25,21 @@ public sealed class FailoverOptions
     /// For controllers without their own list of hosts: node names in order of preference, separated by commas. Nodes
     /// that are not listed follow, the oldest first.
     /// </summary>
+    /// <value>The oldest node first</value>
     public string Prefer { get; set; } = "";
 
     /// <summary>
-    /// The mode of controllers that name no hosts and have kept the default mode, <see cref="SingletonMode.Sticky"/>.
+    /// When a running controller changes its node: <c>Sticky</c> (failback is manual), <c>PreferFirst</c> or
+    /// <c>LastOnline</c>. A controller ignores it if it has its own <c>Hosts</c>, or if its code or
+    /// <c>Controllers:NAME:Mode</c> sets a value other than <c>Sticky</c>.
     /// </summary>
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
     /// <summary>
-    /// The hours in which <see cref="SingletonMode.PreferFirst"/> moves a controller back to a preferred node, such as
-    /// <c>22:00-05:00</c>, in the local time of the node that runs the controller. If empty, it does so at any hour.
+    /// The hours in which <c>PreferFirst</c> moves a controller back to a preferred node, such as <c>22:00-05:00</c>,
+    /// in the local time of the node that runs the controller.
     /// </summary>
+    /// <value>Any time</value>
     public string Hours { get; set; } = "";
 
     private (TimeOnly From, TimeOnly To)? Window =>

@@ -6,13 +6,13 @@ public sealed class InboxOptions
     /// <summary>The capability of nodes that know receipts, deleted rooms, shared history and keyed messages.</summary>
     internal const string Capability = "actorcluster:inbox";
 
-    /// <summary>Whether members of a room of up to 20 see how far the others have read; false by default.</summary>
+    /// <summary>Whether members of a room of up to 20 see how far the others have read.</summary>
     public bool Receipts { get; set; }
 
-    /// <summary>Whether owners and admins may delete rooms through a client; false by default.</summary>
+    /// <summary>Whether owners and admins may delete rooms through a client.</summary>
     public bool ClientsDeleteRooms { get; set; }
 
-    /// <summary>How long a message stays unread before it causes a notice, 1 s to 1 hour; 30 s by default.</summary>
+    /// <summary>How long a message stays unread before it causes a notice, 1 s to 1 hour.</summary>
     public TimeSpan NoticeDelay { get; set; } = TimeSpan.FromSeconds(30);
 
     internal IEnumerable<string> Validate()
