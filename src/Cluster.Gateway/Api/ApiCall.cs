@@ -44,7 +44,7 @@ internal sealed class ApiCall : UserCall
     /// an existing direct conversation with a user whose account was deleted.
     /// </summary>
     public async Task<string> ResolveRoomAsync() =>
-        (await ResolveAsync(CreateEmptyCommand("history")).ConfigureAwait(false)).Room!;
+        (await ResolveAsync(CreateEmptyCommand(CommandNames.History)).ConfigureAwait(false)).Room!;
 
     public Task ReplyAsync(Action<Utf8JsonWriter> fields)
     {

@@ -25,8 +25,8 @@ internal sealed class ApiCommands
     ) =>
         async call =>
         {
-            var isSchedule = name == "create" && ConferenceKey.Is(call.Input.Address!);
-            var sent = await call.Input.CommandAsync(isSchedule ? "schedule" : name).ConfigureAwait(false);
+            var isSchedule = name == CommandNames.Create && ConferenceKey.Is(call.Input.Address!);
+            var sent = await call.Input.CommandAsync(isSchedule ? CommandNames.Schedule : name).ConfigureAwait(false);
             if (fromPath is not null)
                 sent = EnsureConsistent(sent, fromPath(call.Input, sent));
             var binding = CommandBindings.Find(sent.Name)!;
@@ -57,7 +57,7 @@ internal sealed class ApiCommands
 
     public static async Task GuestLinkAsync(ApiCall call)
     {
-        var command = await call.Input.CommandAsync("guestLink").ConfigureAwait(false);
+        var command = await call.Input.CommandAsync(CommandNames.GuestLink).ConfigureAwait(false);
         var binding = (UnorderedBinding)CommandBindings.Find(command.Name)!;
         if (binding.Check(command) is { } incomplete)
             throw new ApiProblem(incomplete);

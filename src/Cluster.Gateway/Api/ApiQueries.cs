@@ -167,7 +167,7 @@ internal static class ApiQueries
     {
         var room = call.Input.Address is null ? null : await call.ResolveRoomAsync().ConfigureAwait(false);
         var (resolved, _) = await call.ResolveAsync(
-                call.CreateEmptyCommand("search") with
+                call.CreateEmptyCommand(CommandNames.Search) with
                 {
                     Room = null,
                     Fields = new() { Author = call.Input.Text("author") ?? "" },
@@ -197,7 +197,7 @@ internal static class ApiQueries
     public static async Task PresenceAsync(ApiCall call)
     {
         var (resolved, _) = await call.ResolveAsync(
-                call.CreateEmptyCommand("presence") with
+                call.CreateEmptyCommand(CommandNames.Presence) with
                 {
                     Users = call.Input.List("users"),
                 }
@@ -218,7 +218,7 @@ internal static class ApiQueries
     public static async Task UsersAsync(ApiCall call)
     {
         var (resolved, _) = await call.ResolveAsync(
-                call.CreateEmptyCommand("users") with
+                call.CreateEmptyCommand(CommandNames.Users) with
                 {
                     Users = call.Input.List("users"),
                 }

@@ -61,53 +61,55 @@ public static class ClusterApiEndpoint
             ("GET", "/blocked", ApiQueries.BlockedAsync),
             ("GET", "/users", ApiQueries.UsersAsync),
             ("GET", "/presence", ApiQueries.PresenceAsync),
-            ("PUT", "/presence", commands.HandlerFor("status")),
-            ("POST", Room, commands.HandlerFor("create")),
+            ("PUT", "/presence", commands.HandlerFor(CommandNames.Status)),
+            ("POST", Room, commands.HandlerFor(CommandNames.Create)),
             ("GET", Room, ApiQueries.RoomAsync),
-            ("PUT", $"{Room}/data", commands.HandlerFor("setData")),
-            ("POST", $"{Room}/actions", commands.HandlerFor("do")),
+            ("PUT", $"{Room}/data", commands.HandlerFor(CommandNames.SetData)),
+            ("POST", $"{Room}/actions", commands.HandlerFor(CommandNames.Do)),
             ("GET", $"{Room}/members", call => ApiQueries.MembersAsync(call, invited: false)),
             ("GET", $"{Room}/invitations", call => ApiQueries.MembersAsync(call, invited: true)),
             (
                 "PUT",
                 $"{Room}/block",
-                commands.HandlerFor("block", (_, command) => command with { Fields = RoomFields.None })
+                commands.HandlerFor(CommandNames.Block, (_, command) => command with { Fields = RoomFields.None })
             ),
             (
                 "DELETE",
                 $"{Room}/block",
-                commands.HandlerFor("block", (_, command) => command with { Fields = new() { IsOff = true } })
+                commands.HandlerFor(CommandNames.Block, (_, command) =>
+                    command with { Fields = new() { IsOff = true } }
+                )
             ),
-            ("PUT", $"{Room}/start", commands.HandlerFor("reschedule")),
+            ("PUT", $"{Room}/start", commands.HandlerFor(CommandNames.Reschedule)),
             ("POST", $"{Room}/guest-links", ApiCommands.GuestLinkAsync),
-            ("PUT", $"{Room}/members/me", commands.HandlerFor("join")),
-            ("DELETE", $"{Room}/members/me", commands.HandlerFor("leave")),
+            ("PUT", $"{Room}/members/me", commands.HandlerFor(CommandNames.Join)),
+            ("DELETE", $"{Room}/members/me", commands.HandlerFor(CommandNames.Leave)),
             ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),
-            ("POST", $"{Room}/messages", commands.HandlerFor("say")),
-            ("PATCH", $"{Room}/messages/{{seq}}", commands.HandlerFor("edit", WithSeq)),
-            ("DELETE", $"{Room}/messages/{{seq}}", commands.HandlerFor("delete", WithSeq)),
-            ("POST", $"{Room}/messages/{{seq}}/pieces", commands.HandlerFor("append", WithSeq)),
-            ("POST", $"{Room}/messages/{{seq}}/stop", commands.HandlerFor("stopMessage", WithSeq)),
+            ("POST", $"{Room}/messages", commands.HandlerFor(CommandNames.Say)),
+            ("PATCH", $"{Room}/messages/{{seq}}", commands.HandlerFor(CommandNames.Edit, WithSeq)),
+            ("DELETE", $"{Room}/messages/{{seq}}", commands.HandlerFor(CommandNames.Delete, WithSeq)),
+            ("POST", $"{Room}/messages/{{seq}}/pieces", commands.HandlerFor(CommandNames.Append, WithSeq)),
+            ("POST", $"{Room}/messages/{{seq}}/stop", commands.HandlerFor(CommandNames.StopMessage, WithSeq)),
             (
                 "PUT",
                 $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
-                commands.HandlerFor("react", (input, command) => WithEmoji(input, command, isOff: false))
+                commands.HandlerFor(CommandNames.React, (input, command) => WithEmoji(input, command, isOff: false))
             ),
             (
                 "DELETE",
                 $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
-                commands.HandlerFor("react", (input, command) => WithEmoji(input, command, isOff: true))
+                commands.HandlerFor(CommandNames.React, (input, command) => WithEmoji(input, command, isOff: true))
             ),
             ("POST", $"{Room}/files", ApiFiles.UploadAsync),
             ("GET", $"{Room}/files/{{file}}", ApiFiles.DownloadAsync),
             ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
-            ("PUT", $"{Room}/pins/{{seq}}", commands.HandlerFor("pinMessage", WithSeq)),
-            ("DELETE", $"{Room}/pins/{{seq}}", commands.HandlerFor("unpinMessage", WithSeq)),
+            ("PUT", $"{Room}/pins/{{seq}}", commands.HandlerFor(CommandNames.PinMessage, WithSeq)),
+            ("DELETE", $"{Room}/pins/{{seq}}", commands.HandlerFor(CommandNames.UnpinMessage, WithSeq)),
             // This is no DELETE on the room's own path, to which clients shorten a path such as "pins/..".
-            ("POST", $"{Room}/deletion", commands.HandlerFor("deleteRoom")),
+            ("POST", $"{Room}/deletion", commands.HandlerFor(CommandNames.DeleteRoom)),
             ("GET", $"{Room}/receipts", ApiQueries.ReceiptsAsync),
-            ("PATCH", $"{Room}/notify", commands.HandlerFor("notify")),
-            ("PUT", $"{Room}/read", commands.HandlerFor("read")),
+            ("PATCH", $"{Room}/notify", commands.HandlerFor(CommandNames.Notify)),
+            ("PUT", $"{Room}/read", commands.HandlerFor(CommandNames.Read)),
             ("GET", $"{Room}/search", ApiQueries.SearchAsync),
             ("GET", $"{Room}/events", RoomEventStream.ServeAsync),
         ];

@@ -17,8 +17,9 @@ internal sealed class HubCommands(ApiLimits limits)
         if (binding.Check(sent.Command) is { } incomplete)
             throw new ApiProblem(incomplete);
         Action<Utf8JsonWriter>? fields = null;
+        var isSearch = sent.Command.Name is CommandNames.Search or CommandNames.Directory;
         await limits
-            .RunAsync(session.Subscriber.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
+            .RunAsync(session.Subscriber.User, isSearch, async () =>
                 fields = await DispatchAsync(session, binding, sent).ConfigureAwait(false)
             )
             .ConfigureAwait(false);
@@ -51,7 +52,7 @@ internal sealed class HubCommands(ApiLimits limits)
                 return UserCall.ValueOrThrow(
                     await query.ExecuteToFieldsAsync(query.CreateRequest(room, command), context).ConfigureAwait(false)
                 );
-            case var _ when command.Name == "history":
+            case var _ when command.Name == CommandNames.History:
                 var isBackwards = command.Fields.Before > 0;
                 var request = new HistoryRequest(
                     room!,

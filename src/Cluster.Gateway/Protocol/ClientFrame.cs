@@ -221,7 +221,7 @@ internal abstract record ClientFrame
     {
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id)
             return new BadCommand(id, "prev must be an integer of 0 or more that is less than id.");
-        if (name == "say" && HasOnlyTextAndRoom(root, address))
+        if (name == CommandNames.Say && HasOnlyTextAndRoom(root, address))
             // The two values of -1 mean that "after" and "limit" are absent.
             return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
         if (EntityFields.IsEntityCommand(name))
@@ -270,11 +270,18 @@ internal abstract record ClientFrame
         if (RoomFields.Parse(root, out var error) is not { } fields)
             return new BadCommand(id, $"{name}: {error}");
         var hasConferenceFields =
-            name is "schedule" or "reschedule" || (name == "do" && address is not null && ConferenceKey.Is(address));
+            name is CommandNames.Schedule or CommandNames.Reschedule
+            || (name == CommandNames.Do && address is not null && ConferenceKey.Is(address));
         if (hasConferenceFields && (conference = ConferenceFields.Parse(root, name, out error)) is null)
             return new BadCommand(id, $"{name}: {error}");
         MediaRequest? media = null;
-        var isMediaCommand = name is "publish" or "subscribe" or "answer" or "candidates" or "stop";
+        var isMediaCommand =
+            name
+            is CommandNames.Publish
+                or CommandNames.Subscribe
+                or CommandNames.Answer
+                or CommandNames.Candidates
+                or CommandNames.Stop;
         if (isMediaCommand && (media = MediaFields.Parse(root, name, out error)) is null)
             return new BadCommand(id, $"{name}: {error}");
         return new Command(id, name, address, TextOf(root, "text"), prev, after, limit, users.ToImmutable())

@@ -11,8 +11,8 @@ using ActorCluster.Users;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// The table that maps each command name of the client protocol to its <see cref="CommandBinding"/>. See "Commands" in
-/// docs/client-protocol.md.
+/// The table that maps each command name of the client protocol to its <see cref="CommandBinding"/>.
+/// <see cref="CommandNames"/> describes the commands.
 /// </summary>
 /// <remarks>
 /// The short texts in this class describe a missing or invalid field. Each completes the error message "NAME needs
@@ -22,55 +22,55 @@ internal static class CommandBindings
 {
     private static readonly Dictionary<string, CommandBinding> s_bindings = new(StringComparer.Ordinal)
     {
-        ["create"] = new RoomBinding(AddressRequirement.Room, BindCreate),
-        ["join"] = new RoomBinding(
+        [CommandNames.Create] = new RoomBinding(AddressRequirement.Room, BindCreate),
+        [CommandNames.Join] = new RoomBinding(
             AddressRequirement.Room,
             (user, _) => new JoinCommand(user) { IsAttended = true },
             RequireValidJoin
         ),
-        ["leave"] = new RoomBinding(AddressRequirement.Room, (user, frame) =>
+        [CommandNames.Leave] = new RoomBinding(AddressRequirement.Room, (user, frame) =>
             new LeaveCommand(user) { HidesUpTo = frame.Fields.UpTo }
         ),
-        ["say"] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
+        [CommandNames.Say] = new RoomBinding(AddressRequirement.Room, BindSay, frame =>
             frame.Text is null && !frame.Fields.IsStreamed ? "a text, which may be empty" : null
         ),
-        ["append"] = new UnorderedBinding<Nothing>(
+        [CommandNames.Append] = new UnorderedBinding<Nothing>(
             AddressRequirement.ChatRoom,
             (room, frame) =>
                 new AppendRequest(room!, frame.Fields.Seq, frame.Fields.Piece, frame.Text ?? "", frame.Fields.IsLast),
             describeMissing: RequireSeq
         ),
-        ["stopMessage"] = new RoomBinding(
+        [CommandNames.StopMessage] = new RoomBinding(
             AddressRequirement.ChatRoom,
             (user, frame) => new EndStreamCommand(user, frame.Fields.Seq, StreamState.Stopped),
             RequireSeq
         ),
-        ["edit"] = new RoomBinding(
+        [CommandNames.Edit] = new RoomBinding(
             AddressRequirement.ChatRoom,
             (user, frame) => new EditCommand(user, frame.Fields.Seq, frame.Text!) { Data = frame.Fields.Data },
             RequireSeqAndText
         ),
-        ["delete"] = new RoomBinding(
+        [CommandNames.Delete] = new RoomBinding(
             AddressRequirement.Room,
             (user, frame) => new DeleteCommand(user, frame.Fields.Seq),
             RequireSeq
         ),
-        ["react"] = new RoomBinding(
+        [CommandNames.React] = new RoomBinding(
             AddressRequirement.ChatRoom,
             (user, frame) => new ReactCommand(user, frame.Fields.Seq, frame.Text!, frame.Fields.IsOff),
             RequireSeqAndText
         ),
-        ["pinMessage"] = new RoomBinding(
+        [CommandNames.PinMessage] = new RoomBinding(
             AddressRequirement.ChatRoom,
             (user, frame) => new PinCommand(user, frame.Fields.Seq),
             RequireSeq
         ),
-        ["unpinMessage"] = new RoomBinding(
+        [CommandNames.UnpinMessage] = new RoomBinding(
             AddressRequirement.ChatRoom,
             (user, frame) => new PinCommand(user, frame.Fields.Seq, IsOff: true),
             RequireSeq
         ),
-        ["pinnedMessages"] = new UnorderedBinding<MessagePage>(
+        [CommandNames.PinnedMessages] = new UnorderedBinding<MessagePage>(
             AddressRequirement.ChatRoom,
             (room, frame) => new PinnedMessagesRequest(room!, frame.Fields.Before),
             RoomFrames.WritePage
@@ -78,38 +78,40 @@ internal static class CommandBindings
         {
             HasLargeReply = true,
         },
-        ["do"] = new RoomBinding(AddressRequirement.Room, BindAction, frame =>
+        [CommandNames.Do] = new RoomBinding(AddressRequirement.Room, BindAction, frame =>
             frame.Conference is null && frame.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null
         ),
-        ["setData"] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
+        [CommandNames.SetData] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
             new SetDataCommand(user, frame.Fields.Type, frame.Fields.Data)
         ),
-        ["info"] = new UnorderedBinding<RoomInfo?>(
+        [CommandNames.Info] = new UnorderedBinding<RoomInfo?>(
             AddressRequirement.ChatRoom,
             (room, _) => new RoomInfoRequest(room!),
             (json, room, _) => RoomFrames.WriteInfo(json, room ?? new RoomInfo(""))
         ),
-        ["read"] = new UnorderedBinding<Nothing>(
+        [CommandNames.Read] = new UnorderedBinding<Nothing>(
             AddressRequirement.Room,
             (room, frame) => new ReadUpToRequest(room!, frame.Fields.Seq),
             describeMissing: RequireSeq
         ),
-        ["deleteRoom"] = new RoomBinding(AddressRequirement.ChatRoom, (user, _) => new DeleteRoomCommand(user)),
-        ["receipts"] = new UnorderedBinding<IReadOnlyList<ReadReceipt>>(
+        [CommandNames.DeleteRoom] = new RoomBinding(AddressRequirement.ChatRoom, (user, _) =>
+            new DeleteRoomCommand(user)
+        ),
+        [CommandNames.Receipts] = new UnorderedBinding<IReadOnlyList<ReadReceipt>>(
             AddressRequirement.ChatRoom,
             (room, _) => new ReceiptsRequest(room!),
             (json, receipts, _) => InboxFrames.WriteReceipts(json, receipts)
         ),
-        ["notify"] = new UnorderedBinding<Nothing>(
+        [CommandNames.Notify] = new UnorderedBinding<Nothing>(
             AddressRequirement.ChatRoom,
             InboxFrames.BindNotify,
             describeMissing: InboxFrames.RequireChoice
         ),
-        ["typing"] = new(AddressRequirement.ChatRoom),
-        ["unsubscribe"] = new(AddressRequirement.ChatRoom),
-        ["focus"] = new(AddressRequirement.OptionalRoom),
-        ["history"] = new(AddressRequirement.Room, RequireHistoryRange),
-        ["search"] = new UnorderedBinding<MessagePage>(
+        [CommandNames.Typing] = new(AddressRequirement.ChatRoom),
+        [CommandNames.Unsubscribe] = new(AddressRequirement.ChatRoom),
+        [CommandNames.Focus] = new(AddressRequirement.OptionalRoom),
+        [CommandNames.History] = new(AddressRequirement.Room, RequireHistoryRange),
+        [CommandNames.Search] = new UnorderedBinding<MessagePage>(
             AddressRequirement.OptionalRoom,
             (room, frame) => new SearchRequest(room, BindSearchQuery(frame), frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
@@ -117,7 +119,7 @@ internal static class CommandBindings
         {
             HasLargeReply = true,
         },
-        ["mentions"] = new UnorderedBinding<MessagePage>(
+        [CommandNames.Mentions] = new UnorderedBinding<MessagePage>(
             AddressRequirement.None,
             (_, frame) => new MentionsRequest(frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
@@ -125,7 +127,7 @@ internal static class CommandBindings
         {
             HasLargeReply = true,
         },
-        ["directory"] = new UnorderedBinding<DirectoryPage>(
+        [CommandNames.Directory] = new UnorderedBinding<DirectoryPage>(
             AddressRequirement.None,
             (_, frame) => new DirectoryRequest(frame.Text ?? "", frame.Fields.Behind, frame.Limit),
             (json, page, _) => WriteDirectory(json, page)
@@ -133,27 +135,27 @@ internal static class CommandBindings
         {
             HasLargeReply = true,
         },
-        ["block"] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
+        [CommandNames.Block] = new RoomBinding(AddressRequirement.ChatRoom, (user, frame) =>
             new BlockCommand(user, frame.Fields.IsOff)
         ),
-        ["blocked"] = new UnorderedBinding<IReadOnlyList<string>>(
+        [CommandNames.Blocked] = new UnorderedBinding<IReadOnlyList<string>>(
             AddressRequirement.None,
             (_, _) => new BlockedUsersRequest(),
             (json, users, _) => UserFrames.WriteBlocked(json, users)
         ),
-        ["members"] = new UnorderedBinding<IReadOnlyList<RoomMember>>(
+        [CommandNames.Members] = new UnorderedBinding<IReadOnlyList<RoomMember>>(
             AddressRequirement.Room,
             (room, frame) =>
                 new MembersRequest(room!, frame.Fields.Behind, frame.Limit) { Invited = frame.Fields.Invited },
             (json, members, _) => RoomFrames.WriteMembers(json, members)
         ),
-        ["attach"] = new(AddressRequirement.ChatRoom, frame =>
+        [CommandNames.Attach] = new(AddressRequirement.ChatRoom, frame =>
             frame.Fields.Bytes < 0 ? "bytes, the length of the file" : null
         ),
-        ["file"] = new(AddressRequirement.ChatRoom, frame =>
+        [CommandNames.File] = new(AddressRequirement.ChatRoom, frame =>
             RoomFile.IsId(frame.Fields.File) ? null : "the id of one file, as given in the message that carries it"
         ),
-        ["rooms"] = new UnorderedBinding<OwnRoomsPage>(
+        [CommandNames.Rooms] = new UnorderedBinding<OwnRoomsPage>(
             AddressRequirement.None,
             (_, frame) => new OwnRoomsRequest(Math.Max(0, frame.After)) { WithLast = frame.Fields.WithLast },
             WriteOwnRooms
@@ -161,12 +163,12 @@ internal static class CommandBindings
         {
             HasLargeReply = true,
         },
-        ["presence"] = new UnorderedBinding<IReadOnlyList<PersonPresence>>(
+        [CommandNames.Presence] = new UnorderedBinding<IReadOnlyList<PersonPresence>>(
             AddressRequirement.None,
             (_, frame) => new PresenceQuery(frame.Users) { UnknownCount = frame.UnknownUsers.Length },
             WriteOnline
         ),
-        ["users"] = new UnorderedBinding<IReadOnlyList<UserProfile>>(
+        [CommandNames.Users] = new UnorderedBinding<IReadOnlyList<UserProfile>>(
             AddressRequirement.None,
             (_, frame) =>
                 new UsersRequest(frame.Users, frame.Text, frame.Limit) { UnknownCount = frame.UnknownUsers.Length },
@@ -176,37 +178,37 @@ internal static class CommandBindings
                 UserFrames.WriteUnknown(json, context.Frame.UnknownUsers);
             }
         ),
-        ["renew"] = new(AddressRequirement.None),
-        ["status"] = new UnorderedBinding<Nothing>(
+        [CommandNames.Renew] = new(AddressRequirement.None),
+        [CommandNames.Status] = new UnorderedBinding<Nothing>(
             AddressRequirement.None,
             (_, frame) =>
                 new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? "") { KeepsShow = frame.Fields.KeepsShow },
             describeMissing: frame =>
                 frame.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null
         ),
-        ["watch"] = new(AddressRequirement.None, RequireWatchableUsers),
-        ["ping"] = new(AddressRequirement.None),
-        ["schedule"] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
+        [CommandNames.Watch] = new(AddressRequirement.None, RequireWatchableUsers),
+        [CommandNames.Ping] = new(AddressRequirement.None),
+        [CommandNames.Schedule] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
             new ConferenceCommand.Schedule(user, frame.Conference!.Plan!)
         ),
-        ["reschedule"] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
+        [CommandNames.Reschedule] = new RoomBinding(AddressRequirement.Conference, (user, frame) =>
             new ConferenceCommand.Reschedule(user, frame.Conference!.Plan!.Starts)
         ),
-        ["state"] = new UnorderedBinding<(ConferenceState State, MembershipStatus Status)>(
+        [CommandNames.State] = new UnorderedBinding<(ConferenceState State, MembershipStatus Status)>(
             AddressRequirement.Conference,
             (room, _) => new ConferenceStateRequest(room!),
             WriteState
         ),
-        ["guestLink"] = new UnorderedBinding<(string Token, DateTimeOffset Expires)>(
+        [CommandNames.GuestLink] = new UnorderedBinding<(string Token, DateTimeOffset Expires)>(
             AddressRequirement.Conference,
             BindGuestLink,
             WriteGuestLink
         ),
-        ["publish"] = MediaCall(),
-        ["subscribe"] = MediaCall(),
-        ["answer"] = MediaCall(),
-        ["candidates"] = MediaCall(),
-        ["stop"] = MediaCall(),
+        [CommandNames.Publish] = MediaCall(),
+        [CommandNames.Subscribe] = MediaCall(),
+        [CommandNames.Answer] = MediaCall(),
+        [CommandNames.Candidates] = MediaCall(),
+        [CommandNames.Stop] = MediaCall(),
         [EntityFields.Send] = new(AddressRequirement.None),
         [EntityFields.State] = new(AddressRequirement.None),
         [EntityFields.Follow] = new(AddressRequirement.None),

@@ -17,9 +17,9 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
     public static ConferenceFields? Parse(JsonElement root, string command, out string error)
     {
         error = "";
-        if (!TryReadMedia(root, command == "schedule" ? MediaKinds.All : MediaKinds.None, out var media))
+        if (!TryReadMedia(root, command == CommandNames.Schedule ? MediaKinds.All : MediaKinds.None, out var media))
             error = "media must be a list of audio, camera and screen.";
-        else if (command is "schedule" or "reschedule")
+        else if (command is CommandNames.Schedule or CommandNames.Reschedule)
             return ParsePlan(root, media, out error);
         else if (!TryReadText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act)
             error = $"act must be one of {s_actionNames}.";

@@ -11,10 +11,10 @@ namespace ActorCluster.Gateway;
 /// <param name="Id">The entity's id.</param>
 internal sealed record EntityFields(string Kind, string Id)
 {
-    public const string Send = "entityCommand";
-    public const string State = "entityState";
-    public const string Follow = "follow";
-    public const string Unfollow = "unfollow";
+    public const string Send = CommandNames.EntityCommand;
+    public const string State = CommandNames.EntityState;
+    public const string Follow = CommandNames.Follow;
+    public const string Unfollow = CommandNames.Unfollow;
 
     /// <summary>The name and data of the entity command. Set only for <see cref="Send"/>.</summary>
     public NamedJson Command { get; private init; }

@@ -29,41 +29,41 @@ internal sealed class FieldCheck
     /// </summary>
     private static readonly Dictionary<string, string[]> s_fields = new(StringComparer.Ordinal)
     {
-        ["create"] = ["title", "topic", "type", "data", "sharedHistory"],
-        ["deleteRoom"] = [],
-        ["receipts"] = [],
-        ["notify"] = ["level", "until"],
-        ["join"] = ["newest", "ifMember"],
-        ["leave"] = ["upTo"],
-        ["say"] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
-        ["append"] = ["seq", "piece", "text", "last"],
-        ["stopMessage"] = ["seq"],
-        ["edit"] = ["seq", "text", "data"],
-        ["delete"] = ["seq"],
-        ["react"] = ["seq", "text", "off"],
-        ["pinMessage"] = ["seq"],
-        ["unpinMessage"] = ["seq"],
-        ["pinnedMessages"] = ["before"],
-        ["do"] = ["act", "whom", "text", "media"],
-        ["setData"] = ["type", "data"],
-        ["info"] = [],
-        ["read"] = ["seq"],
-        ["typing"] = [],
-        ["unsubscribe"] = [],
-        ["focus"] = [],
-        ["history"] = ["after", "before", "limit", "onlyMessages"],
-        ["search"] = ["before", "limit", "text", "reply", .. s_filters],
-        ["mentions"] = ["before", "limit"],
-        ["directory"] = ["behind", "limit", "text"],
-        ["block"] = ["off"],
-        ["members"] = ["behind", "limit", "invited"],
-        ["attach"] = ["name", "bytes"],
-        ["rooms"] = ["after", "withLast"],
-        ["users"] = ["users", "text", "limit"],
-        ["status"] = ["show", "text", "keepShow"],
-        ["schedule"] = s_plan,
-        ["reschedule"] = ["starts"],
-        ["guestLink"] = ["until"],
+        [CommandNames.Create] = ["title", "topic", "type", "data", "sharedHistory"],
+        [CommandNames.DeleteRoom] = [],
+        [CommandNames.Receipts] = [],
+        [CommandNames.Notify] = ["level", "until"],
+        [CommandNames.Join] = ["newest", "ifMember"],
+        [CommandNames.Leave] = ["upTo"],
+        [CommandNames.Say] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
+        [CommandNames.Append] = ["seq", "piece", "text", "last"],
+        [CommandNames.StopMessage] = ["seq"],
+        [CommandNames.Edit] = ["seq", "text", "data"],
+        [CommandNames.Delete] = ["seq"],
+        [CommandNames.React] = ["seq", "text", "off"],
+        [CommandNames.PinMessage] = ["seq"],
+        [CommandNames.UnpinMessage] = ["seq"],
+        [CommandNames.PinnedMessages] = ["before"],
+        [CommandNames.Do] = ["act", "whom", "text", "media"],
+        [CommandNames.SetData] = ["type", "data"],
+        [CommandNames.Info] = [],
+        [CommandNames.Read] = ["seq"],
+        [CommandNames.Typing] = [],
+        [CommandNames.Unsubscribe] = [],
+        [CommandNames.Focus] = [],
+        [CommandNames.History] = ["after", "before", "limit", "onlyMessages"],
+        [CommandNames.Search] = ["before", "limit", "text", "reply", .. s_filters],
+        [CommandNames.Mentions] = ["before", "limit"],
+        [CommandNames.Directory] = ["behind", "limit", "text"],
+        [CommandNames.Block] = ["off"],
+        [CommandNames.Members] = ["behind", "limit", "invited"],
+        [CommandNames.Attach] = ["name", "bytes"],
+        [CommandNames.Rooms] = ["after", "withLast"],
+        [CommandNames.Users] = ["users", "text", "limit"],
+        [CommandNames.Status] = ["show", "text", "keepShow"],
+        [CommandNames.Schedule] = s_plan,
+        [CommandNames.Reschedule] = ["starts"],
+        [CommandNames.GuestLink] = ["until"],
         ["Listen"] = ["after", "cursor", "withReceipts"],
     };
 
@@ -200,16 +200,18 @@ internal sealed class FieldCheck
             return $"{name} would be ignored; continue with {position}.";
         return (_command.Name, name) switch
         {
-            ("history" or "Listen", _) when s_filters.Contains(name) =>
+            (CommandNames.History or "Listen", _) when s_filters.Contains(name) =>
                 $"{name} would be ignored; only search takes it.",
-            ("deleteRoom", "seq") => "seq would be ignored, and the whole room deleted; use delete for a message.",
-            ("pinMessage", "off") => "off would be ignored; use unpinMessage.",
+            (CommandNames.DeleteRoom, "seq") =>
+                "seq would be ignored, and the whole room deleted; use delete for a message.",
+            (CommandNames.PinMessage, "off") => "off would be ignored; use unpinMessage.",
 
             // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to
             // "rooms/messages", which is the route that creates a room called "messages".
-            ("create", "text") when _command.Room == "messages" =>
+            (CommandNames.Create, "text") when _command.Room == "messages" =>
                 "text would be ignored; a new room takes a title and a topic.",
-            ("create", _) when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>
+            (CommandNames.Create, _)
+                when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>
                 $"{name} would be ignored; use schedule.",
             _ => null,
         };
@@ -222,11 +224,11 @@ internal sealed class FieldCheck
     private string? EssentialField() =>
         _command switch
         {
-            { Name: "setData" } => "data",
-            { Name: "reschedule" } => "starts",
-            { Name: "do", Conference: null, Fields.Act: RoomAct.Title or RoomAct.Topic } => "text",
-            { Name: "do", Conference.Act: ConferenceAct.Send } => "media",
-            { Name: "do", Conference.Act: var act } when ConcernsOthers(act) => "whom",
+            { Name: CommandNames.SetData } => "data",
+            { Name: CommandNames.Reschedule } => "starts",
+            { Name: CommandNames.Do, Conference: null, Fields.Act: RoomAct.Title or RoomAct.Topic } => "text",
+            { Name: CommandNames.Do, Conference.Act: ConferenceAct.Send } => "media",
+            { Name: CommandNames.Do, Conference.Act: var act } when ConcernsOthers(act) => "whom",
             _ => null,
         };
 

@@ -18,9 +18,10 @@ internal static class MediaFields
         error = "";
         switch (command)
         {
-            case "publish" when ReadText(root, "sdp") is { } offer && ReadList(root, "kinds", ReadKind) is { } kinds:
+            case CommandNames.Publish
+                when ReadText(root, "sdp") is { } offer && ReadList(root, "kinds", ReadKind) is { } kinds:
                 return new MediaRequest.Publish(offer, kinds);
-            case "subscribe" when ReadList(root, "streams", ReadStream) is { } streams:
+            case CommandNames.Subscribe when ReadList(root, "streams", ReadStream) is { } streams:
                 if (streams.Count(s => s.Kind != MediaKind.Audio) <= MediaUse.VideosMax)
                     return new MediaRequest.Subscribe(streams)
                     {
@@ -28,9 +29,9 @@ internal static class MediaFields
                     };
                 error = $"a participant receives at most {MediaUse.VideosMax} video streams; choose among them.";
                 return null;
-            case "answer" when ReadText(root, "sdp") is { } answer:
+            case CommandNames.Answer when ReadText(root, "sdp") is { } answer:
                 return new MediaRequest.Answer(answer);
-            case "candidates"
+            case CommandNames.Candidates
                 when ReadText(root, "way") is "send" or "receive"
                     && ReadList(root, "candidates", c => c.ValueKind == JsonValueKind.String ? c.GetString() : null)
                         is { } candidates:
@@ -38,15 +39,15 @@ internal static class MediaFields
                     ReadText(root, "way") == "send" ? MediaWay.Sending : MediaWay.Receiving,
                     candidates
                 );
-            case "stop":
+            case CommandNames.Stop:
                 return new MediaRequest.Stop();
         }
         error = command switch
         {
-            "publish" =>
+            CommandNames.Publish =>
                 "it needs the sdp of an offer, and kinds with one entry for each section: audio, camera or screen.",
-            "subscribe" => "it needs streams, a list of users and kinds.",
-            "answer" => "it needs the sdp of an answer.",
+            CommandNames.Subscribe => "it needs streams, a list of users and kinds.",
+            CommandNames.Answer => "it needs the sdp of an answer.",
             _ => "it needs a way, send or receive, and candidates, a list of strings.",
         };
         return null;

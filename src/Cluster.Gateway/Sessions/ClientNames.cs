@@ -94,7 +94,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         directory is not null
         && (
             (command.Room is { } room && IsUnresolved(room))
-            || (command.Name == "do" && TargetUserOf(command).Length > 0)
+            || (command.Name == CommandNames.Do && TargetUserOf(command).Length > 0)
             || HasUsers(command)
             || HasAuthor(command)
             || ErasedRecipientOf(command) is not null
@@ -132,20 +132,24 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
 
         if (HasUsers(command))
             return Result.Of(await ResolveUsersAsync(caller, command).ConfigureAwait(false));
-        if (command.Name == "do" && ChatNames.IsUser(TargetUserOf(command)))
+        if (command.Name == CommandNames.Do && ChatNames.IsUser(TargetUserOf(command)))
             return await ResolveTargetUserAsync(caller, command).ConfigureAwait(false);
         return Result.Of(command);
     }
 
-    private static bool IsWrite(ClientFrame.Command command) => command.Name is "say" or "attach";
+    private static bool IsWrite(ClientFrame.Command command) => command.Name is CommandNames.Say or CommandNames.Attach;
 
     private static string TargetUserOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
 
     private static bool HasAuthor(ClientFrame.Command command) =>
-        command.Name == "search" && ChatNames.IsUser(command.Fields.Author);
+        command.Name == CommandNames.Search && ChatNames.IsUser(command.Fields.Author);
 
     private static bool HasUsers(ClientFrame.Command command) =>
-        command is { Name: "presence" or "watch" or "users", Users.Length: > 0 and <= GatewayLimits.WatchedMax };
+        command
+            is {
+                Name: CommandNames.Presence or CommandNames.Watch or CommandNames.Users,
+                Users.Length: > 0 and <= GatewayLimits.WatchedMax
+            };
 
     private string? ErasedRecipientOf(ClientFrame.Command command) =>
         !_erased.IsEmpty

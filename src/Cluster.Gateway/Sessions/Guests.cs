@@ -80,19 +80,19 @@ internal static class Guests
     public static Rejection? Check(GuestLink link, string command, string? room) =>
         command switch
         {
-            "ping" or "users" => null,
-            "join"
-            or "leave"
-            or "say"
-            or "delete"
-            or "history"
-            or "do"
-            or "state"
-            or "publish"
-            or "subscribe"
-            or "answer"
-            or "candidates"
-            or "stop" when room == ConferenceKey.Of(link.Conference) => null,
+            CommandNames.Ping or CommandNames.Users => null,
+            CommandNames.Join
+            or CommandNames.Leave
+            or CommandNames.Say
+            or CommandNames.Delete
+            or CommandNames.History
+            or CommandNames.Do
+            or CommandNames.State
+            or CommandNames.Publish
+            or CommandNames.Subscribe
+            or CommandNames.Answer
+            or CommandNames.Candidates
+            or CommandNames.Stop when room == ConferenceKey.Of(link.Conference) => null,
             _ => s_notAllowed,
         };
 }

@@ -74,7 +74,7 @@ internal sealed class SessionCommands(GatewaySession session)
         Interlocked.Increment(ref _pendingCount);
         var running = binding switch
         {
-            _ when command is { Name: "join", Fields.IfMember: true } => SubscribeAsync(command, key!),
+            _ when command is { Name: CommandNames.Join, Fields.IfMember: true } => SubscribeAsync(command, key!),
             RoomBinding change => ExecuteRoomCommandAsync(command, key!, change.CreateCommand(session.User, command)),
             _ => ExecuteUnorderedAsync(command, binding!, key),
         };
@@ -204,7 +204,7 @@ internal sealed class SessionCommands(GatewaySession session)
                 // to the socket.
                 ContinuesInline = roomCommand is SayCommand && session.Gateway.Dispatcher.Filters is null,
             };
-            if (command is { Name: "say", Fields.OutboxKey: not "" })
+            if (command is { Name: CommandNames.Say, Fields.OutboxKey: not "" })
                 request = WithOutboxKey(request, command);
             var rejection = await Targets.CheckAsync(key, command.Fields).ConfigureAwait(false);
             if (rejection is null)

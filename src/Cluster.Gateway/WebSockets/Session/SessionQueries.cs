@@ -32,14 +32,14 @@ internal static class SessionQueries
             _ when command.Entity is { } fields => session.Entities.ExecuteAsync(command.Id, command.Name, fields),
             _ => command.Name switch
             {
-                "history" => new HistoryQuery(session, command, key!).ReplyAsync(),
-                "attach" => SendAsync(session, AttachAsync(session, command, key!)),
-                "file" => SendAsync(session, FileAsync(session, command, key!)),
-                "typing" => SendAsync(session, session.Notifications.HandleTypingAsync(command, key!)),
-                "focus" => SendAsync(session, session.Notifications.FocusAsync(command, key)),
-                "unsubscribe" => session.Subscriptions.UnsubscribeAsync(command),
-                "watch" => session.Notifications.WatchAsync(command),
-                "ping" => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
+                CommandNames.History => new HistoryQuery(session, command, key!).ReplyAsync(),
+                CommandNames.Attach => SendAsync(session, AttachAsync(session, command, key!)),
+                CommandNames.File => SendAsync(session, FileAsync(session, command, key!)),
+                CommandNames.Typing => SendAsync(session, session.Notifications.HandleTypingAsync(command, key!)),
+                CommandNames.Focus => SendAsync(session, session.Notifications.FocusAsync(command, key)),
+                CommandNames.Unsubscribe => session.Subscriptions.UnsubscribeAsync(command),
+                CommandNames.Watch => session.Notifications.WatchAsync(command),
+                CommandNames.Ping => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
                 _ => throw new UnreachableException($"{command.Name} has no handler."),
             },
         };

@@ -52,7 +52,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                     when session.CheckGuestAccess(guestCommand.Name, guestCommand.Room) is { } rejection:
                     commands.Reject(guestCommand, rejection);
                     break;
-                case ClientFrame.Command { Name: "renew" } renewal:
+                case ClientFrame.Command { Name: CommandNames.Renew } renewal:
                     writer.Send(await session.SignIn.RenewAsync(renewal).ConfigureAwait(false));
                     break;
                 case ClientFrame.Command unresolved when session.Names.NeedsDirectory(unresolved):
@@ -95,7 +95,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         }
 
         var guestRejection = hello
-            .Rooms.Select(resumed => session.CheckGuestAccess("join", resumed.Room))
+            .Rooms.Select(resumed => session.CheckGuestAccess(CommandNames.Join, resumed.Room))
             .FirstOrDefault(reason => reason is not null);
         return guestRejection is null ? null : ("BadFrame", $"hello: {guestRejection.Message}");
     }
