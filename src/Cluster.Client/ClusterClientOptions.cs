@@ -33,7 +33,8 @@ public sealed record ClusterClientOptions
     /// <remarks>
     /// Before a connection attempt the callback has the same timeout as the host (<see cref="ConnectTimeout"/>); for a
     /// renewal it has 10 s. If the callback fails or times out, the attempt uses the previous token, or fails if there
-    /// is none. A failed renewal is retried with backoff.
+    /// is none. A failed renewal is retried with backoff. In a browser, which cannot set headers, the token is sent as
+    /// a WebSocket subprotocol.
     /// </remarks>
     public Func<CancellationToken, ValueTask<string>>? AccessToken { get; init; }
 
@@ -64,7 +65,8 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// The maximum number of commands in flight, 1 to 128; the server may ask for fewer. A sixteenth is kept for
-    /// streams and token renewals. Further commands wait, in call order for each room and each entity.
+    /// streams and token renewals. Further commands wait, in call order for each room and each entity. They pass the
+    /// calls to entities that have used their share.
     /// </summary>
     public int UnansweredMax { get; init; } = 128;
 

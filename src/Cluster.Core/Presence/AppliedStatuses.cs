@@ -3,7 +3,8 @@ using ActorCluster.Entities;
 namespace ActorCluster.Presence;
 
 /// <summary>
-/// Remembers the newest status command of recent clients, so that a retry does not undo a later change.
+/// Remembers the newest status command of recent clients, so that a retry does not undo a later change. Only a
+/// node's memory records this, so a retry can set the status again if a node has stopped or started meanwhile.
 /// </summary>
 internal sealed class AppliedStatuses
 {

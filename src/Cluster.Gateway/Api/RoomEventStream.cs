@@ -9,6 +9,11 @@ namespace ActorCluster.Gateway;
 /// Streams a room's items (its events as clients receive them) as server-sent events. An event's id is the item's
 /// sequence number and time, so a client that reconnects to any node can continue after that event.
 /// </summary>
+/// <remarks>
+/// A stream counts as a connection, so its user is online. A user who joins a conference by HTTP stays in it until they
+/// leave, even if their stream ends. Once they have also used a WebSocket or the hub there, they leave 20 s after their
+/// last connection ends, which may be such a stream.
+/// </remarks>
 internal sealed class RoomEventStream(
     ApiCall call,
     Subscriber subscriber,

@@ -8,6 +8,11 @@ namespace ActorCluster.Gateway;
 /// Checks the request target (path and query) of one route for mistakes that would make it do something other than the
 /// client intended. Other unknown parameters are ignored, because they may be the application's own.
 /// </summary>
+/// <remarks>
+/// A query parameter with two values is a mistake, and so is a field of the body in the query. To reach an existing
+/// room named "." or "..", a client puts a space before the name, as in <c>rooms/%20./messages</c>. A direct
+/// conversation with a user who has such an id needs a WebSocket or the hub.
+/// </remarks>
 /// <param name="parameters">The route's query parameters.</param>
 /// <param name="hasRoom">Whether the route's path names a room.</param>
 internal sealed class TargetCheck(string[] parameters, bool hasRoom)

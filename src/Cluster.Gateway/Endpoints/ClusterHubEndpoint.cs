@@ -13,6 +13,12 @@ public static class ClusterHubEndpoint
     /// Maps the hub of docs/signalr-rooms.md. Each connection acts as the signed-in user, with the same permissions,
     /// policy, filters and rate limits as on a WebSocket, and is closed when the sign-in expires.
     /// </summary>
+    /// <remarks>
+    /// A connection counts against <c>Cluster:Limits:Connections</c>, and makes its user online. A request gets 401
+    /// without a user, 403 from a foreign origin, and 503 from a node that is full or not ready. A client that is
+    /// closed through <c>IClientSessions</c> does not reconnect by itself. ASP.NET Core logs a token in the query
+    /// string at the level <c>Information</c> of <c>Microsoft.AspNetCore.Hosting</c>.
+    /// </remarks>
     /// <param name="endpoints">The application.</param>
     /// <param name="pattern">The hub's path.</param>
     /// <param name="configure">Changes the transports and their options, as in <c>MapHub</c>.</param>

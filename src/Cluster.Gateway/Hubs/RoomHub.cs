@@ -19,6 +19,11 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
     /// <summary>
     /// Executes the client protocol's command with the given name and fields, and returns the fields of its reply.
     /// </summary>
+    /// <remarks>
+    /// The fields are an object, or a string with JSON, of up to 64 KB. Commands count towards <c>ApiLimits</c>. Those
+    /// for files, media and entities fail with <c>BadCommand</c>, as do <c>typing</c>, <c>focus</c>, <c>watch</c>,
+    /// <c>renew</c>, <c>unsubscribe</c> and <c>ping</c>. Numbers in custom data arrive as 64-bit integers or doubles.
+    /// </remarks>
     public Task<object?> Command(string? name, object? fields) =>
         WithHubErrorsAsync(async () =>
             HubValues.ToPlainValue(

@@ -50,7 +50,10 @@ export interface SessionOptions {
 export interface ClusterClientOptions extends SessionOptions {
   /** The path that the server passed to `MapClusterGateway`. `/ws` by default. */
   path?: string;
-  /** Called before each connection attempt, and after 80 % of a token's lifetime. */
+  /**
+   * Called before each connection attempt, within `connectTimeoutMs`, and after 80 % of a token's lifetime, within 10 s. A renewal that
+   * fails, or brings no later expiry, is retried after 250 ms; that pause doubles up to 30 s.
+   */
   accessToken?: AccessTokenCallback | null;
   /** Sent as `?user=`, for servers that trust it. */
   user?: string | null;
@@ -297,7 +300,7 @@ export class ClusterClient {
   }): Promise<{ rooms: OwnRoom[]; after?: number }>;
   /**
    * For work that can wait after a reconnect, such as `watch`. It calls `action` within 8 s, and sooner on a node with few clients.
-   * If the connection ends first, it does not call it.
+   * On a node with 1,000 clients it waits 3 to 6 s. If the connection ends first, it does not call it.
    */
   defer(action: () => void): void;
   /** Lists the public rooms, if the server allows that. The result's `behind` leads to the next page; it is empty on the last. */

@@ -429,7 +429,10 @@ export class ClusterClient {
     this.#asked = false;
   }
 
-  /** A page cannot ping, so a silent server is asked a question, which is a command: the session gives up a node that answers none. */
+  /**
+   * A page cannot ping, so a silent server is asked a question, which is a command: the session gives up a node that answers none. It does
+   * so only after two unanswered queries, because timers fire late in hidden tabs.
+   */
   #watch(socket) {
     this.#after(1000, () => {
       if (this.#socket !== socket) return;

@@ -51,7 +51,10 @@ export class Outbox {
   readonly user: string;
   /** The user's unsent messages, the oldest first. */
   readonly entries: readonly Readonly<OutboxEntry>[];
-  /** Resolves when the server has the message. To retry a rejected entry, pass its room and draft. */
+  /**
+   * Resolves when the server has the message, and stays pending past the end of its client. It fails with `Discarded` if the message was
+   * discarded, or another tab has sent it. To retry a rejected entry, pass its room and draft.
+   */
   send(room: Room, draft: OutboxDraft): Promise<Sequenced>;
   /** Notes the `seenSeq` and `seenAt` for a room's later messages that give none. */
   see(room: Room, seq: number, at?: number): void;

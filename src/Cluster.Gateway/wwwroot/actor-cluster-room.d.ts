@@ -20,36 +20,58 @@ export type MessageActions = (item: Message) => readonly { label: string; run: (
 
 /** The attributes of `<actor-cluster-room>`, for JSX typings. */
 export interface ActorClusterRoomAttributes {
+  /**
+   * Set exactly one of `room`, `private` and `direct`; the element waits until you do. It joins a room when it first shows it to a user in
+   * this browser. If the user leaves later, it offers a button to join again.
+   */
   room?: string;
   private?: string;
   direct?: string;
   /** Space-separated URLs. The page's origin and path base by default. */
   server?: string;
   path?: string;
+  /** After a failing status other than 401 and 403, the element shows that status and keeps trying. */
   'token-url'?: string;
   user?: string;
-  /** Unless it is absent or `false`, messages are shown with their Markdown. */
+  /** Unless it is absent or `false`, messages are shown with their Markdown. Otherwise only URLs and mentions are highlighted. */
   markdown?: boolean | '';
 }
 
 /** The events of `<actor-cluster-room>`. They bubble. */
 export interface ActorClusterRoomEvents {
+  /** New items have arrived. Loading history does not raise it. */
   'actor-cluster-items': CustomEvent<{ room: Room; items: Item[] }>;
   'actor-cluster-error': CustomEvent<{ code: ErrorCode; message: string }>;
   'actor-cluster-connection': CustomEvent<ConnectionChange>;
 }
 
+/**
+ * Its properties may be set before the module has loaded. Elements with the same settings share a connection, which closes with the last of
+ * them, once the queue is empty or a minute has passed; the user stays a member. The browser asks before it leaves a page with waiting
+ * acts. Messages do not count as read while the window has no focus (in a frame of another origin: the frame), or while the page hides,
+ * clips or covers the element, or gives it `inert` or `pointer-events: none`. The element cannot detect a cover that leaves its middle
+ * free, lets clicks through, or lies outside its frame or window; set `hidden` on it then. A count such as "2+ replies" includes only the
+ * replies that the timeline has loaded.
+ */
 export class ActorClusterRoom extends HTMLElement {
-  /** Takes precedence over the attribute `token-url`. */
+  /**
+   * Takes precedence over the attribute `token-url`. Replacing it causes a reconnect only at the next change of rooms, so pass the same
+   * function in each render.
+   */
   accessToken: AccessTokenCallback | null;
   /** Keeps drafts and unsent messages. `localStorage` by default; null for none. */
   storage: TextStorage | null;
+  /** Called whenever a message is drawn. If it throws, the message's text is shown. */
   renderMessage: MessageRenderer | null;
   renderRow: RowRenderer | null;
   actions: MessageActions | null;
   /** The store that it draws. One that you set takes the place of `server`, `path`, `user`, the token and `storage`. */
   store: ChatStore | null;
-  /** The element's own client on the store's connection, for further commands. Null without a room or a document. */
+  /**
+   * The element's own client on the store's connection, for further commands. Null without a room or a document. A changed attribute or a
+   * failed first connection replaces it, so read it again on each `actor-cluster-connection` event. Its pending calls then fail with
+   * `Disposed`, and may have taken effect.
+   */
   readonly client: ClusterClient | null;
   /** Sends a message as the user. Resolves when it is on stable storage. */
   send(text: string, content?: MessageContent): Promise<Sequenced>;

@@ -278,7 +278,9 @@ export interface QueuedAct {
   readonly seq: number | null;
   /** Its text, emoji or title. */
   readonly text: string;
-  /** False if the storage is off, full or forbidden. The act then lasts only as long as the page. */
+  /**
+   * False before the page's first connection, and if the storage is off, full or forbidden. The act then lasts only as long as the page.
+   */
   readonly isStored: boolean;
   /** Null while it waits. */
   readonly rejection: Rejection | null;
@@ -299,7 +301,12 @@ export interface ConnectionSnapshot {
 export interface ChatStore {
   readonly connection: Source<ConnectionSnapshot>;
   readonly rooms: Source<RoomsSnapshot>;
-  /** The oldest first. Read positions are left out. */
+  /**
+   * The oldest first. Read positions are left out. Beyond 200 messages or 1,000 other acts, an action throws `TooManyWaiting`. An act is
+   * rejected as `Outdated` after 23 hours. A tab that has only lost its connection keeps its acts, and later ones that depend on them wait.
+   * After a tab has crashed during an upload, later messages of that room wait for 90 s. A message that waits for over 3 s, for a room that
+   * its page has not seen, is rejected if that name ever had a deleted room.
+   */
   readonly queue: Source<readonly QueuedAct[]>;
   /** Showing a room does not join it. `Data` is the type of your messages' `data`. */
   readonly room: <Data = Json>(address: RoomAddress) => RoomHandle<Data>;
@@ -315,7 +322,10 @@ export interface ChatStore {
   readonly retry: (id: string) => void;
   /** For other commands, such as searches. It uses the store's connection. Read it anew for each use. */
   readonly client: ClusterClient;
-  /** Replaces the connection, as after a sign-in. The server may then name another user. */
+  /**
+   * Replaces the connection, as after a sign-in. The server may then name another user. If it does so without this call, the store ends
+   * with `OtherUser`, and no longer shows the rooms and texts.
+   */
   readonly reconnect: () => void;
   /** Ends the store for all that use it. The queue and the drafts stay in the storage. */
   readonly close: () => void;

@@ -8,6 +8,7 @@ public sealed class ClusterBackplaneOptions
     /// <summary>
     /// The maximum size of a message in bytes, in any one hub protocol: 1 KiB to 128 MiB, by default 4 MiB. A larger
     /// message is not sent, and the call throws. A message to a single connection of the same node has no limit.
+    /// Messages below the limit are split to fit Akka.Remote's frames.
     /// </summary>
     public int MaxMessageBytes { get; set; } = 4 * Mebibyte;
 

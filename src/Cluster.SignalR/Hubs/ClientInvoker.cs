@@ -8,6 +8,11 @@ namespace ActorCluster.SignalR;
 /// Invokes a method on a client of any node and waits for its result. It throws the same exceptions as SignalR's own
 /// lifetime managers, because applications rely on them.
 /// </summary>
+/// <remarks>
+/// It throws <c>HubException</c> if the client throws or returns a wrong type, if the call is cancelled, or if a client
+/// on another node disconnects. It throws <c>IOException</c> if a client on this node disconnects, if the connection is
+/// unknown, or if the client's node is removed or stays silent for the timeout.
+/// </remarks>
 internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer serializer)
 {
     public async Task<T> InvokeAsync<T>(string connectionId, string method, object?[] args, CancellationToken cancel)

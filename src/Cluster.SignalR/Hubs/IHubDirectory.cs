@@ -8,7 +8,9 @@ namespace ActorCluster.SignalR;
 /// <remarks>
 /// Queries are answered from this node's memory. The connections of a node that has crashed are listed until the
 /// cluster removes it. Every call throws <see cref="InvalidOperationException"/> if this node does not join the cluster
-/// in time, or has left it.
+/// in time, or has left it. A user's id is <c>Context.UserIdentifier</c>, which SignalR takes from the claim
+/// <c>NameIdentifier</c>; a connection without it is listed, but has no user. When a node is back after another has
+/// dropped its backlog, its watchers see that other node's connections leave and join again.
 /// </remarks>
 /// <typeparam name="THub">The hub.</typeparam>
 public interface IHubDirectory<THub>

@@ -24,7 +24,10 @@ public static class ClusterBackplaneExtensions
     /// Lets the application's hubs reach the clients of other nodes, and adds <see cref="IHubDirectory{THub}"/>.
     /// </summary>
     /// <remarks>
-    /// Blazor's hub stays local, as with <see cref="AddLocalHub{THub}"/>: a circuit never leaves its node.
+    /// Blazor's hub stays local, as with <see cref="AddLocalHub{THub}"/>: a circuit never leaves its node. A send, a
+    /// group change or a closing for an unknown connection id returns at once. If that connection exists on a node that
+    /// has been silent since the client connected, the call takes effect when that node is back. Before this node has
+    /// joined the cluster, only sends that are awaited one after the other keep their order.
     /// </remarks>
     /// <param name="signalR">The result of <c>AddSignalR()</c>.</param>
     /// <param name="configure">Changes the limits.</param>
