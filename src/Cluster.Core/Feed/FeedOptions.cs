@@ -11,6 +11,7 @@ public sealed class FeedOptions
 
     /// <summary>
     /// Whether a handler with a new name begins with the oldest stored event. By default it begins with the next event.
+    /// It applies only the first time that a name is used.
     /// </summary>
     public bool FromBeginning { get; set; }
 

@@ -35,7 +35,8 @@ public sealed class ClusterDatabase
     /// On PostgreSQL, it follows failovers and changed passwords as the node does. Its search path is by default the
     /// cluster's schema, so backups include the tables that it creates. Its pool does not reset sessions: use <c>SET LOCAL</c>.
     /// It takes part in a <c>TransactionScope</c>. Do not put it into options that several contexts share, as those of
-    /// <c>AddDbContextPool</c> and <c>AddDbContextFactory</c>: use <see cref="DataSource"/>.
+    /// <c>AddDbContextPool</c> and <c>AddDbContextFactory</c>: use <see cref="DataSource"/>. Unless you name a schema,
+    /// its isolation level is <c>READ COMMITTED</c>, whatever the role's default is.
     /// </remarks>
     /// <exception cref="DbException">The node has not found a server that accepts writes yet.</exception>
     public DbConnection CreateConnection() => _store.Engine.CreateForApplication(_store);

@@ -30,6 +30,8 @@ public static class ClusterHost
     /// database was unavailable for too long. 78: the database is not the one that the node used before.
     /// </returns>
     /// <remarks>
+    /// Configuration errors reject the start: invalid settings of the node or the log, a settings file or command line
+    /// that cannot be read, and addresses or certificates that Kestrel cannot use.
     /// An exception of the application passes through unchanged, including that of a <see cref="BackgroundService"/>
     /// which stops the host. Under <c>WebApplicationFactory</c>, the host is built only once, and a rejected start
     /// throws instead of returning 64. A host without a node, such as one with only the SignalR backplane, is rebuilt

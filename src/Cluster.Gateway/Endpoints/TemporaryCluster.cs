@@ -20,6 +20,8 @@ public static class TemporaryCluster
     /// <param name="section">The path of the section that the application passes to <c>WithClusterNode</c>.</param>
     /// <remarks>
     /// These values replace the application's, from whichever source. A later <c>UseSetting</c> replaces them in turn.
+    /// <c>Cluster:PublicUrl</c> is cleared. Webhooks, notifications, hooks and backups stay as they are configured. A
+    /// node that is downed does not rejoin.
     /// </remarks>
     public static IWebHostBuilder UseTemporaryCluster(this IWebHostBuilder builder, string section = "Cluster")
     {

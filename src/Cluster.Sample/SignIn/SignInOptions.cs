@@ -12,27 +12,37 @@ internal sealed class SignInOptions
     private const string Section = "SignIn";
     private const string BooleanHint = "give true or false";
 
-    /// <summary>Whether this server has its own accounts with passwords.</summary>
+    /// <summary>Whether the server has accounts with passwords. They are stored in the cluster's database.</summary>
     public bool Accounts { get; private set; } = true;
 
     /// <summary>
-    /// Whether users may register themselves. Null, the default, allows it only from this machine, so that a local
-    /// trial needs no settings and a public server is not open by accident. The listening addresses do not show whether
-    /// the server is public, because a proxy may be in front of it.
+    /// Who may register an account: everyone with <c>true</c>, and no one with <c>false</c>. Admins can create accounts
+    /// for others.
     /// </summary>
+    /// <value>Only a user who opens <c>localhost</c> on the server, and only without <c>Cluster:PublicUrl</c></value>
+    /// <remarks>
+    /// With the default, a local trial needs no settings and a public server is not open by accident. The listening
+    /// addresses do not show whether the server is public, because a proxy may be in front of it.
+    /// </remarks>
     public bool? Register { get; private set; }
 
     /// <summary>
-    /// The cookie's domain, for nodes with different host names under it. If it is empty, the cookie applies only to
-    /// the requested host.
+    /// The cookie domain that the nodes share, such as <c>chat.example.com</c> for <c>a.chat.example.com</c> and
+    /// <c>b.chat.example.com</c>. It keeps clients signed in when they fail over to another node.
     /// </summary>
+    /// <value>The requested host only</value>
     public string Domain { get; private set; } = "";
 
-    /// <summary>Whether conference hosts may create links for guests, who have no account.</summary>
+    /// <summary>
+    /// Whether the hosts of conferences may create links for guests, who have no account. A proxy that signs users in
+    /// must let guests reach the pages' static files and <c>/ws/guest</c>.
+    /// </summary>
     public bool Guests { get; private set; } = true;
 
+    /// <summary>Sign-in through an OpenID Connect provider.</summary>
     public OidcOptions Oidc { get; } = new();
 
+    /// <summary>A reverse proxy in front of the server, which may also sign users in.</summary>
     public ProxyOptions Proxy { get; } = new();
 
     /// <summary>Reads and validates the section.</summary>

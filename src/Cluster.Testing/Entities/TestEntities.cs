@@ -13,6 +13,7 @@ namespace ActorCluster.Testing;
 /// A call returns when all that follows from it has happened. What would be stuck or logged on a node, such as a
 /// failing effect or timer, makes the call throw an <see cref="EntityException"/>. So do rules that depend on private
 /// state, which JSON resets.
+/// Each later step attempts a stuck effect again, ahead of all others.
 /// </remarks>
 public sealed class TestEntities
 {
@@ -92,6 +93,7 @@ public sealed class TestEntities
         );
 
     /// <summary>Ends one of <see cref="Jobs"/> as if all its attempts had failed.</summary>
+    /// <remarks>Pass the error as a node gives it: <c>ExceptionType: message</c>, cut after 1,000 characters.</remarks>
     /// <exception cref="ArgumentException">The job is not among them.</exception>
     public void FailJob(Effect job, string error)
     {

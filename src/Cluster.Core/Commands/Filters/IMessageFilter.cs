@@ -43,6 +43,10 @@ public sealed record OutgoingMessage(string Room, string User, string Text)
     /// Whether the message is streamed, in which case <see cref="Text"/> is the whole text so far. The filter is called
     /// again as the text grows, with <see cref="EditOf"/> set.
     /// </summary>
+    /// <remarks>
+    /// If a filter rewrites the growing text to more than 32,000 UTF-16 code units, a client gets <c>TextTooLong</c>,
+    /// and a message of server code ends as interrupted.
+    /// </remarks>
     public bool IsPartial { get; init; }
 
     /// <summary>The application's type of the message, which an edit cannot change; empty for none.</summary>

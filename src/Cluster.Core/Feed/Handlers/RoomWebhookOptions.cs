@@ -10,26 +10,47 @@ namespace ActorCluster.Feed;
 /// </summary>
 public sealed class RoomWebhookOptions
 {
-    /// <summary>The http or https URL to post to. Redirects are not followed.</summary>
+    /// <summary>
+    /// The receiver's http or https URL. The node uses no proxy, follows no redirect, and does not connect to a
+    /// link-local address.
+    /// </summary>
+    /// <value>Required</value>
+    /// <remarks>
+    /// Requests have the header <c>User-Agent: ActorCluster/VERSION</c>. A connection is reused for only a minute, so a
+    /// change in DNS takes effect. If the name has several addresses and one is silent for 250 ms, the node tries the
+    /// next in parallel.
+    /// </remarks>
     public string Url { get; set; } = "";
 
     /// <summary>
-    /// The signing key: <c>whsec_</c> followed by Base64, or any text of 16 characters or more. During a rotation, give
-    /// two keys separated by a comma; each request is then signed with both.
+    /// The signing key: <c>whsec_</c> followed by Base64, or any text of 16 characters or more. It must differ from
+    /// <c>Cluster:Secret</c>. To rotate it, give the old and the new key, separated by a comma; each request is then
+    /// signed with both.
     /// </summary>
+    /// <value>Required</value>
+    /// <remarks>
+    /// Other text is used as the key without decoding. If the Base64 lacks its padding or is URL-safe, a request has
+    /// two signatures: one keyed with the whole text, and one with the decoded bytes. Some libraries, such as the one
+    /// for JavaScript, need the padding in their copy of the secret.
+    /// </remarks>
     public string Secret { get; set; } = "";
 
     /// <summary>
-    /// The types of events to send, separated by commas. By default all but <c>message.missed</c>,
-    /// <c>message.unread</c> and <c>room.deleted</c>.
+    /// The types of event to send, such as <c>message.sent</c>, separated by commas. <c>message.missed</c> needs
+    /// <c>WithPresence</c>.
     /// </summary>
+    /// <value>All but <c>message.missed</c>, <c>message.unread</c> and <c>room.deleted</c></value>
+    /// <remarks>
+    /// Missed and unread messages are sent by feed handlers of their own, <c>webhook-NAME-missed</c> and
+    /// <c>webhook-NAME-unread</c>.
+    /// </remarks>
     public string Events { get; set; } =
         string.Join(',', WebhookBody.Types.Except([WebhookBody.Missed, WebhookBody.Unread, WebhookBody.RoomDeleted]));
 
-    /// <summary>How many requests for different rooms run at the same time, 1 to 256; 4 by default.</summary>
+    /// <summary>How many requests, for different rooms, are sent at once; 1 to 256.</summary>
     public int Concurrency { get; set; } = 4;
 
-    /// <summary>The timeout of one request, 10 ms to 1 hour; 15 s by default.</summary>
+    /// <summary>The time limit of one request, 10 ms to 1 hour. Connecting may take at most 10 s of it.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 
     internal ImmutableArray<string> Types => CommaList.Split(Events.ToLowerInvariant());

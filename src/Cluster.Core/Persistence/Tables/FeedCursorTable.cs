@@ -11,6 +11,10 @@ internal static class FeedCursorTable
     public const string Name = "ac_feed_cursor";
 
     /// <summary>A feed handler that has not run for this long no longer delays the removal of rows.</summary>
+    /// <remarks>
+    /// That applies to the retention and to deleted entities. If an event that the handler waited at is gone when it
+    /// runs again, it repeats all later events, including those that an operator has skipped.
+    /// </remarks>
     public static readonly TimeSpan AbandonedAfter = TimeSpan.FromDays(7);
 
     /// <summary>Returns the SQL condition that a row of this table is not abandoned.</summary>

@@ -5,28 +5,34 @@ internal sealed class OidcOptions
 {
     private const int NameMax = 20;
 
-    /// <summary>The provider's URL. Empty turns OpenID sign-in off.</summary>
+    /// <summary>
+    /// The provider's https URL. Setting it turns this sign-in on. Register <c>https://HOST/account/oidc/callback</c>
+    /// with the provider.
+    /// </summary>
     public string Authority { get; set; } = "";
 
+    /// <summary>The sample's client id at the provider.</summary>
     public string ClientId { get; set; } = "";
 
-    /// <summary>Empty for a public client.</summary>
+    /// <summary>
+    /// The client secret; none for a public client. To read it from a file, set <c>ClientSecretFile</c> instead.
+    /// </summary>
     public string ClientSecret { get; set; } = "";
 
     /// <summary>
-    /// The provider's display name. It appears on the sign-in button and in its users' names, as in <c>ann@SSO</c>.
+    /// The provider's display name, of up to 20 characters. It appears on the sign-in button, and is appended to the
+    /// ids of its users. So the provider's user <c>ann@SSO</c> is distinct from the password account <c>ann</c>.
     /// </summary>
     public string Name { get; set; } = "SSO";
 
     /// <summary>
-    /// The claim that marks a user as an admin. If it is null, the provider's users are never admins.
+    /// The claim and value that grant admin rights, such as <c>groups=chat-admins</c>. Without it, the provider's users
+    /// are never admins.
     /// </summary>
     public AdminRule? Admin { get; set; }
 
-    /// <summary>
-    /// The scopes to request in addition to <c>openid</c> and <c>profile</c>. If this is empty, the scope with the name
-    /// of the <see cref="Admin"/> claim is requested, provided that the provider supports it.
-    /// </summary>
+    /// <summary>The scopes to request in addition to <c>openid</c> and <c>profile</c>.</summary>
+    /// <value>The claim in <c>Admin</c>, if the provider lists it as a scope</value>
     public string[] Scopes { get; set; } = [];
 
     public bool IsOn => Authority.Length > 0;

@@ -9,6 +9,7 @@ export const CALL_TYPE = 'call';
 export const DECLINED_TYPE = 'call-declined';
 /** The reactions to a call's message that end its ringing. */
 export const [ANSWERED, HUNG_UP] = ['📞', '📴'];
+/** How long a call rings, on the chat pages of the members who want all of the room's notifications. */
 export const RING_MS = 45000;
 
 /** @param {Item} item Returns null unless it is a call's message. */
