@@ -303,6 +303,9 @@ public static class ErrorCodes
     public const string TooManyEntities = "TooManyEntities";
 
     /// <summary>The sign-in is missing or was rejected. For <c>renew</c>, the new token was not accepted.</summary>
+    /// <remarks>
+    /// This client also reports the HTTP statuses 401 and 403 of a connection attempt with this code.
+    /// </remarks>
     public const string NoUser = "NoUser";
 
     /// <summary>
@@ -337,7 +340,7 @@ public static class ErrorCodes
     /// <summary>
     /// The session token is forged, has expired or is another user's, or a newer connection has presented it to this
     /// node, as after a user duplicates a browser tab. Reconnect without a token. For a file transfer, the URL has
-    /// expired or is not this cluster's.
+    /// expired or is not this cluster's; request a new URL and retry.
     /// </summary>
     public const string BadToken = "BadToken";
 
