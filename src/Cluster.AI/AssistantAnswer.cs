@@ -13,6 +13,12 @@ public sealed class AssistantAnswer
     /// The state of the answer's message. It is <see cref="StreamState.None"/> if the message was rejected or deleted,
     /// and <see cref="StreamState.Open"/> if it is left to another attempt.
     /// </summary>
+    /// <remarks>
+    /// An answer is complete only if the model's last round, after all tools, has text and ends properly. It is
+    /// interrupted if the model fails, stalls, ends early, refuses, gives no text, calls a tool that is not invoked,
+    /// reaches its token limit or is stopped by a content filter. A blank line separates the texts of two rounds.
+    /// Reasoning is not shown, unless the model's server sends it as ordinary text.
+    /// </remarks>
     public required StreamState State { get; init; }
 
     /// <summary>Why the answer is not complete; empty if it is.</summary>

@@ -12,6 +12,23 @@ public static class AssistantExtensions
     /// Adds an assistant: a bot that answers with a language model when it is mentioned in a room or receives a direct
     /// message. Call it on every node.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// An assistant exists from the start of the first node that has it until a week after the last one stops. In that
+    /// time, its questions wait for a node that has it and runs jobs. The node needs <c>AddClusterGateway</c> or
+    /// <c>AddClusterServices</c>.
+    /// </para>
+    /// <para>
+    /// A message is answered only once. An edit may add the mention for up to an hour. A reply to one of the
+    /// assistant's messages is not answered if it mentions only other members, or follows one who mentioned its author.
+    /// </para>
+    /// <para>
+    /// Questions are answered in parallel, and users and assistants take turns. Long jobs of other kinds can leave an
+    /// assistant one slot on a node. While a room is unavailable, each attempt waits for up to
+    /// <c>Cluster:Jobs:Timeout</c>. If a node fails and no other takes its job over within 30 s, the answer ends as
+    /// interrupted.
+    /// </para>
+    /// </remarks>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithChatRooms</c>.</param>
     /// <param name="user">The assistant's user id. Make sure that no real user can sign in with it.</param>
     /// <param name="configure">Sets the assistant's options.</param>

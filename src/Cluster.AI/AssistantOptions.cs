@@ -17,17 +17,44 @@ public sealed class AssistantOptions
     public string Instructions { get; set; } = "";
 
     /// <summary>The model, temperature, tools and so on. Each call gets a copy.</summary>
+    /// <remarks>
+    /// <para>
+    /// A tool gets the services of its answer's scope. It does not start once the answer is stopped, the question is
+    /// deleted or edited, or the user has lost the room, nor if the model's call was cut off, malformed or filtered by
+    /// its provider. The answer then ends. A retry of the job starts no tool if the question was ever edited.
+    /// </para>
+    /// <para>
+    /// A tool does not wait for the application's filters or the length limit, so it may run although the text before
+    /// it is rejected. None of this holds for tools that the chat client adds by itself. Text that is being streamed
+    /// goes on if its question is deleted or edited.
+    /// </para>
+    /// </remarks>
     public ChatOptions? Chat { get; set; }
 
     /// <summary>
     /// The maximum number of messages that are sent to the model, including the question: 1 to 1,000; 30 by default.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The messages are read when an answer begins. Its retries and tool rounds send them again, even if they have
+    /// since been edited, deleted or erased. A question in a thread gets that thread, and in a direct conversation also
+    /// the newest messages.
+    /// </para>
+    /// <para>
+    /// Custom data and the text of an open streamed message are replaced by a note. The model gets no reactions, pins,
+    /// display names, times, title or topic. It is not told of edits, nor of messages that exceed the limits.
+    /// </para>
+    /// </remarks>
     public int ContextMessages { get; set; } = 30;
 
     /// <summary>
     /// The maximum total length of the messages that are sent to the model, in UTF-16 code units; 32,000 by default.
     /// The question is always sent.
     /// </summary>
+    /// <remarks>
+    /// Notes and quotations do not count. After the question come the message that it answers, the first of its thread,
+    /// the rest of that thread, and the newest. A message that does not fit loses its middle.
+    /// </remarks>
     public int ContextCharacters { get; set; } = 32_000;
 
     /// <summary>
@@ -40,6 +67,11 @@ public sealed class AssistantOptions
     /// The maximum number of calls to the model for one answer: 1 to 5; 3 by default. A call is retried only if it
     /// fails before it has produced text or called a tool.
     /// </summary>
+    /// <remarks>
+    /// The pauses are 1 s, 2 s and so on, whatever <c>Retry-After</c> says. The chat client's own retries happen within
+    /// each call. After the last call, or at once after HTTP 400, 403, 413 or 422, the assistant logs a warning and
+    /// tries shorter prompts.
+    /// </remarks>
     public int Calls { get; set; } = 3;
 
     /// <summary>
@@ -62,6 +94,10 @@ public sealed class AssistantOptions
     /// Called after each attempt at an answer, with the services of its job; null for nothing. An exception is logged,
     /// and does not affect the answer.
     /// </summary>
+    /// <remarks>
+    /// It is not called if the node crashes. The job's span has the same usage, in the tags
+    /// <c>gen_ai.usage.input_tokens</c> and <c>gen_ai.usage.output_tokens</c>, beside <c>gen_ai.agent.id</c>.
+    /// </remarks>
     public Func<IServiceProvider, AssistantAnswer, Task>? OnAnswered { get; set; }
 
     internal IEnumerable<string> Validate()

@@ -68,6 +68,9 @@ public sealed class ClientOutbox
     }
 
     /// <summary>Lets a rejected message wait again.</summary>
+    /// <remarks>
+    /// If the outbox knows no item of its room, the message goes to whichever room has that name now.
+    /// </remarks>
     public Task RetryAsync(Guid key) =>
         ChangeAsync(key, entry =>
             entry.Code is null ? entry : new(key, entry.Message, _time.GetUtcNow()) { Cursor = entry.Cursor }

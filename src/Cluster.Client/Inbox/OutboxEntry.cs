@@ -33,6 +33,10 @@ public sealed record OutboxMessage(string Room, string Text)
     /// The time of that item. With it, the message is rejected if a restore has lost its private room, or the message
     /// that it answers.
     /// </summary>
+    /// <remarks>
+    /// A room that was created after this time rejects the message with <c>NotInRoom</c>. If the outbox knows no item,
+    /// a message that has waited for over 3 s gives the time of its writing, by the device's clock.
+    /// </remarks>
     public DateTimeOffset? SeenAt { get; init; }
 
     internal CommandFields Fields =>

@@ -535,6 +535,17 @@ public interface IChatRooms
     /// Sends a streamed message, whose text readers see while it is written, and returns when the message has ended.
     /// See docs/streaming.md.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The first piece is sent at once, and later ones every 50 ms. A piece may end within a surrogate pair. Filters do
+    /// not see the empty opening of the message, unless it has data.
+    /// </para>
+    /// <para>
+    /// Deleting the message, or erasing its author, ends it without text. After its end, an edit may have 32,000 UTF-16
+    /// code units, if it fits into a frame or request. Webhooks, notices and missed messages leave out a message that
+    /// was deleted while it was open. One that ended before any text is not reported as missed.
+    /// </para>
+    /// </remarks>
     /// <param name="room">The room's name.</param>
     /// <param name="user">The author, who must be a member.</param>
     /// <param name="pieces">
@@ -621,6 +632,11 @@ public interface IChatRooms
     /// Deletes a public or private room with its messages, files and members. The user must be an owner, unless
     /// <paramref name="isAdmin"/> is set. The name can be used again at once.
     /// </summary>
+    /// <remarks>
+    /// The next room of that name inherits nothing but the count of sequence numbers. The tombstone has the room's
+    /// name, the time and the user. Until the task <c>deleted-rooms</c> has removed the messages and files,
+    /// <c>ListenAsync</c>, <c>WatchMessageAsync</c>, <c>OpenFileAsync</c> and a user's export still reach them.
+    /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> DeleteRoomAsync(
         string room,
@@ -632,6 +648,11 @@ public interface IChatRooms
     /// <summary>
     /// Like <see cref="RoomsOfAsync"/>, with each room's <see cref="OwnRoom.LastMessage"/>.
     /// </summary>
+    /// <remarks>
+    /// The last message is the newest that the user may read among the room's last 1,000 events. It has at most 200
+    /// characters and one file, and neither data nor reactions. If it was deleted or erased, it is marked as deleted,
+    /// and has no text.
+    /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<IReadOnlyList<OwnRoom>> InboxOfAsync(string user, CancellationToken cancel = default) => throw Unsupported();
 

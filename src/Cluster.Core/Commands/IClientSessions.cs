@@ -13,6 +13,7 @@ public interface IClientSessions
     /// Closes all connections of a user. Returns when every node has confirmed it, or after
     /// <c>Cluster:Limits:AskTimeout</c> (5 seconds by default). The result names the nodes that did not confirm.
     /// </summary>
+    /// <remarks>The user also leaves the conferences that they had joined on those connections.</remarks>
     /// <param name="user">The name of the connections' principal.</param>
     /// <param name="cancel">Stops the wait; connections may still be closed.</param>
     Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default);
@@ -37,6 +38,12 @@ public interface IClientSessions
     /// If the policy rejects a subscription or fails, the client receives a <c>left</c> frame and the subscription
     /// ends. The user stays a member of a chat room, but leaves a conference. The result counts the subscriptions that
     /// ended. Release 0.2.1 does not support rechecks, so a node that runs it never confirms one.
+    /// <para>
+    /// If the policy throws or times out, the subscription ends with <c>Unavailable</c>. A subscription that is opening
+    /// at that moment is checked again before it delivers anything. The renewal of a token checks a connection's
+    /// subscriptions too, with the new claims; if the policy fails then, they continue, and the client retries the
+    /// renewal.
+    /// </para>
     /// </remarks>
     /// <param name="user">The user's id.</param>
     /// <param name="cancel">Stops the wait; subscriptions may still end.</param>

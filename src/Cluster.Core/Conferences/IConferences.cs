@@ -140,6 +140,11 @@ public interface IConferences
     /// <summary>
     /// Creates a link with which users without an account can enter the lobby, if the gateway allows guests.
     /// </summary>
+    /// <remarks>
+    /// A connection with a forged or expired link is rejected with <c>NoUser</c>, and a join with a revoked link with
+    /// <c>LinkRevoked</c>. A guest cannot be a host, and presence does not show them as online. The tag in a guest's id
+    /// has 11 characters, and is a hash of their client's secret, their name and the conference's name.
+    /// </remarks>
     /// <param name="conference">The conference's name.</param>
     /// <param name="host">One of the conference's hosts.</param>
     /// <param name="expires">When the link expires, within the next 90 days; by default after one day.</param>

@@ -1,6 +1,18 @@
 namespace ActorCluster.Placement;
 
 /// <summary>Explains which node's media server a conference uses, and why. Thread-safe.</summary>
+/// <remarks>
+/// <para>
+/// On SQLite, a placement waits for other writers, fails after three seconds, and is retried. A conference that fits on
+/// no node is retried with a backoff from one second to one minute. <c>IConferences.ListenAsync</c> reports each choice
+/// as a <c>Placed</c> entry.
+/// </para>
+/// <para>
+/// With media relays, the participants of a pinned conference move only if their server's node fails, shuts down or
+/// reaches the deadline of a drain. After an operator has moved a conference, all participants use that one server
+/// until it is placed again. A move to its home server is rejected.
+/// </para>
+/// </remarks>
 public interface IConferencePlacement
 {
     /// <summary>

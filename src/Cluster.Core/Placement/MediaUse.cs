@@ -35,6 +35,7 @@ internal readonly record struct MediaUse(int Participants, int Audio, int Camera
     /// <summary>
     /// The number of cameras that are forwarded in their low simulcast resolution, counted once for each receiver.
     /// </summary>
+    /// <remarks>Such a camera costs no more than a microphone, because its stream has no more packets.</remarks>
     public int SmallPictures { get; init; }
 
     /// <summary>The number of participants who cannot send, and so have one connection instead of two.</summary>

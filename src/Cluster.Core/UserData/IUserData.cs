@@ -27,6 +27,27 @@ public interface IUserData
     /// anything that the user writes later is kept. The request is stored, so another node continues it if a node
     /// fails. During a rolling update, it finishes only once all nodes are updated.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// Each message is deleted by its room, so sequence numbers keep having no gaps. Clients and feed handlers get a
+    /// <c>deleted</c> event for each message and an empty <c>topic</c> event for each topic, both without a user.
+    /// Afterwards, the user's content reaches a client only if a node had already queued it. Answers that an assistant
+    /// is writing for the user are deleted too.
+    /// </para>
+    /// <para>
+    /// A room forgets the user's invitations, guest role and right to return as its last owner, and records that as an
+    /// <c>erased</c> event. An owner is succeeded by a member who is neither a guest nor a bot. The only host of a
+    /// conference is succeeded by the participant who joined first, or else by a user who may enter, but never by a
+    /// guest. The blocks that the user has set end.
+    /// </para>
+    /// <para>
+    /// These traces go by themselves. The id in the record of a sign-out is dropped a day after the cookie would have
+    /// expired, and the id in an assistant's jobs with those jobs. The 32-bit hashes of the user's last commands, from
+    /// which only a very short text can be guessed, are dropped from the first snapshot that a room writes a day or
+    /// more later. The hourly clean-up deletes a copy that an interrupted <c>files move</c> or <c>files put-back</c>
+    /// finishes after the erasure. An open page shows the user's topics and titles until it is reloaded.
+    /// </para>
+    /// </remarks>
     /// <param name="user">The user's id, exactly as it is stored.</param>
     /// <param name="cancel">Stops the wait; the erasure itself continues.</param>
     /// <returns>The finished erasure.</returns>
@@ -55,6 +76,7 @@ public sealed record UserErasure(string User, DateTimeOffset RequestedAt)
     public bool IsDone { get; init; }
 
     /// <summary>The fraction of the journal that has been searched, 0 to 1.</summary>
+    /// <remarks>It can fall while the journal grows.</remarks>
     public double Progress { get; init; }
 
     /// <summary>The number of deleted messages. After a node failure, it may be too low.</summary>

@@ -23,6 +23,30 @@ public static class ClusterAccounts
     /// Each signed-in request of the application is then checked in the database. The start is rejected unless
     /// <see cref="ClusterGatewayOptions.UserIdClaim"/> names the account's id, and the user manager is a
     /// <see cref="ClusterUserManager{TUser}"/>.
+    /// <para>
+    /// Nodes learn of these events through the database, so a partition between them delays nothing. The account's id
+    /// is the user id even if an external login has added a claim <c>sub</c>. A principal that you build yourself needs
+    /// Identity's claims for the id and the security stamp. Your own <c>OnValidatePrincipal</c> runs only in requests,
+    /// and closes connections only if it calls <c>SignOutAsync</c>. An open control centre is checked once a minute.
+    /// One sign-out ends all of a user's cookies from before this call was added. A client with a bearer token must log
+    /// in again after each change by <c>manage/2fa</c>.
+    /// </para>
+    /// <para>
+    /// A change by SQL or another program applies to requests at once. It closes connections within 10 s, plus 1 s for
+    /// every 50 sign-ins that are connected to the node. Such a lock counts only while more than
+    /// <c>DefaultLockoutTimeSpan</c> and a minute remain. Let such a change set a new <c>ConcurrencyStamp</c>, because
+    /// Identity saves whole rows, and a request that is under way would undo it. An account counts as deleted once the
+    /// store stops finding it, within an hour after <c>DeleteAsync</c>.
+    /// </para>
+    /// <para>
+    /// If a request takes more than half a second after it has changed the stamp, that browser's other tabs may need a
+    /// reload. If you roll such a change back, the browser must sign in again. Where writers block readers, as in
+    /// SQLite with <c>Cache=Shared</c>, do not sign in, sign out or delete after a change in a transaction of your own.
+    /// </para>
+    /// <para>
+    /// A <c>POST</c> to a path that ends in <c>/Account/Manage/DownloadPersonalData</c> and returns JSON gets the
+    /// user's export instead. A node runs four of these at a time, two for one user, and answers further ones with 429.
+    /// </para>
     /// </remarks>
     public static IdentityBuilder AddClusterAccounts(this IdentityBuilder identity)
     {

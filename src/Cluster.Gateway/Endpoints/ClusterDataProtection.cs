@@ -23,6 +23,11 @@ public static class ClusterDataProtection
     /// sign in again. JSON Web Tokens do not use Data Protection, and do not need this method. When
     /// <see cref="IKeyManager"/> creates or revokes a key, the call either stores the change or throws. Other nodes see
     /// the change in about a second.
+    /// <para>
+    /// A revocation date more than five minutes ahead is rejected, because no user could sign in until then. A token
+    /// with an unknown key makes a node check the database at once. A node that cannot reach the database uses the keys
+    /// that it has.
+    /// </para>
     /// </remarks>
     public static IDataProtectionBuilder PersistKeysToCluster(this IDataProtectionBuilder builder)
     {

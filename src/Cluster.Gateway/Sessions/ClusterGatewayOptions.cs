@@ -22,6 +22,10 @@ public sealed class ClusterGatewayOptions
     /// The claim that is shown to other users; empty for none. By default it is <c>name</c>. If the user id is
     /// <c>Identity.Name</c>, the default is none, because that id may be a pseudonym which the real name would expose.
     /// </summary>
+    /// <remarks>
+    /// The name is truncated to 100 Unicode code points, and stored at each sign-in. A sign-in without the claim keeps
+    /// the stored name, because a user's tokens may not all have one.
+    /// </remarks>
     public string? DisplayNameClaim { get; set; }
 
     /// <summary>

@@ -11,6 +11,16 @@ namespace ActorCluster.Gateway;
 /// <remarks>
 /// If a call throws, or takes longer than <c>Cluster:Limits:PolicyTimeout</c>, the request has no effect and the client
 /// is told to retry.
+/// <para>
+/// A user's requests reach a room in the order in which the node received them, however long the policy takes. If a
+/// command has already taken effect, its retry with the same idempotency key succeeds, even if the policy would now
+/// reject it. The retry of a join or a creation still needs <c>Read</c>.
+/// </para>
+/// <para>
+/// A leave always succeeds. Right after a reconnect, the events that the client missed are delivered before it only if
+/// the policy allows <c>Read</c>. They also need <c>Join</c> if the user is no longer a member, or declines an
+/// invitation. Declaring which media one sends needs no wish, but sending them needs <c>Read</c>.
+/// </para>
 /// </remarks>
 public interface IRoomPolicy
 {

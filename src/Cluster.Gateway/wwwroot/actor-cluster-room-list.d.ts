@@ -19,9 +19,18 @@ export interface ActorClusterRoomListEvents {
   'actor-cluster-select': CustomEvent<{ room: Room; kind: RoomKind; name: string }>;
   /** `selectedLabel` has changed. */
   'actor-cluster-label': CustomEvent<{ label: string }>;
+  /** `rooms` has changed, such as for a badge. */
   'actor-cluster-rooms': CustomEvent<{ rooms: OwnRoom[] }>;
 }
 
+/**
+ * The user's invitations and rooms. It lists up to 5,000 rooms, and sees changes in 1,000 of them at once, and in the others within a
+ * minute. Below the list, the user chooses the notices of the selected room. A mute ends by the device's clock. The element raises no
+ * desktop notifications.
+ *
+ * Style it with `::part`: `frame`, `rooms`, `room` (with `selected` and `unread`), `label`, `preview`, `note`, `count`, `mentions`,
+ * `empty`, `notify`, `status`, `unsent` and `error`.
+ */
 export class ActorClusterRoomList extends HTMLElement {
   accessToken: AccessTokenCallback | null;
   /** Give it the same storage as the room element. */

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests.Authorization;
 
-/// <summary>The example of docs/tenants.md, with the customers acme and zeta.</summary>
+/// <summary>The example of tenants in docs/authorization.md, with the customers acme and zeta.</summary>
 public sealed class TenantTests(TenantTests.App app) : IClassFixture<TenantTests.App>
 {
     private const string ForeignAdmin = "zeta.zoe/admin";
@@ -23,7 +23,7 @@ public sealed class TenantTests(TenantTests.App app) : IClassFixture<TenantTests
 
         Assert.Contains(
             code[code.IndexOf("sealed class", StringComparison.Ordinal)..],
-            Read("docs/tenants.md"),
+            Read("docs/authorization.md"),
             StringComparison.Ordinal
         );
     }

@@ -11,6 +11,11 @@ namespace ActorCluster.Commands;
 /// Appends a client's piece of text to its open streamed message. The piece is stored before the reply, and a retry is
 /// safe.
 /// </summary>
+/// <remarks>
+/// Another text under a used number is rejected with <c>WrongPiece</c>. The room checks this for the newest 128 pieces
+/// since it last moved, and only by the text's length once the message has ended. Filters see a client's empty opening,
+/// so a client should open with its first words if a filter rejects blank messages.
+/// </remarks>
 /// <param name="Room">The room's key.</param>
 /// <param name="MessageSeq">The message's sequence number.</param>
 /// <param name="Number">The piece's number, counted from 1.</param>

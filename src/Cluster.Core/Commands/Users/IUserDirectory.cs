@@ -15,6 +15,22 @@ namespace ActorCluster.Users;
 public interface IUserDirectory
 {
     /// <summary>Resolves a name that a client has sent to a user id.</summary>
+    /// <remarks>
+    /// <para>
+    /// A direct conversation, an invitation or a ban for an unknown name is rejected with <c>UnknownUser</c>, but an
+    /// existing conversation can still be read. Other actions use an unknown name as an id, so that a deleted user can
+    /// still be removed from a room. The commands <c>presence</c>, <c>watch</c> and <c>users</c> list it under
+    /// <c>unknown</c>.
+    /// </para>
+    /// <para>
+    /// An existing conversation keeps its meaning if a deleted user's id now resolves to another user. It is still
+    /// opened under that name, and cannot be written to. The new user must be addressed by id.
+    /// </para>
+    /// <para>
+    /// A connection caches the id of a conversation's other user, so it can still write to a user who has since been
+    /// deleted. Once that user is erased, the connection asks again before each message.
+    /// </para>
+    /// </remarks>
     /// <param name="caller">The signed-in user, for directories that hide some users from others.</param>
     /// <param name="name">
     /// A user id, or whatever else your sign-in accepts for one, such as another spelling or an address.

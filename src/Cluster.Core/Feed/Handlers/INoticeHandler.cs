@@ -7,6 +7,11 @@ namespace ActorCluster.Feed;
 /// is online. Add it with <c>WithNoticeHandler</c>. It runs like an <see cref="IFeedHandler"/>: at least once, and again
 /// after a failure.
 /// </summary>
+/// <remarks>
+/// Bots and invited users get no notice. Neither does a user who has blocked the author, or has hidden the conversation
+/// since. A mention that an edit adds after the delay causes none. The handler's <c>feed.lag</c> includes the delay.
+/// Handlers of missed messages ignore the members' choices of notices.
+/// </remarks>
 public interface INoticeHandler
 {
     /// <summary>Notifies one user of the unread messages in one room.</summary>

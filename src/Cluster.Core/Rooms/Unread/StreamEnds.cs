@@ -7,6 +7,11 @@ namespace ActorCluster.Rooms;
 /// The table of the sequence numbers at which streamed messages began (<c>seq</c>) and ended (<c>ended</c>). A message
 /// is unread for a member whose read position lies between the two.
 /// </summary>
+/// <remarks>
+/// This applies to counts, mentions and missed messages, for the members who joined before the message began. A
+/// position that is set afterwards covers the ends that precede the next message. To be sure, a client sends the
+/// sequence number of the newest item, or the message's <c>endSeq</c>.
+/// </remarks>
 internal sealed class StreamEnds(StoreAddress store)
 {
     private readonly string _table = store.Table(RoomSchema.StreamEnds);
