@@ -5,6 +5,13 @@ namespace ActorCluster.Client;
 /// <summary>
 /// One of the application's entities. The server's <c>IEntityPolicy</c> decides who may use it. Thread-safe.
 /// </summary>
+/// <remarks>
+/// A client has up to 120 calls in flight, and a call that is retried keeps its place. Entities get at most 96 places,
+/// and one entity 64, or 8 while one of its calls is retried. So several failing entities, a failing room or the rate
+/// limit can hold up calls to other entities. Streams and token renewals have 8 further places. A connected client does
+/// not limit the calls that wait, so await your calls. On a slow link, replies can wait behind the events of streams
+/// that catch up, so follow from the sequence number of the state where you can.
+/// </remarks>
 public sealed class ClientEntity
 {
     private readonly CommandSender _sender;

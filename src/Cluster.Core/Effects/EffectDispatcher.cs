@@ -12,6 +12,11 @@ namespace ActorCluster.Effects;
 /// Delivers the first row of each lane that is woken. It keeps no effect in memory: each attempt begins by reading the
 /// lane, so the database alone decides the order. Thread-safe.
 /// </summary>
+/// <remarks>
+/// A failed effect is retried for ever, with pauses that grow to a minute. It holds up its lane, including the outcomes
+/// that travel in the same direction. After a restore, the backup's waiting effects continue, so a job that ran after
+/// the backup was made runs again.
+/// </remarks>
 internal sealed class EffectDispatcher
 {
     /// <summary>This many transient failures in a row, as while the receiver moves, count as one attempt.</summary>

@@ -9,6 +9,11 @@ public interface IEffects
     /// Stores effects in a transaction, so that they happen if and only if it commits. Each receiver gets them in the
     /// order of these calls, and after those of transactions that committed before this one began.
     /// </summary>
+    /// <remarks>
+    /// The sender is called <c>application</c>. A copy of the database with the same identity is not told from the
+    /// original. On SQLite, the transaction may wait seconds for its turn while the cluster is busy, and this call
+    /// turns <c>secure_delete</c> on for the connection, so that SQLite overwrites what it frees.
+    /// </remarks>
     /// <param name="transaction">
     /// An open transaction on the cluster's PostgreSQL database or SQLite file. With EF Core, pass
     /// <c>GetDbTransaction()</c> of its transaction.

@@ -8,28 +8,33 @@ namespace ActorCluster.Jobs;
 /// </summary>
 public sealed class ScheduleOptions
 {
-    /// <summary>The kind of job to queue.</summary>
+    /// <summary>
+    /// The kind of job to queue. A node that has not registered it with <c>WithJob</c> does not start.
+    /// </summary>
+    /// <value>None; required</value>
     public string Job { get; set; } = "";
 
     /// <summary>
     /// The schedule as a Quartz cron expression, whose first field is the second, such as <c>0 0 3 * * ?</c>.
     /// </summary>
+    /// <value>None; required</value>
     public string Cron { get; set; } = "";
 
     /// <summary>
-    /// The time zone by its IANA or Windows name, such as <c>Asia/Tokyo</c>. Both work on every system.
+    /// The time zone by its IANA or Windows name, such as <c>Asia/Tokyo</c> or <c>Tokyo Standard Time</c>. Both work on
+    /// every system. The rules come from the machine, so Linux needs the package <c>tzdata</c>.
     /// </summary>
     public string Zone { get; set; } = "UTC";
 
     /// <summary>Whether the schedule is active. Times that pass while it is paused are not caught up.</summary>
     public bool Enabled { get; set; } = true;
 
-    /// <summary>The input of each job.</summary>
+    /// <summary>The input of each job, at most 65,536 UTF-16 code units.</summary>
     public string Input { get; set; } = "";
 
     /// <summary>
-    /// Times that were missed while no controller ran are caught up if they are no older than this; 1 minute to 366
-    /// days.
+    /// How far back the times that were missed while no controller ran are caught up, 1 minute to 366 days. Earlier
+    /// times get no job, and a notification reports them.
     /// </summary>
     public TimeSpan CatchUp { get; set; } = TimeSpan.FromDays(1);
 

@@ -13,6 +13,18 @@ namespace ActorCluster.Hosting;
 /// Builds the HOCON settings that ActorCluster needs for the whole actor system. They are fallbacks, so the
 /// application's own values take precedence.
 /// </summary>
+/// <remarks>
+/// <para>
+/// The failure detector only has to find paused or partitioned nodes. A crash is detected at once, because the
+/// operating system or the database releases a lock that the process held. The intervals of gossip, leader actions and
+/// the reaper are short so that downed nodes are removed sooner. The timeout of <c>before-service-unbind</c> leaves
+/// time for the <c>ControllerStop</c> hook, because the node that takes over the controller waits for it.
+/// </para>
+/// <para>
+/// Under <c>akka.remote.dot-netty.tcp</c>, the transport also reads <c>hostname</c>, <c>port</c>, their <c>public-</c>
+/// forms, <c>dns-use-ipv6</c> and <c>applied-adapters</c>.
+/// </para>
+/// </remarks>
 internal static class AkkaDefaults
 {
     public static Config For(ClusterOptions options)

@@ -101,6 +101,13 @@ public static class ClusterNodeExtensions
     /// <summary>
     /// Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.
     /// </summary>
+    /// <remarks>
+    /// If this method, <c>WithPresence</c> or <c>WithConferences</c> is called twice, the last call decides the role,
+    /// so a later call without a role removes it. Their shard regions are called <c>actorcluster-room</c>,
+    /// <c>actorcluster-presence</c> and <c>actorcluster-conference</c>; the application must not use these names.
+    /// During a network partition, a room on the caller's side keeps working if its shard has been used before. A new
+    /// shard needs the coordinator, which may be on the other side.
+    /// </remarks>
     /// <param name="akka">
     /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
     /// </param>

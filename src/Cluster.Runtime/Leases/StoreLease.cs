@@ -10,6 +10,17 @@ namespace ActorCluster.Leases;
 /// <remarks>
 /// On an ActorCluster node, it is configured at <see cref="ConfigPath"/>. In any other actor system, name this type as
 /// <c>lease-class</c>, and the database in <c>actorcluster.store.sqlite</c> or <c>actorcluster.store.postgres</c>.
+/// <para>
+/// With the default settings, a holder that is paused, or whose database does not respond, loses the lease after 11 s,
+/// and another node can acquire it after 12 s. If PostgreSQL ends the holder's sessions, it loses the lease after 2 s.
+/// Another node can then acquire it after 3 s, or after 12 s if the server has restarted. Two nodes may both believe
+/// that they hold it if an operator terminates the holder's session during a network partition.
+/// </para>
+/// <para>
+/// Rooms use no leases, so they stay in memory during a database outage: the journal's unique key already keeps two
+/// instances from both writing. In the name of this class and of the downing provider, the assembly
+/// <c>ActorCluster.Core</c> works too.
+/// </para>
 /// </remarks>
 public sealed class StoreLease : Lease
 {

@@ -19,6 +19,12 @@ public static class ClusterStoreExtensions
     /// Sets the database for ActorCluster's tables, and ActorCluster's other settings. Without this call, or if the
     /// section names no database, the tables go into the database of the application's SQL journal.
     /// </summary>
+    /// <remarks>
+    /// On SQLite, a long transaction of the application delays rooms and leases. Akka.Persistence.Sql holds one for
+    /// about a second while it compiles its first query. A database that turns out to be unusable later in the start,
+    /// as by a wrong password, is logged with the fix, and the node stops the application. A node is also rejected if
+    /// it reaches a running node and has another database than that one, even a copy.
+    /// </remarks>
     /// <param name="akka">
     /// The builder inside <c>AddAkka</c>: after <c>WithClustering</c>, before <c>WithChatRooms</c> and the like.
     /// </param>

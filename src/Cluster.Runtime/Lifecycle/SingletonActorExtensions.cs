@@ -36,6 +36,11 @@ public static class SingletonActorExtensions
     /// Delivery is at most once, as between any actors. If the database is unreachable for 3 s the actor is stopped,
     /// and if it has not stopped 1 s later the process is terminated. So the actor must not block, in a handler or in
     /// <c>PostStop</c>.
+    /// <para>
+    /// An actor that throws restarts in the same term. One that stops by itself, or cannot be created, gets a new term
+    /// after a pause. If its node is on the losing side of a network partition but reaches the database, it keeps
+    /// running until that node is downed, and the proxies on the other side buffer their messages.
+    /// </para>
     /// </remarks>
     /// <exception cref="InvalidOperationException">
     /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.

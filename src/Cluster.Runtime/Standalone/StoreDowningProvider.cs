@@ -12,6 +12,11 @@ namespace ActorCluster.Standalone;
 /// <remarks>
 /// Name this type in <c>akka.cluster.downing-provider-class</c>, and the database in <c>actorcluster.store.sqlite</c>
 /// or <c>actorcluster.store.postgres</c>.
+/// <para>
+/// Heartbeats come from the application's own failure detector. With more than ten nodes, raise its
+/// <c>monitored-by-nr-of-members</c>, because each node must monitor all others. Beside ActorCluster's features, the
+/// provider uses their database by default; members without them must name that database.
+/// </para>
 /// </remarks>
 public sealed class StoreDowningProvider : IDowningProvider
 {

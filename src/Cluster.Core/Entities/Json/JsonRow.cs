@@ -7,6 +7,22 @@ using ActorCluster.Persistence;
 namespace ActorCluster.Entities;
 
 /// <summary>The stored format of the application's events: one JSON object, which docs/entities.md describes.</summary>
+/// <remarks>
+/// <para>
+/// <c>key</c> is 32 hexadecimal digits, a colon and a number. With <c>once</c>, the digits are that key and the number
+/// is 1. Otherwise they are a random id of the sending client or server code, and the number counts its commands.
+/// <c>fingerprint</c> is a hash of the command's bytes, and <c>meaning</c> one of its values, or of the bytes that a
+/// client sent. With <c>key</c>, either identifies a retry. Only a command's last event has these three, and not if a
+/// timer or an effect brought the command. A <c>SendAsync</c> without <c>once</c> needs no <c>meaning</c>.
+/// </para>
+/// <para>
+/// <c>notes</c> names the members of enums, the defaults that are not null, and the computed properties, if another
+/// build needs them to judge <c>data</c>. <c>copied</c> says that a replay must pass the state through JSON after this
+/// event. <c>fired</c> is the time of a timer that has fired but that <c>TimerOf</c> still returns, and <c>rejected</c>
+/// a hash of its command if that caused no event. A deleted entity has one row, with the name <c>$delete</c>.
+/// </para>
+/// <para>A stream fails at a gap or at a row in another format, and a feed handler is stuck there.</para>
+/// </remarks>
 internal static class JsonRow
 {
     public const string Manifest = JournalSchema.EntityEventManifest;

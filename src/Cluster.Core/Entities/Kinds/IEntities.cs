@@ -17,6 +17,12 @@ public interface IEntities<TState, TCommand, TEvent>
     where TEvent : class
 {
     /// <summary>Sends a command, and returns when its events are committed or it is rejected.</summary>
+    /// <remarks>
+    /// A retry with the same key must have the same user and command, but may differ in the order within sets and
+    /// dictionaries, and in properties that have their default value. <c>Guid.Empty</c> is not a valid key. If a rule
+    /// throws or exceeds a limit, the entity's node logs only the first such failure after the entity was loaded, so
+    /// that a client cannot flood the log.
+    /// </remarks>
     /// <param name="id">The entity's id.</param>
     /// <param name="command">The command.</param>
     /// <param name="user">
@@ -90,6 +96,11 @@ public interface IEntities<TState, TCommand, TEvent>
     /// Deletes an entity's events, state, timer and keys for good. Its id cannot be used again: commands are rejected
     /// with <c>Deleted</c>. Effects that it has committed are still handed over. The call is idempotent.
     /// </summary>
+    /// <remarks>
+    /// It also works for an entity that cannot be loaded. The events' rows are empty when the call returns, and are
+    /// removed ten minutes later, or a day at a time later while a feed handler has not passed them. If the call fails
+    /// after the deletion and is not repeated, events before the last 2,000 keep their content for those ten minutes.
+    /// </remarks>
     /// <param name="id">The entity's id.</param>
     /// <param name="cancel">Stops the wait; the entity may still be deleted.</param>
     /// <exception cref="ArgumentException">The id is invalid.</exception>

@@ -155,6 +155,12 @@ public sealed record Effect
 }
 
 /// <summary>How an effect has ended.</summary>
+/// <remarks>
+/// A failed job's rejection is its last error as <c>ExceptionType: message</c>, or a sentence for another cause such as
+/// a timeout. A message's is the name of a <c>RoomRefusal</c>, a filter's reason, or a sentence about what is invalid;
+/// a room that does not exist gives <c>NotInRoom</c>. If the command of a skipped effect cannot be read, it is a
+/// <c>JsonElement</c>. A rejection from which no command comes is logged (event 2381 or 2382).
+/// </remarks>
 /// <param name="Effect">The effect, as it was stored.</param>
 /// <param name="Rejection">
 /// Null if the effect succeeded. Otherwise the reason of the entity or room that rejected it, the error of a failed

@@ -8,18 +8,32 @@ namespace ActorCluster.Hosting;
 /// Which side survives a network partition. A side <i>acts</i> by downing the nodes that it cannot reach. The database
 /// lets only the first side act, and the strategy determines how long each side waits before it tries.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A node cannot join if its settings differ from the cluster's, apart from <c>Witnesses</c> and the four times. If
+/// <c>Cluster:Hosts</c> is set, a node checks <c>QuorumSize</c>, <c>RefereeVoters</c> and <c>Referee</c> against that
+/// list as if it named all nodes, and does not start if they cannot be met. Nor does the last of the list start if no
+/// node has the <c>Role</c>. Without the list, more nodes may still join, so these are only warnings.
+/// </para>
+/// <para>
+/// If only some links are broken and cannot be relayed, only nodes at their ends are downed, starting with the one that
+/// has lost the most links.
+/// </para>
+/// </remarks>
 public sealed class DowningOptions
 {
     /// <summary>
-    /// <c>keep-majority</c>, <c>static-quorum</c>, <c>keep-oldest</c>, <c>keep-referee</c>, <c>lease-majority</c> or
-    /// <c>down-all</c>. An <see cref="ISplitBrainResolver"/> among the application's services takes precedence.
+    /// The split-brain resolver: <c>keep-majority</c>, <c>lease-majority</c>, <c>static-quorum</c>, <c>keep-oldest</c>,
+    /// <c>keep-referee</c> or <c>down-all</c>. An <c>ISplitBrainResolver</c> among the application's services takes
+    /// precedence. To change the resolver or its options, stop all nodes first.
     /// </summary>
     public string Strategy { get; set; } = "keep-majority";
 
     /// <summary>
-    /// The strategies count only members with this role, which are called voters. If it is empty, or no member has it,
-    /// all members vote.
+    /// Only the members with this role in their <c>Cluster:Node:Roles</c> vote, that is, count towards a majority or
+    /// quorum. If no member has the role, all vote.
     /// </summary>
+    /// <value>All members vote</value>
     public string Role { get; set; } = "";
 
     /// <summary>
@@ -28,7 +42,10 @@ public sealed class DowningOptions
     /// </summary>
     public string Minority { get; set; } = "late";
 
-    /// <summary>For static-quorum: the number of voters that a side needs, 1 to 1,000.</summary>
+    /// <summary>
+    /// For <c>static-quorum</c>, which requires it: the number of voting nodes that a side needs, 1 to 1,000.
+    /// </summary>
+    /// <value>None</value>
     public int QuorumSize { get; set; }
 
     /// <summary>
@@ -36,17 +53,27 @@ public sealed class DowningOptions
     /// </summary>
     public bool DownIfAlone { get; set; } = true;
 
-    /// <summary>For keep-referee: the name of the node whose side survives.</summary>
+    /// <summary>
+    /// For <c>keep-referee</c>: the name of the node whose side is preferred. That strategy requires either this
+    /// setting or <c>Witnesses</c>, and rejects both together.
+    /// </summary>
+    /// <value>None</value>
     public string Referee { get; set; } = "";
 
     /// <summary>For keep-referee: the number of voters that the referee's side needs, at least 1.</summary>
     public int RefereeVoters { get; set; } = 1;
 
     /// <summary>
-    /// For keep-referee without a <see cref="Referee"/>: the addresses that a side must reach, separated by commas.
+    /// For <c>keep-referee</c> without a <c>Referee</c>: the addresses that a side must reach, separated by commas.
     /// Each is <c>http://host/</c>, <c>https://host/</c>, <c>tcp://host:port</c>, <c>file:///path</c> on a network
-    /// share, or <c>store</c> for the database.
+    /// share, or <c>store</c> for the database. Link-local addresses are rejected, even if a host name resolves to one.
     /// </summary>
+    /// <value>None</value>
+    /// <remarks>
+    /// An HTTP witness has responded if it returns a status from 200 to 499 within 5 s, with at most 64 KB of headers.
+    /// The node follows no redirect and uses no proxy. A TCP witness must accept a connection within 5 s, and a file
+    /// must exist on the node's machine.
+    /// </remarks>
     public string Witnesses { get; set; } = "";
 
     /// <summary>How many of the witnesses a side must reach, 1 to their number.</summary>
@@ -57,28 +84,36 @@ public sealed class DowningOptions
     /// strategy, true also disables relaying: two nodes whose direct link is broken then do not communicate through a
     /// third node.
     /// </summary>
+    /// <remarks>
+    /// Without relaying, both ends of a broken link count the other nodes as their side, so the resolver may select
+    /// both. If one of them runs <c>node-controller</c>, that end survives. This tie-break can delay the decision by
+    /// 1.5 s beyond the time that <c>actorcluster explain</c> shows.
+    /// </remarks>
     public bool Strict { get; set; }
 
     /// <summary>
-    /// The interval at which a node sends heartbeats to each other node; 100 ms to half of
-    /// <see cref="HeartbeatPause"/>.
+    /// The interval at which a node sends heartbeats to each other node, 100 ms to half of <c>HeartbeatPause</c>.
     /// </summary>
     public TimeSpan Heartbeat { get; set; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>How long heartbeat replies may be missing before a node counts as unreachable.</summary>
+    /// <summary>
+    /// How long a node's heartbeats may be missed before it counts as unreachable, 0.5 s to 5 minutes.
+    /// </summary>
     public TimeSpan HeartbeatPause { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// How long a network partition must last, once detected, before a side acts. It must be at least
-    /// <see cref="HeartbeatPause"/>: a busy node may lose contact with one of two peers seconds before the other, and
-    /// must not consider itself the larger side meanwhile.
+    /// How long a network partition must last, once detected, before a side may down another: <c>HeartbeatPause</c> to
+    /// 10 minutes. If a link recovers within this time, no node is downed.
     /// </summary>
+    /// <remarks>
+    /// It must be at least <c>HeartbeatPause</c>, because a busy node may lose contact with one of two peers seconds
+    /// before the other, and must not consider itself the larger side meanwhile.
+    /// </remarks>
     public TimeSpan StableAfter { get; set; } = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// How long a node may be unable to reach the database, while other nodes can still reach the database, before it
-    /// is downed and its rooms move to other nodes. The minimum is twice <see cref="HeartbeatPause"/> and at least 4 s;
-    /// the maximum is 10 min.
+    /// How long a node may be unable to reach the database, while other nodes can, before it is downed. It must be at
+    /// least 4 s and twice <c>HeartbeatPause</c>, and at most 10 minutes.
     /// </summary>
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromSeconds(8);
 

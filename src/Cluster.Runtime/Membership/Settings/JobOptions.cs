@@ -9,40 +9,58 @@ namespace ActorCluster.Jobs;
 /// </remarks>
 public sealed class JobOptions
 {
-    /// <summary>If false, all jobs run on the controller's node.</summary>
+    /// <summary>
+    /// Whether jobs are spread over the nodes. If false, all jobs run on the node that runs <c>node-controller</c>.
+    /// </summary>
     public bool EnableLoadbalance { get; set; } = true;
 
     /// <summary>
-    /// How many concurrent jobs the controller's node takes before other nodes get any, 0 to 1,000. The value also
-    /// replaces <see cref="AtOnce"/> as that node's limit, even if it is higher. Beyond this limit, the node takes only
-    /// jobs of kinds that no other node can run. With 0, it runs only jobs of such kinds.
+    /// The node that runs <c>node-controller</c> takes jobs before other nodes, until it runs this many at once, 0 to
+    /// 1,000. That holds even above <c>AtOnce</c>. Beyond this number, it takes only kinds of job that no other node
+    /// can run.
     /// </summary>
     public int ControllerRequestSize { get; set; }
 
     /// <summary>
-    /// <see cref="ControllerRequestSize"/> applies only to job kinds whose average run time is below this many
-    /// milliseconds. With 0, it applies to all kinds.
+    /// <c>ControllerRequestSize</c> applies only to kinds of job whose average run time is below this many
+    /// milliseconds, and counts as 0 for slower ones. With 0, it applies to all kinds.
     /// </summary>
     public int ControllerThreshold { get; set; }
 
     /// <summary>
-    /// How many jobs a node runs concurrently, 0 to 1,000; 0 holds all jobs back. For the controller's node, see also
-    /// <see cref="ControllerRequestSize"/>.
+    /// How many jobs a node runs concurrently, 0 to 1,000. With 0, all jobs are paused. <c>ControllerRequestSize</c> is
+    /// an exception to this limit.
     /// </summary>
+    /// <remarks>
+    /// A free slot goes to the kind with the fewest running jobs. The node keeps one slot free for each kind without a
+    /// running job, up to a quarter of all slots and at least one. An assistant's answers for one user take at most a
+    /// quarter, and the last quarter takes no user's second answer. A running job is never interrupted, so many users
+    /// together can still fill a node.
+    /// </remarks>
     public int AtOnce { get; set; } = 16;
 
-    /// <summary>How many times a job may throw or time out before it counts as failed, 1 to 100.</summary>
+    /// <summary>
+    /// How many times a job may throw or time out before it is <c>Failed</c>, 1 to 100. Attempts that end because their
+    /// node stops or is downed do not count.
+    /// </summary>
     public int Attempts { get; set; } = 3;
 
-    /// <summary>The timeout of one attempt, 1 s to 7 days.</summary>
+    /// <summary>The time limit of each attempt of a job, 1 s to 7 days.</summary>
+    /// <remarks>
+    /// Code that ignores its cancellation token cannot be aborted. The diagnostics warn of it, and with 64 such jobs
+    /// the node takes no more.
+    /// </remarks>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromHours(1);
 
-    /// <summary>The maximum number of waiting jobs, 1 to 1,000,000. They are counted once a second.</summary>
+    /// <summary>
+    /// The number of waiting jobs above which submissions are rejected, 1 to 1,000,000. Each node counts them once a
+    /// second. Jobs of a kind that no running node has count too.
+    /// </summary>
     public int QueueMax { get; set; } = 100_000;
 
     /// <summary>
-    /// How many of the newest completed jobs stay in the job table; as many failed and cancelled ones stay too. 100 to
-    /// 1,000,000.
+    /// How many of the newest completed jobs the database keeps, 100 to 1,000,000. It keeps as many failed jobs, and as
+    /// many cancelled ones. A submission is idempotent only while its job is kept.
     /// </summary>
     public int Keep { get; set; } = 100_000;
 

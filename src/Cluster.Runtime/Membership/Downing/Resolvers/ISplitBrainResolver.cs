@@ -20,6 +20,10 @@ public interface ISplitBrainResolver
     /// Returns how long this side waits before it downs the unreachable members, which gives other sides the chance to
     /// act first. The wait begins when the partition has lasted for <c>Cluster:Downing:StableAfter</c>.
     /// </summary>
+    /// <remarks>
+    /// If it throws, or returns a wait outside that range, the larger side survives, 6 s later than usual, and the
+    /// diagnostics report the error.
+    /// </remarks>
     /// <returns>
     /// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null
     /// means that this side never acts, and that its nodes leave the cluster.
