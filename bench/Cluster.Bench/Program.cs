@@ -59,6 +59,9 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
 
 switch (args)
 {
+    case [.., "--help" or "-h"]:
+        Console.WriteLine(Help.For(args));
+        return 0;
     case ["list"]:
         foreach (var row in rows.Keys)
             Console.WriteLine(row);

@@ -21,7 +21,8 @@ internal sealed class Attendance
     /// </summary>
     /// <remarks>
     /// This is kept only in memory. Nodes report their connections every 2 s, so a conference's actor that has moved
-    /// soon learns it again.
+    /// soon learns it again. If the connection closes during the move, the actor never learns of it, and a participant
+    /// who joined without a connection stays in the conference.
     /// </remarks>
     public void RecordConnected(string user, long joinedSeq)
     {

@@ -17,7 +17,8 @@ internal sealed record StoredMembership(string Room, MembershipStatus Status, lo
 /// </summary>
 /// <remarks>
 /// A membership's row is committed with its event. So the event that ends it comes after the head that is read here,
-/// and the stream stops there.
+/// and the stream stops there. The room itself is still asked about a conference, a conversation after an erasure, and
+/// a missing membership.
 /// </remarks>
 internal sealed class StoredMemberships
 {

@@ -7,7 +7,10 @@ namespace ActorCluster.Rooms;
 /// Tails the journal and fills the <see cref="UncountedTable"/>. Calls must not overlap. Two writers on one database
 /// are safe, and only waste work.
 /// </summary>
-/// <remarks>It reads committed messages, so it also covers those that nodes of older releases write.</remarks>
+/// <remarks>
+/// It reads committed messages, so it also covers those that nodes of older releases write. It does not share the
+/// journal position of the mentions, because a node of 0.3.0 may be the one that resolves those.
+/// </remarks>
 /// <param name="store">The database.</param>
 /// <param name="write">Commits statements, together with the events of rooms.</param>
 internal sealed class UncountedWriter(StoreAddress store, Func<StoreWork, Task> write) : IJournalFollower

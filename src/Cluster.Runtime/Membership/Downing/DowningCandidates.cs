@@ -112,6 +112,10 @@ internal static class DowningCandidates
     /// The duration of the network partition; null if there is none, or it is healing. A side is downed as a whole, so
     /// the node that became unreachable last determines the time for all.
     /// </summary>
+    /// <remarks>
+    /// If the time counted from the first one, a node that had detected only some of its broken links could wrongly
+    /// conclude that it was in the majority.
+    /// </remarks>
     private static TimeSpan? PartitionedFor(MembershipSnapshot snapshot, Incarnation self, PeerMonitor monitor) =>
         self.State == IncarnationState.Up && monitor.SinceLastRecovery >= SettledAfter
             ? snapshot.Incarnations.Min(monitor.UnreachableFor)

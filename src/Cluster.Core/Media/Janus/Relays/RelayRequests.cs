@@ -5,7 +5,9 @@ namespace ActorCluster.Media.Janus;
 /// <summary>Builds the requests to Janus's VideoRoom plugin that set up media relays.</summary>
 /// <remarks>
 /// The sending server uses RTP forwarders instead of Janus's <c>publish_remotely</c>, which would send all streams and
-/// simulcast layers of a sender even if only their audio is wanted.
+/// simulcast layers of a sender even if only their audio is wanted. It would also need a remote publisher for each
+/// sender. Janus 1.1 leaks two ports for each of those, and gives all of them the same RTP source id (SSRC), which
+/// freezes the video of a viewer who changes from one to another.
 /// </remarks>
 internal static class RelayRequests
 {
