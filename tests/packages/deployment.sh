@@ -1,25 +1,30 @@
 #!/usr/bin/env bash
-# Runs the manual's blocks that deploy a version and rebuild a machine, as its second machine would. The current folder
+# Runs deploy/update.sh and the manual's block that rebuilds a machine, as its second machine would. The current folder
 # stands for that machine's root, and systemctl and curl only record their arguments.
 set -eu
-page=$1 machine=$PWD
+page=$1 script=$2 machine=$PWD
+on_machine() { sed -E "s# /(opt|etc|var)/# $machine/\1/#g"; }
 block() { # heading
-  awk -v heading="## $1" '$0 == heading {found=1} found && /^```sh/ {on=1; next} on && /^```/ {exit} on' "$page" |
-    sed -E "s# /(opt|etc|var)/# $machine/\1/#g"
+  awk -v heading="## $1" '$0 == heading {found=1} found && /^```sh/ {on=1; next} on && /^```/ {exit} on' "$page" | on_machine
 }
 run() { (cd "$2" && eval "$(block "$1")"); } # heading, folder
-deploy() { run "Deploy a new version" "$1"; }
-systemctl() { echo "$*" >>"$machine/calls"; }
-curl() { echo "${*: -1}" >>"$machine/calls"; }
+deploy() { (cd "$1" && PATH=$machine/bin:$PATH ./update.sh); }
+stand_in() { printf '#!/usr/bin/env bash\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; } # program, its code
 expect() { [ "$(cat "${@:2}" | xargs)" = "$1" ] || { echo "${*:2}: not '$1'"; return 1; }; }
 
-mkdir -p opt var/log etc/actorcluster etc/systemd/system empty
+mkdir -p bin clone/deploy opt var/log etc/actorcluster etc/systemd/system empty
+stand_in systemctl 'echo "$*" >>../calls'
+stand_in curl 'echo "${*: -1}" >>../calls'
+[ -x "$script" ]
+on_machine <"$script" >clone/deploy/update.sh
+chmod +x clone/deploy/update.sh
+cp clone/deploy/update.sh empty
 echo installed | tee etc/actorcluster/cluster.env >etc/systemd/system/actorcluster@.service
 echo URLS=http://10.0.0.2:8080 >etc/actorcluster/two.env
 for folder in release release-2 release-3; do
   mkdir -p $folder/{app,tool}
   echo $folder | tee $folder/app/{Server,only-in-$folder} >$folder/tool/actorcluster.dll
-  (cd $folder && eval "$(grep -m1 'sha256sum' "$page" | sed "s#\.\./release#../$folder#")")
+  (cd clone && eval "$(block "1. Publish" | grep -E 'update\.sh|sha256sum' | sed "s#\.\./release#../$folder#")")
 done
 touch release/{haproxy.cfg,cluster.env}
 
@@ -35,7 +40,9 @@ done
 if deploy empty; then exit 1; fi
 rm release-3/app/only-in-release-3 # As after an interrupted copy.
 if deploy release-3; then exit 1; fi
-if (cp() { false; } && deploy release); then exit 1; fi # As on a full disk.
+stand_in cp false # As on a full disk.
+if deploy release; then exit 1; fi
+rm bin/cp
 expect "" calls
 
 run "Rebuild a machine" release

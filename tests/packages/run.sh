@@ -208,7 +208,7 @@ blazor() {
   in_browser blazor "$one" $first && stop $second
 }
 
-deployment() { "$here/deployment.sh" "$root/docs/production.md"; }
+deployment() { "$here/deployment.sh" "$root/docs/production.md" "$root/deploy/update.sh"; }
 
 from_clone() { "$here/clone.sh" "$work/installed"; }
 
