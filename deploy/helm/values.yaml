@@ -4,7 +4,9 @@ imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
 replicas: 2
-# If an autoscaler or kubectl decides, set this: an upgrade then keeps the number that is running.
+# If an autoscaler or kubectl decides, set this: an upgrade then keeps the number that is running. That does not
+# work through "helm template". "helm rollback" can conflict with it, so deploy the old image instead. To take the number
+# back, upgrade with "--set autoscaled=false --force-conflicts". Helm 3 needs no --force-conflicts.
 autoscaled: false
 
 # An existing Secret, and its keys that hold Cluster:Secret and Cluster:Store:Postgres.
@@ -16,7 +18,8 @@ secret:
 # The URL that users open: https://example.com/chat
 publicUrl: ""
 
-# Further settings and files, in the format of a pod.
+# Further settings and files, in the format of a pod. Put each value of env in quotes. An upgrade that sets env
+# replaces the whole list.
 env: []
 envFrom: []
 volumes: []

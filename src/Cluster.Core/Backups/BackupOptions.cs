@@ -5,22 +5,34 @@ namespace ActorCluster.Backups;
 /// <summary>Configures the scheduled backups, which the node that runs the controller <c>backup</c> makes.</summary>
 public sealed class BackupOptions
 {
-    /// <summary>The folder for backups. If it is empty, which is the default, this node makes no backups.</summary>
+    /// <summary>
+    /// The folder for scheduled backups. One of the nodes that have a folder makes them, so give them all the same
+    /// shared folder, on another disk than the database's.
+    /// </summary>
+    /// <value>None, so this node makes no backups</value>
     public string Folder { get; set; } = "";
 
     /// <summary>
-    /// The schedule as a Quartz cron expression, whose first field is the second, in the machine's time zone. The
-    /// default is every night at 03:00.
+    /// When backups are made, as a Quartz cron expression (second, minute, hour, day, month, weekday) in the machine's
+    /// time zone.
     /// </summary>
+    /// <value><c>0 0 3 * * ?</c> (daily at 03:00)</value>
     public string Schedule { get; set; } = "0 0 3 * * ?";
 
-    /// <summary>The number of backups to keep, 1 to 10,000.</summary>
+    /// <summary>
+    /// How many backups of this database are kept in the folder, including manual ones, from 1 to 10,000.
+    /// </summary>
     public int Keep { get; set; } = 7;
 
     /// <summary>
-    /// Whether each backup includes the files that are outside the database. Turn it off if their file store has its
-    /// own backup.
+    /// Whether each backup includes the uploaded files that are outside the database. Turn it off if their file store
+    /// has its own backup.
     /// </summary>
+    /// <remarks>
+    /// While it is on, a backup without files does not postpone the next scheduled one, although the metric
+    /// <c>backup.age</c> counts it. After it is turned off, the last backup with files is kept until you delete it, and
+    /// the node warns of it.
+    /// </remarks>
     public bool Files { get; set; } = true;
 
     /// <summary>Returns the first scheduled time after a moment, or null if there is none.</summary>

@@ -1,6 +1,10 @@
 namespace ActorCluster.Files;
 
 /// <summary>Opens files for download by users, who may request any byte range. Thread-safe.</summary>
+/// <remarks>
+/// A download that begins at a damaged or missing piece gets 500 <c>FileDamaged</c>, or may get 404 if the object ends
+/// before that piece. One that reaches such a piece later is aborted.
+/// </remarks>
 internal sealed class FileDownloads(FileContents contents)
 {
     /// <summary>

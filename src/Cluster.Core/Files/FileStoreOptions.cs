@@ -9,8 +9,8 @@ public sealed class FileStoreOptions
     private const long MaxSizeLimit = 64L << 30;
 
     /// <summary>
-    /// The store for new files: <c>database</c>, <c>folder</c>, <c>s3</c>, or the name of your own
-    /// <see cref="IFileStore"/>. Existing files stay where they are.
+    /// Where new files go: <c>database</c>, <c>folder</c>, <c>s3</c>, or the name of your own <see cref="IFileStore"/>.
+    /// Existing files stay where they are, so keep their store configured.
     /// </summary>
     public string Store { get; set; } = DatabaseFileStore.StoreName;
 
@@ -21,7 +21,8 @@ public sealed class FileStoreOptions
     public string MaxSize { get; set; } = "25 MB";
 
     /// <summary>
-    /// The full path of an existing folder that all nodes share. Setting it adds the store <c>folder</c>.
+    /// The full path of an existing folder that all nodes share, such as one on a NAS. Setting it adds the store
+    /// <c>folder</c>.
     /// </summary>
     public string Folder { get; set; } = "";
 

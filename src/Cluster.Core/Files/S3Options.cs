@@ -5,20 +5,21 @@ public sealed class S3Options
 {
     internal const string StoreName = "s3";
 
-    /// <summary>The name of an existing bucket. If it is empty, the default, there is no store <c>s3</c>.</summary>
+    /// <summary>The name of an existing bucket. Setting it adds the store <c>s3</c>.</summary>
     public string Bucket { get; set; } = "";
 
-    /// <summary>A folder in the bucket, such as <c>chat/files</c>; empty for none.</summary>
+    /// <summary>
+    /// A folder in the bucket, such as <c>chat/files</c>. Each cluster needs a prefix or a bucket of its own.
+    /// </summary>
     public string Prefix { get; set; } = "";
 
-    /// <summary>
-    /// The address of a compatible server, such as <c>https://s3.example.com</c>; empty for Amazon S3.
-    /// </summary>
+    /// <summary>The address of an S3-compatible server, such as <c>https://s3.example.com</c>.</summary>
+    /// <value>Amazon S3</value>
     public string Url { get; set; } = "";
 
     /// <summary>
-    /// Whether the bucket is named in the URL's path, which is the default. If false, it is named in the host name, as
-    /// some providers require. Applies only if <see cref="Url"/> is set.
+    /// Whether requests name the bucket in the path. If false, they name it in the host name, as some providers
+    /// require. Applies only if <c>Url</c> is set.
     /// </summary>
     public bool PathStyle { get; set; } = true;
 
@@ -28,12 +29,12 @@ public sealed class S3Options
     /// <summary>The id of the access key.</summary>
     public string AccessKey { get; set; } = "";
 
-    /// <summary>The secret of the access key.</summary>
+    /// <summary>The secret of the access key. <c>SecretFile</c> can name a file that holds it.</summary>
     public string Secret { get; set; } = "";
 
     /// <summary>
-    /// Whether the AWS SDK looks for credentials in its environment variables, its profiles or the machine's role,
-    /// instead of using <see cref="AccessKey"/>.
+    /// Whether the AWS SDK looks for credentials in its environment variables and profiles, and asks the machine's
+    /// metadata service. No access key is needed then.
     /// </summary>
     public bool FindCredentials { get; set; }
 

@@ -8,6 +8,11 @@ namespace ActorCluster.Backups;
 /// The application's tables that may need a collation, function or module which only its own connections have. It may
 /// also have replaced a built-in one, so other connections must neither rebuild nor judge the order of their indexes.
 /// </summary>
+/// <remarks>
+/// A database with such a table is backed up page by page, including free pages with what a connection without
+/// <c>secure_delete</c> has deleted. <c>check</c> and <c>verify</c> do not compare the table with its indexes. They
+/// skip it if it is unreadable or <c>WITHOUT ROWID</c>, and <c>check</c> then names it in a warning.
+/// </remarks>
 internal static partial class SqliteCustomTables
 {
     /// <summary>The result code <c>SQLITE_ERROR</c>. Damage and failures of the disk have other codes.</summary>

@@ -20,6 +20,10 @@ internal sealed record BackedUpFiles(long Count, string Sha256, long Lost);
 /// Writes and verifies a backup's copies of the files that are outside the database. Each copy is <c>files/ID</c>, and
 /// an index in the format of <c>sha256sum</c> lists them.
 /// </summary>
+/// <remarks>
+/// A backup can lack a file that was uploaded while it ran, and was then deleted or moved to the database. A restore
+/// lists such files.
+/// </remarks>
 internal sealed class BackupFiles(string folder)
 {
     public const string IndexName = "files.sha256";

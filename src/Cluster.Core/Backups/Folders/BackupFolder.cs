@@ -10,6 +10,9 @@ internal sealed record LastBackup(DateTimeOffset At, string Folder);
 /// Detects a backup folder that would not survive a disaster, such as the empty mount point of a lost network share or
 /// a folder on the database's disk.
 /// </summary>
+/// <remarks>
+/// The CLI reports vanished backups once and still exits with 0, because a script may have moved them on purpose.
+/// </remarks>
 internal sealed class BackupFolder(StoreAddress store, string folder)
 {
     /// <summary>

@@ -9,7 +9,8 @@ namespace ActorCluster.Backups;
 /// </summary>
 /// <remarks>
 /// It starts from the files that the database has, so it never brings back a deleted or erased file. Nodes may run at
-/// the same time.
+/// the same time. It searches a forgotten store only if it is given that store's settings, and never a folder or prefix
+/// that the nodes used before their present one.
 /// </remarks>
 /// <param name="contents">The file contents of the database.</param>
 /// <param name="backups">The backups to search, in this order.</param>

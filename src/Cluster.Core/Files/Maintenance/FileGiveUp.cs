@@ -6,7 +6,12 @@ namespace ActorCluster.Files;
 /// Implements <c>actorcluster files give-up</c>: records that the operator accepts the loss or damage of files, so that
 /// they are no longer reported as errors. The files' rows are kept.
 /// </summary>
-/// <remarks>Calls throw <see cref="CallFailedException"/>.</remarks>
+/// <remarks>
+/// Calls throw <see cref="CallFailedException"/>. Nodes, checks, moves, later backups and their restores no longer
+/// report a given-up file, but an export of its user's data still lists it. <c>put-back</c> still looks for it, and
+/// exits with 1 because of it only if a store or a backup's copy is unreadable or damaged. An intact copy is never
+/// deleted, and the last backup that has one is not pruned.
+/// </remarks>
 internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
 {
     private readonly List<StoredFile> _lost = [];

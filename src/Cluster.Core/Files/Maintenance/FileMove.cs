@@ -7,7 +7,8 @@ namespace ActorCluster.Files;
 /// is moved independently, so a second run continues where the first one stopped.
 /// </summary>
 /// <remarks>
-/// It does not delete the previous copies, because only the nodes know whether this cluster owns them.
+/// It does not delete the previous copies, because only the nodes know whether this cluster owns them. While a previous
+/// copy exists, exports read it, and so do backups, unless the file was moved to the database.
 /// </remarks>
 internal sealed class FileMove(FileContents contents, IFileStore target, FileProgress progress)
 {

@@ -6,6 +6,10 @@ namespace ActorCluster.Files;
 /// Implements <c>actorcluster files prune</c>: deletes the objects that the database does not know. Calls throw
 /// <see cref="CallFailedException"/>.
 /// </summary>
+/// <remarks>
+/// It refuses while any file is lost. For a damaged or given-up file, it refuses only if an unknown object may be that
+/// file's copy. Without <c>--yes</c>, the command only counts the objects, and exits with 64 if there are any.
+/// </remarks>
 internal sealed class FilePrune(FileContents contents, FileProgress progress)
 {
     /// <summary>Whether to also prune a store that had objects before this database began to use it.</summary>
