@@ -23,7 +23,9 @@ internal sealed class NodeClient(ParseResult parseResult)
 
     private static readonly Option<string> SecretFile = new("--secret-file")
     {
-        Description = "A file with the cluster's secret. Default: Cluster__Secret, or data/secret.",
+        Description =
+            "A file with the cluster's secret. "
+            + "Default: Cluster__SecretFile, Cluster__Secret, or the file secret in Cluster__Data (data/secret).",
         Recursive = true,
     };
     private static readonly Option<string> Cluster = new("--cluster")

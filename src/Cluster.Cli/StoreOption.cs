@@ -17,7 +17,10 @@ internal static class StoreOption
 
     public static readonly Option<string> Store = new("--store")
     {
-        Description = $"{Forms}. Default: Cluster__Store__Sqlite or Cluster__Store__Postgres.",
+        Description =
+            $"The database: {Forms}, or a postgres:// URL. "
+            + "Default: Cluster__Store__Sqlite, Cluster__Store__Postgres or Cluster__Store__PostgresFile. "
+            + "Include the nodes' Search Path, if they have one.",
     };
 
     /// <summary>

@@ -21,6 +21,9 @@ internal static class Tool
     /// </summary>
     private static readonly Lazy<RootCommand> s_root = new(CreateRoot);
 
+    /// <summary>The tree of all commands, from which docs/reference/tool.md is generated.</summary>
+    public static RootCommand Root => s_root.Value;
+
     /// <summary>Runs a command line.</summary>
     /// <returns>
     /// The exit code: 0 for success, 1 if a problem was found or the work is unfinished, 64 if the request was
@@ -32,7 +35,7 @@ internal static class Tool
         {
             if (ClassicTool.Handles(args))
                 return await ClassicTool.RunAsync(args).ConfigureAwait(false);
-            var parsed = s_root.Value.Parse(
+            var parsed = Root.Parse(
                 args is ["help", ..] ? ["--help"] : args,
                 new ParserConfiguration { ResponseFileTokenReplacer = null }
             );

@@ -17,7 +17,7 @@ internal static class Usage
           --Metrics:SecretFile FILE      holds the bearer token of /metrics, which is off without one
 
         Settings also come from appsettings.json and the environment (Cluster__Node__Name).
-        docs/configuration.md lists them all.
+        docs/reference/settings.md lists them all.
         """;
 
     public static bool IsRequested(string[] args) =>

@@ -23,7 +23,8 @@ internal static class CheckVerb
     {
         var verb = new Command(
             "check",
-            "Checks the database and the uploaded files, and shows the problems that nodes have recorded; "
+            "Shows the problems that nodes have recorded, and checks for damaged pages, gaps and duplicates in "
+                + "histories, unreadable events of entities, and lost files. It changes nothing, and "
                 + "exits with 1 if it finds an error, and with 0 if there are only warnings."
         )
         {

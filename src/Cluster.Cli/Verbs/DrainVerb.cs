@@ -17,7 +17,7 @@ internal static class DrainVerb
 
     public static Command Create()
     {
-        var node = new Argument<string>("node");
+        var node = new Argument<string>("node") { Description = NodeVerbs.NodeName };
         var within = new Option<string>("--within")
         {
             Description = "The time over which the moves are spread, such as 10m; a plain number is seconds.",

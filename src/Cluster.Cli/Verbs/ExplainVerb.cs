@@ -68,7 +68,11 @@ internal static class ExplainVerb
 
     public static Command Create()
     {
-        var verb = new Command("explain", "Shows which nodes survive each network partition, which stop, and how soon.")
+        var verb = new Command(
+            "explain",
+            "Shows which nodes survive each network partition, which stop, and how soon, and recommends a resolver. "
+                + "It runs the nodes' own decision code, with default timeouts, no Downing:Role, and clean splits."
+        )
         {
             Nodes,
             Resolver,

@@ -78,7 +78,11 @@ internal static class FileRepairVerbs
                         : null
             ),
             WithFileAction(
-                new("prune", "Deletes the objects in the file stores that the database does not know.")
+                new(
+                    "prune",
+                    "Permanently deletes the objects in the file stores that the database does not know. "
+                        + "Make sure that no other cluster uses those stores. Without --yes, it only counts them."
+                )
                 {
                     Yes,
                     s_despiteLost,

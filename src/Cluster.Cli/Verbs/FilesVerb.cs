@@ -37,7 +37,11 @@ internal static class FilesVerb
         );
         verb.Add(
             WithFileAction(
-                new("adopt", "Lets this cluster delete the files of the cluster that it was moved or copied from.")
+                new(
+                    "adopt",
+                    "Lets this cluster delete the files of the cluster that it was moved or copied from. "
+                        + "Use it only if that cluster is retired."
+                )
                 {
                     Yes,
                 },
@@ -47,7 +51,15 @@ internal static class FilesVerb
         );
         verb.Add(
             WithFileAction(
-                new("forget", "Gives up a file store that is permanently gone, with all its files.") { s_store, Yes },
+                new(
+                    "forget",
+                    "Gives up a file store that is permanently gone, with all its files. "
+                        + "Without --yes, it only counts them."
+                )
+                {
+                    s_store,
+                    Yes,
+                },
                 ForgetAsync,
                 parseResult => $"forget {parseResult.GetValue(s_store)}"
             )

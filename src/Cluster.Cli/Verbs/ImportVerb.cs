@@ -10,7 +10,7 @@ namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
 /// The verb <c>import</c>. It shows the settings that a node would derive from the configuration files of the products
-/// CAMServer and Lobster (docs/import.md).
+/// CAMServer and Lobster (docs/migration.md).
 /// </summary>
 internal static class ImportVerb
 {
@@ -18,7 +18,11 @@ internal static class ImportVerb
 
     public static Command Create()
     {
-        var files = new Argument<string[]>("file") { Arity = ArgumentArity.OneOrMore };
+        var files = new Argument<string[]>("file")
+        {
+            Description = "A cam.ini, loadbalance.xml or factory.xml.",
+            Arity = ArgumentArity.OneOrMore,
+        };
         var node = new Option<string>("--node")
         {
             Description = "Also shows the settings of the named node. Default: the node that factory.xml names.",

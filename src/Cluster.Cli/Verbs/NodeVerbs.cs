@@ -11,6 +11,9 @@ namespace ActorCluster.Cli.Verbs;
 /// </summary>
 internal static class NodeVerbs
 {
+    public const string NodeName = "The name of a node.";
+    private const string JobId = "The job's id.";
+
     public static IEnumerable<Command> Create() =>
         new[]
         {
@@ -35,22 +38,27 @@ internal static class NodeVerbs
             ViewVerb("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
             ViewVerb("audit", "Shows what operators did.", Limit()),
             DrainVerb.Create(),
-            ActionVerb("undrain", "Ends a drain, so that the node takes its share of the work again.", Operand("node")),
+            ActionVerb("undrain", "Ends a drain, so that the node takes its share of the work again.", Node()),
             ActionVerb(
                 "forget",
-                "Removes what the cluster has recorded about a retired node, including its mode and the pins to it.",
-                Operand("node")
+                "Removes what the cluster has recorded about a retired node, including its mode and the pins to it. "
+                    + "Controllers that were waiting for it to return start on another node.",
+                Node()
             ),
             ActionVerb(
                 "mode",
                 "Makes a node a worker, controller, frontend or backend.",
-                Operand("node"),
-                Operand("mode")
+                Node(),
+                Operand("mode", "worker, controller, frontend or backend.")
             ),
             ActionVerb(
                 "switch",
                 "Moves a controller, a service that runs on one node at a time, to another node.",
-                Operand("controller", isRequired: false),
+                Operand(
+                    "controller",
+                    "By default the cluster's only controller, or else node-controller.",
+                    isRequired: false
+                ),
                 To(),
                 Flag("--term", "Moves the controller only if its current run (term) has this number.")
             ),
@@ -58,7 +66,7 @@ internal static class NodeVerbs
                 "move",
                 "Moves a room with its shard, or a conference, to another node. "
                     + "With --from STORE --to STORE it moves a database of the classic engine instead.",
-                Operand("room", isRequired: false),
+                Operand("room", "The room's name. The other rooms of its shard move with it.", isRequired: false),
                 Flag("--shard", "The shard to move, instead of a room."),
                 Flag("--conference", "The conference to move, instead of a room."),
                 To()
@@ -98,8 +106,8 @@ internal static class NodeVerbs
             ActionVerb(
                 "submit",
                 "Queues a job, and prints its id.",
-                Operand("kind"),
-                Operand("input", isRequired: false),
+                Operand("kind", "A kind of job that a node has registered."),
+                Operand("input", "The text that the job gets.", isRequired: false),
                 Flag("--id", "A UUID as the job's id. Submitting the same id again queues nothing.")
             )
         );
@@ -107,11 +115,11 @@ internal static class NodeVerbs
             ActionVerb(
                 "cancel",
                 "Cancels a job.",
-                Operand("id", isRequired: false),
+                Operand("id", JobId, isRequired: false),
                 Flag("--kind", "Cancels all waiting jobs of this kind, instead of one job.")
             )
         );
-        verb.Add(ActionVerb("retry", "Queues a failed or cancelled job again.", Operand("id")));
+        verb.Add(ActionVerb("retry", "Queues a failed or cancelled job again.", Operand("id", JobId)));
         return verb;
     }
 
@@ -132,8 +140,14 @@ internal static class NodeVerbs
         return verb;
 
         static Command StuckEventVerb(string name, string description) =>
-            Verb(name, description, [Operand("handler"), Operand("event")], (parseResult, arguments) =>
-                new NodeClient(parseResult).RunActionAsync($"feed-{name}", arguments)
+            Verb(
+                name,
+                description,
+                [
+                    Operand("handler", "The handler's name, as 'feed' shows it."),
+                    Operand("event", "The stuck event, as 'feed' shows it."),
+                ],
+                (parseResult, arguments) => new NodeClient(parseResult).RunActionAsync($"feed-{name}", arguments)
             );
     }
 
@@ -152,15 +166,22 @@ internal static class NodeVerbs
             Flag("--scope", "'pair' adds the effects that wait behind it, and 'cause' those that fail alike.");
 
         static Command StuckEffectVerb(string name, string description) =>
-            Verb(name, description, [Operand("effect"), Scope()], (parseResult, arguments) =>
-                new NodeClient(parseResult).RunActionAsync($"effect-{name}", arguments)
+            Verb(
+                name,
+                description,
+                [Operand("effect", "The stuck effect, as 'effects' shows it."), Scope()],
+                (parseResult, arguments) => new NodeClient(parseResult).RunActionAsync($"effect-{name}", arguments)
             );
     }
 
     private static Command Bundle()
     {
-        var file = Operand("file", isRequired: false);
-        var verb = new Command("bundle", "Writes a support bundle into one file, without secrets or messages.")
+        var file = Operand("file", "A new file; actorcluster-DATE-TIME.json by default.", isRequired: false);
+        var verb = new Command(
+            "bundle",
+            "Writes a file for a support request: what the other commands show, except rooms and erasures, and the "
+                + "node's configuration. It has no secrets, messages or logs."
+        )
         {
             file,
         };
@@ -237,7 +258,7 @@ internal static class NodeVerbs
 
     private static Symbol[] PagingParameters() =>
         [
-            Operand("find", isRequired: false),
+            Operand("find", "Shows only the names that contain this text.", isRequired: false),
             Flag("--node", "Shows only the entries on this node."),
             Flag("--after", "The 'next' value of the previous page."),
             Limit(),
@@ -245,10 +266,16 @@ internal static class NodeVerbs
 
     private static Option<string> Limit() => Flag("--limit", "The number of rows, up to 1000; 50 by default.");
 
-    private static Option<string> To() => new("--to") { Description = "Name of a node.", Required = true };
+    private static Argument<string> Node() => Operand("node", NodeName);
+
+    private static Option<string> To() => new("--to") { Description = NodeName, Required = true };
 
     private static Option<string> Flag(string name, string description) => new(name) { Description = description };
 
-    private static Argument<string> Operand(string name, bool isRequired = true) =>
-        new(name) { Arity = isRequired ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne };
+    private static Argument<string> Operand(string name, string description, bool isRequired = true) =>
+        new(name)
+        {
+            Description = description,
+            Arity = isRequired ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne,
+        };
 }

@@ -13,8 +13,16 @@ internal static class SettingsVerb
 {
     public static Command Create()
     {
-        var pairs = new Argument<string[]>("KEY VALUE") { Arity = ArgumentArity.OneOrMore };
-        var keys = new Argument<string[]>("KEY") { Arity = ArgumentArity.OneOrMore };
+        var pairs = new Argument<string[]>("KEY VALUE")
+        {
+            Description = "One or more settings, each with its new value.",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var keys = new Argument<string[]>("KEY")
+        {
+            Description = "One or more settings.",
+            Arity = ArgumentArity.OneOrMore,
+        };
         var set = new Command("set", "Changes settings. Either all changes are applied, or none.")
         {
             pairs,
@@ -30,7 +38,8 @@ internal static class SettingsVerb
         };
         var verb = new Command(
             "settings",
-            "Shows the cluster-wide settings; set and reset change them while nodes run."
+            "Shows the cluster-wide settings; set and reset change them while nodes run. "
+                + "It works directly on the database with --store, or if the environment names one and no URL."
         )
         {
             set,

@@ -14,7 +14,8 @@ internal static class StatusVerb
         StoreOption.WithReadAction(
             new Command(
                 "status",
-                "Shows members, downed nodes, controllers, leases and background tasks; exits with 1 if no node is up."
+                "Shows database servers, members, downed nodes, controllers, leases and background tasks; "
+                    + "exits with 1 if no node is up."
             ),
             RunAsync
         );

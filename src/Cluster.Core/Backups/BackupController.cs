@@ -12,7 +12,7 @@ namespace ActorCluster.Backups;
 /// </summary>
 internal sealed partial class BackupController(StoreAddress store, BackupOptions options, TimeProvider time)
 {
-    public const string Name = "backup";
+    public const string Name = TaskNames.Backup;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(10);

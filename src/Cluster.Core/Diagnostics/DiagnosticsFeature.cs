@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorCluster.Background;
+using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
@@ -60,7 +61,5 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
-        node.Meters.ObserveCount("node.findings", "finding", "Errors and warnings that diagnostics report.", () =>
-            Findings.Length
-        );
+        node.Meters.ObserveCount(Metrics.NodeFindings, () => Findings.Length);
 }

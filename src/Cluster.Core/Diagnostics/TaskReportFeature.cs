@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorCluster.Background;
+using ActorCluster.Common;
 using ActorCluster.Events;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -42,14 +43,11 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveSeconds(
-            "task.failing",
-            "How long a background task has been failing without a success, or has been hanging.",
-            "actorcluster.task.name",
-            () => context.Tasks.LocalTasks.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
+        node.Meters.ObserveSeconds(Metrics.TaskFailing, () =>
+            context.Tasks.LocalTasks.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
         );
         context.Run(
-            new("task-report", "The list of background tasks is out of date", s_pollInterval, _ =>
+            new(TaskNames.TaskReport, "The list of background tasks is out of date", s_pollInterval, _ =>
                 WriteAsync(context, membership)
             )
         );

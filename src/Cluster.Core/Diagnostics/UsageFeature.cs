@@ -1,6 +1,7 @@
 using System.Reflection;
 using ActorCluster.Background;
 using ActorCluster.Backups;
+using ActorCluster.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -39,30 +40,16 @@ internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeat
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveGauge(
-            "disk.free",
-            "By",
-            "Free space on the disk of the SQLite file, or else of the data folder.",
-            () => FreeDiskBytes()
-        );
-        node.Meters.ObserveGauge("backup.age", "s", "The age of the cluster's last backup.", () =>
-            (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds
-        );
-        node.Meters.ObserveGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () =>
-            _replication?.Copies
-        );
-        node.Meters.ObserveGauge("database.hosts", "{host}", "The number of hosts in the connection string.", () =>
-            _replication?.Hosts
-        );
-        node.Meters.ObserveGauge(
-            "database.standby.lag",
-            "By",
-            "The amount of write-ahead log that the slowest standby has not flushed yet.",
-            () => _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
+        node.Meters.ObserveGauge(Metrics.DiskFree, () => FreeDiskBytes());
+        node.Meters.ObserveGauge(Metrics.BackupAge, () => (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds);
+        node.Meters.ObserveGauge(Metrics.DatabaseCopies, () => _replication?.Copies);
+        node.Meters.ObserveGauge(Metrics.DatabaseHosts, () => _replication?.Hosts);
+        node.Meters.ObserveGauge(Metrics.DatabaseStandbyLag, () =>
+            _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
         );
         _previous = ReadCounters();
         context.Run(
-            new("usage", "The control centre's charts have a gap", SampleInterval, _ => SampleAsync(membership))
+            new(TaskNames.Usage, "The control centre's charts have a gap", SampleInterval, _ => SampleAsync(membership))
             {
                 FirstAfter = s_firstSampleDelay,
                 Clock = node.Clock,

@@ -1,3 +1,4 @@
+using ActorCluster.Background;
 using ActorCluster.Chat;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
@@ -49,7 +50,7 @@ internal sealed class EffectsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.Run(
-            new("effects", "Effects are not retried", s_sweepEvery, _ => _dispatcher!.SweepAsync())
+            new(TaskNames.Effects, "Effects are not retried", s_sweepEvery, _ => _dispatcher!.SweepAsync())
             {
                 ShouldRunHere = () => _placement!.Sweeps,
                 IsPaused = () => kinds.Host.Setup.Journal.IsUnavailable(),

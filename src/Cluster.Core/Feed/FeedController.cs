@@ -65,7 +65,7 @@ internal sealed class FeedController(
         _isRunning = true;
         var runner = new TermRunner(this, new StoreConnection(journal.Store), term);
         var task = new BackgroundTask(
-            $"feed-{setup.Name}",
+            $"{TaskNames.FeedPrefix}{setup.Name}",
             "No events are delivered to a feed handler",
             s_restartPause,
             runner.StepAsync

@@ -165,11 +165,8 @@ internal sealed class FeedFeature(
             );
             controllers.Add(ControllerPrefix + setup.Name, null, _ => controller, alwaysFailsOver: true);
         }
-        node.Meters.ObserveSeconds(
-            "feed.lag",
-            "The age of the oldest event that a feed handler has not handled.",
-            "actorcluster.feed.name",
-            () => _controllers.Select(controller => (controller.Key, controller.Value.Lag))
+        node.Meters.ObserveSeconds(Metrics.FeedLag, () =>
+            _controllers.Select(controller => (controller.Key, controller.Value.Lag))
         );
     }
 

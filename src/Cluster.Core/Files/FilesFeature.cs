@@ -69,7 +69,7 @@ internal sealed class FilesFeature(
     {
         var interval = node.Times.FileStoreInterval;
         context.Run(
-            new("file-stores", "The health of the file stores is not checked", interval, WatchAsync)
+            new(TaskNames.FileStores, "The health of the file stores is not checked", interval, WatchAsync)
             {
                 StepMax = TimeSpan.FromHours(1),
                 FirstAfter = TimeSpan.Zero,
@@ -79,7 +79,7 @@ internal sealed class FilesFeature(
         if (contents.Stores.External.Count == 0)
             return;
         context.Run(
-            new("file-census", "The file stores are not searched for unknown objects", interval, FindStraysAsync)
+            new(TaskNames.FileCensus, "The file stores are not searched for unknown objects", interval, FindStraysAsync)
             {
                 ShouldRunHere = SearchesForStrays,
                 StepMax = TimeSpan.FromHours(1),

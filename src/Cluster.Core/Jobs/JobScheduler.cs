@@ -55,7 +55,7 @@ internal sealed class JobScheduler(
         ];
 
     public BackgroundTask AsTask() =>
-        new("schedules", "Scheduled jobs are not queued", PollInterval, _ => StepAsync())
+        new(TaskNames.Schedules, "Scheduled jobs are not queued", PollInterval, _ => StepAsync())
         {
             FirstAfter = TimeSpan.Zero,
             Clock = clock,

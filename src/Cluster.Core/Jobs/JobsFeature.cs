@@ -1,4 +1,5 @@
 using ActorCluster.Background;
+using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
@@ -80,12 +81,7 @@ internal sealed class JobsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveCount(
-            "jobs.queued",
-            "job",
-            "The number of queued jobs. Only the controller's node reports them.",
-            () => _scheduler?.Queued ?? 0
-        );
+        node.Meters.ObserveCount(Metrics.JobsQueued, () => _scheduler?.Queued ?? 0);
         if (Kinds.Count == 0)
             return;
         _worker = new JobWorker(
@@ -103,7 +99,10 @@ internal sealed class JobsFeature(
             OnRecorded = id => AttemptRecorded?.Invoke(id),
         };
         context.WhileServing.Start(
-            stop => context.Tasks.WatchAsync("jobs", "Jobs are not running", health => _worker.RunAsync(health, stop)),
+            stop =>
+                context.Tasks.WatchAsync(TaskNames.Jobs, "Jobs are not running", health =>
+                    _worker.RunAsync(health, stop)
+                ),
             context.Log
         );
     }

@@ -121,7 +121,7 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
         // the next run repeats only the write, and does not send the events again.
         List<ClusterEvent> sent = [];
         return new(
-            $"notify-{channel.Name.ToLowerInvariant()}",
+            $"{TaskNames.NotifyPrefix}{channel.Name.ToLowerInvariant()}",
             "Notifications are not sent",
             s_pollInterval,
             SendPendingAsync

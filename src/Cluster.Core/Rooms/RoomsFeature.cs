@@ -53,7 +53,7 @@ internal sealed class RoomsFeature(
         if (kinds.All(kind => kind.Plan is null))
             return;
         context.Run(
-            new("file-cleanup", "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
+            new(TaskNames.FileCleanup, "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
             {
                 ShouldRunHere = () => Journal.Files.NeedsCleanUp || TakesItsShare(),
                 IsUrgent = () => Journal.Files.NeedsCleanUp,
@@ -65,7 +65,7 @@ internal sealed class RoomsFeature(
         );
         var purge = new RoomPurge(writer.DisposeWith(context.System), node.Clock);
         context.Run(
-            new("deleted-rooms", "Deleted rooms keep their data", s_purgeEvery, stop => PurgeAsync(purge, stop))
+            new(TaskNames.DeletedRooms, "Deleted rooms keep their data", s_purgeEvery, stop => PurgeAsync(purge, stop))
             {
                 ShouldRunHere = TakesItsShare,
                 IsPaused = () => Journal.IsUnavailable(),
@@ -82,7 +82,9 @@ internal sealed class RoomsFeature(
             node.Clock
         );
         context.Run(
-            new("retention", "Expired messages are not deleted", s_hourly, stop => ExpireAsync(expiry, context, stop))
+            new(TaskNames.Retention, "Expired messages are not deleted", s_hourly, stop =>
+                ExpireAsync(expiry, context, stop)
+            )
             {
                 ShouldRunHere = TakesItsShare,
                 IsPaused = () => Journal.IsUnavailable(),

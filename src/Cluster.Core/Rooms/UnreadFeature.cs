@@ -18,8 +18,6 @@ internal sealed class UnreadFeature(
     RoomKindFeature conferences
 ) : NodeFeature
 {
-    private const string MentionsTask = "mentions";
-    private const string CountsTask = "unread-counts";
     private static readonly TimeSpan s_pollEvery = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_cleanUpEvery = TimeSpan.FromSeconds(30);
 
@@ -28,20 +26,24 @@ internal sealed class UnreadFeature(
     public override void Configure(NodeContext context)
     {
         if (chat.Plan is not null)
-            node.Capabilities.Add(CapabilityOf(MentionsTask));
+            node.Capabilities.Add(CapabilityOf(TaskNames.Mentions));
         if (HasRooms)
-            node.Capabilities.Add(CapabilityOf(CountsTask));
+            node.Capabilities.Add(CapabilityOf(TaskNames.UnreadCounts));
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (HasRooms)
             context.Run(
-                TaskOf(CountsTask, "Unread counts are not stored", new UncountedWriter(journal.Store, WriteAsync))
+                TaskOf(
+                    TaskNames.UnreadCounts,
+                    "Unread counts are not stored",
+                    new UncountedWriter(journal.Store, WriteAsync)
+                )
             );
         if (chat.Plan is null)
             return;
-        context.Run(TaskOf(MentionsTask, "Mentions are not stored", new MentionWriter(journal, WriteAsync)));
+        context.Run(TaskOf(TaskNames.Mentions, "Mentions are not stored", new MentionWriter(journal, WriteAsync)));
         context.WhileServing.Start(DropOutdatedNamesAsync, context.Log);
 
         Task WriteAsync(StoreWork work) => store.DisposeWith(context.System).WriteAsync(work);

@@ -1,4 +1,5 @@
 using ActorCluster.Background;
+using ActorCluster.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
@@ -63,12 +64,7 @@ internal sealed class SearchFeature(
         search.ExpectsIndex = isIndexEnabled;
         if (isIndexEnabled && AreRoomsEnabled)
             node.Capabilities.Add(IndexCapability);
-        node.Meters.ObserveCount(
-            "search.backlog",
-            "event",
-            "The number of events that are not in the search index yet. Only the node that builds it reports them.",
-            () => Backlog
-        );
+        node.Meters.ObserveCount(Metrics.SearchBacklog, () => Backlog);
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
@@ -81,7 +77,7 @@ internal sealed class SearchFeature(
     {
         await using var indexer = new SearchIndexer(node.Store, search.Sizes);
         var task = new BackgroundTask(
-            "search-index",
+            TaskNames.SearchIndex,
             "New messages are not added to the search index",
             search.Sizes.PollInterval,
             cancel => StepAsync(indexer, cancel)

@@ -3,7 +3,7 @@ using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Registers the users who are programs (docs/bots.md).</summary>
+/// <summary>Registers the users who are programs (docs/assistants.md).</summary>
 public static class BotExtensions
 {
     /// <summary>

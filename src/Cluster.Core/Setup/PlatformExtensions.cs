@@ -7,7 +7,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Adapts a node to the conventions of Aspire, Kubernetes and similar platforms. See docs/aspire.md.</summary>
+/// <summary>Adapts a node to Aspire, Kubernetes and similar platforms. See docs/kubernetes.md.</summary>
 public static class PlatformExtensions
 {
     private const string Name = "actorcluster";

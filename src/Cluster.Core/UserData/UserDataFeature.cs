@@ -81,7 +81,7 @@ internal sealed class UserDataFeature(
         if (!node.Capabilities.Overlaps([ErasureCapability, EntityErasureCapability]))
             return;
         context.Run(
-            new("erasure", "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
+            new(TaskNames.Erasure, "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
             {
                 ShouldRunHere = RunsErasuresHere,
                 StepMax = TimeSpan.FromHours(1),

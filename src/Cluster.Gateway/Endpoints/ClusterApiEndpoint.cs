@@ -77,7 +77,10 @@ public static class ClusterApiEndpoint
                 "DELETE",
                 $"{Room}/block",
                 commands.HandlerFor(CommandNames.Block, (_, command) =>
-                    command with { Fields = new() { IsOff = true } }
+                    command with
+                    {
+                        Fields = new() { IsOff = true },
+                    }
                 )
             ),
             ("PUT", $"{Room}/start", commands.HandlerFor(CommandNames.Reschedule)),

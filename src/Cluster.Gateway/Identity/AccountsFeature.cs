@@ -21,13 +21,18 @@ internal sealed class AccountsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        context.Run(new("account-changes", StayOpen, TimeSpan.FromMilliseconds(250), changes.AnnounceAsync));
-        context.Run(new("sign-ins", StayOpen, TimeSpan.FromMilliseconds(500), watch.PollAsync));
-        context.Run(new("sign-in-sweep", StayOpen, TimeSpan.FromSeconds(10), watch.SweepAsync));
+        context.Run(new(TaskNames.AccountChanges, StayOpen, TimeSpan.FromMilliseconds(250), changes.AnnounceAsync));
+        context.Run(new(TaskNames.SignIns, StayOpen, TimeSpan.FromMilliseconds(500), watch.PollAsync));
+        context.Run(new(TaskNames.SignInSweep, StayOpen, TimeSpan.FromSeconds(10), watch.SweepAsync));
         BackgroundTask[] onOneNode =
         [
-            new("deleted-accounts", "Deleted users are not erased", TimeSpan.FromSeconds(1), deletions.ContinueAsync),
-            new("account-events", "Old sign-outs are not removed", TimeSpan.FromMinutes(10), TrimAsync),
+            new(
+                TaskNames.DeletedAccounts,
+                "Deleted users are not erased",
+                TimeSpan.FromSeconds(1),
+                deletions.ContinueAsync
+            ),
+            new(TaskNames.AccountEvents, "Old sign-outs are not removed", TimeSpan.FromMinutes(10), TrimAsync),
         ];
         foreach (var task in onOneNode)
             context.Run(task with { ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, Capability)) });

@@ -4,7 +4,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Writes the conference fields of server frames. See docs/client-protocol.md.</summary>
+/// <summary>Writes the conference fields of server frames. See docs/conference-protocol.md.</summary>
 internal static class ConferenceFrames
 {
     /// <summary>Writes the reply to the <c>state</c> query, with the media server of the given user.</summary>

@@ -51,12 +51,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         Meters? meters = null
     )
     {
-        meters?.ObserveCount("client.connections", "connection", "Client connections of this node.", () =>
-            _connections
-        );
-        meters?.ObserveCount("client.limit", "connection", "The connection limit of this node.", () =>
-            node.ConnectionsMax
-        );
+        meters?.ObserveCount(Metrics.ClientConnections, () => _connections);
+        meters?.ObserveCount(Metrics.ClientLimit, () => node.ConnectionsMax);
         meters?.Connections = () => _connections;
         host.RoomsChanged += NotifyRoomListChanged;
         host.MarkedRead += NotifyReadPosition;

@@ -198,12 +198,15 @@ export interface Entity<State = Json> {
   /**
    * Resolves when the command's events are on stable storage. It takes effect once, through any reconnect. If the rules reject it,
    * the error's code is `Rejected`, and its message is their reason. Await it before sending a command that must come after it.
+   * JavaScript rounds integers above 2^53 and decimals with more than 15 digits, so send those as text. `NaN`, `Infinity`, an invalid
+   * `Date` and built-in objects that JSON would empty, such as a `Map` or a `Blob`, are rejected.
    */
   send(name: string, data?: {}): Promise<Sequenced>;
   /** Returns the state, which reflects every command acknowledged so far, and the `seq` of its newest event. */
   get(): Promise<{ state: State; seq: number }>;
   /**
    * Delivers the events after the `seq` `after`, in order and each once, through any reconnect. A handler that throws ends the client.
+   * An `async` handler is not awaited, so it must catch its own errors. Events of an older shape come in their current shape.
    * Resolves when `signal` is aborted. Rejects if the server denies or ends the stream, or the client ends.
    * `onRewound`: the database was rolled back, so drop the events after `after`.
    */

@@ -4,7 +4,7 @@
 //   conference.onChange = () => draw(conference);  conference.onMessage = item => …;
 //   await conference.join();  await conference.say('hello');  await conference.do('hand');
 //
-// A promise is fulfilled when the server has it on stable storage, and rejected with a code such as NotHost (docs/client-protocol.md).
+// A promise is fulfilled when the server has it on stable storage, and rejected with a code such as NotHost (docs/reference/errors.md).
 
 import { ConferenceMedia } from './actor-cluster-media.js';
 

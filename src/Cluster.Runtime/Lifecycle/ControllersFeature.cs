@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Membership;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,7 +44,7 @@ internal sealed class ControllersFeature(NodeState node, ControllerRegistry cont
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveCount("controllers.held", "controller", "Controllers that run on this node.", () =>
+        node.Meters.ObserveCount(Metrics.ControllersHeld, () =>
             controllers.Host?.Rows.Count(row => row.IncarnationId == membership.Self.Id) ?? 0
         );
         controllers.Host?.BeginHosting();

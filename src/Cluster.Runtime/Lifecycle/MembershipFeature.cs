@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 
@@ -49,15 +50,8 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        Node.Meters.ObserveCount(
-            "node.serving",
-            "node",
-            "1 while this node is a member and reaches the database.",
-            () => Node.State == HostState.Serving ? 1 : 0
-        );
-        Node.Meters.ObserveCount("members.heard", "node", "Members that this node can reach, itself included.", () =>
-            membership.Snapshot.Members.Count(membership.IsReachable)
-        );
+        Node.Meters.ObserveCount(Metrics.NodeServing, () => Node.State == HostState.Serving ? 1 : 0);
+        Node.Meters.ObserveCount(Metrics.MembersHeard, () => membership.Snapshot.Members.Count(membership.IsReachable));
     }
 
     public override async Task StoppedAsync()

@@ -126,7 +126,7 @@ internal sealed class SignInOptions
                     ? "give HEADER=VALUE, for example X-Forwarded-Groups=chat-admins"
                     : null;
             default:
-                return "there is no such setting; docs/sample.md lists the sign-in settings";
+                return "there is no such setting; docs/reference/settings.md lists the sign-in settings";
         }
     }
 }

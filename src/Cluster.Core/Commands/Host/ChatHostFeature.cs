@@ -74,7 +74,7 @@ internal sealed class ChatHostFeature(
             return;
         // The second argument tells operators the consequence if the task fails.
         context.Run(
-            new("streamed-messages", "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
+            new(TaskNames.StreamedMessages, "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
                 WakeRoomsWithDraftsAsync()
             )
             {

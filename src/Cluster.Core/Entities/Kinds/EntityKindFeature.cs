@@ -113,8 +113,11 @@ internal sealed partial class EntityKindFeature : RegionFeature
         var cluster = Cluster.Get(context.System);
         var poller = _poller = new(Kind.Name, _host, _rows.Timers, JournalStore.Of(context.System), context.Log);
         context.Run(
-            new($"timers-{Kind.Name}", "The timers of entities do not fire", TimerPoller.PollEvery, _ =>
-                poller.StepAsync()
+            new(
+                $"{TaskNames.TimersPrefix}{Kind.Name}",
+                "The timers of entities do not fire",
+                TimerPoller.PollEvery,
+                _ => poller.StepAsync()
             )
             {
                 ShouldRunHere = () => PollsHere(cluster),
@@ -125,7 +128,7 @@ internal sealed partial class EntityKindFeature : RegionFeature
             return;
         var rebuild = _rebuild = new KeyRebuild(Kind, Index, JournalStore.Of(context.System), context.Log);
         context.Run(
-            new($"keys-{Kind.Name}", "The keys of entities are not rebuilt", s_checkKeysEvery, stop =>
+            new($"{TaskNames.KeysPrefix}{Kind.Name}", "The keys of entities are not rebuilt", s_checkKeysEvery, stop =>
                 rebuild.StepAsync(PollsHere(cluster), stop)
             )
             {

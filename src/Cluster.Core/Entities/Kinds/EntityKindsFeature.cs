@@ -116,7 +116,7 @@ internal sealed class EntityKindsFeature(
         if (_kinds.Count == 0)
             return;
         context.Run(
-            new("deleted-entities", "The rows of deleted entities stay", s_purgeEvery, _ => Deleted.PurgeAsync())
+            new(TaskNames.DeletedEntities, "The rows of deleted entities stay", s_purgeEvery, _ => Deleted.PurgeAsync())
             {
                 ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, HasKindsCapability)),
                 Clock = node.Clock,

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>The ids of the users who are programs (docs/bots.md). Every node has the same. Thread-safe.</summary>
+/// <summary>The ids of the users who are programs (docs/assistants.md). Every node has the same. Thread-safe.</summary>
 /// <remarks>
 /// A room records what follows from being a bot as ordinary events, so its members and their roles replay to the same
 /// state with any set of bots.

@@ -1,7 +1,7 @@
 namespace ActorCluster.Rooms;
 
 /// <summary>The reason why a request was rejected.</summary>
-/// <param name="Code">An error code of docs/client-protocol.md.</param>
+/// <param name="Code">An error code of docs/reference/errors.md.</param>
 /// <param name="Message">The cause and the fix, in human-readable form.</param>
 internal sealed record Rejection(string Code, string Message)
 {

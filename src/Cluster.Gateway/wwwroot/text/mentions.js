@@ -1,4 +1,4 @@
-// Finds the users whom a text mentions, by the server's rules (docs/mentions.md).
+// Finds the users whom a text mentions, by the server's rules (docs/search.md).
 
 import { codeIn } from './markdown.js';
 

@@ -14,27 +14,12 @@ internal sealed class Meters : IDisposable
     public Meters()
     {
         _callDurations = CreateDurationHistogram(
-            "room.call.duration",
-            "The time from sending a command to a room until its reply arrives, including retries.",
+            Metrics.RoomCallDuration,
             [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
         );
-        _jobDurations = CreateDurationHistogram(
-            "job.duration",
-            "The duration of each attempt to run a job, tagged with the job's state after the attempt.",
-            [0.01, 0.1, 1, 10, 60, 600, 3_600]
-        );
-        _meter.CreateObservableCounter(
-            "actorcluster.messages",
-            () => Messages,
-            "{message}",
-            "Messages that were sent through this node and stored."
-        );
-        _meter.CreateObservableCounter(
-            "actorcluster.client.overloads",
-            () => Volatile.Read(ref _overloads),
-            "{command}",
-            "Commands that were rejected because rooms could not keep up."
-        );
+        _jobDurations = CreateDurationHistogram(Metrics.JobDuration, [0.01, 0.1, 1, 10, 60, 600, 3_600]);
+        ObserveTotal(Metrics.Messages, () => Messages);
+        ObserveTotal(Metrics.ClientOverloads, () => Volatile.Read(ref _overloads));
     }
 
     /// <summary>The number of messages that were sent through this node and stored since it started.</summary>
@@ -60,63 +45,57 @@ internal sealed class Meters : IDisposable
     /// <summary>Records the duration of a call. <paramref name="error"/> is null if the call succeeded.</summary>
     public void CallEnded(string method, string? error, TimeSpan duration)
     {
-        KeyValuePair<string, object?> methodTag = new("rpc.method", method);
+        KeyValuePair<string, object?> methodTag = new(Metrics.MethodTag, method);
         if (error is null)
             _callDurations.Record(duration.TotalSeconds, methodTag);
         else
-            _callDurations.Record(duration.TotalSeconds, methodTag, new("error.type", error));
+            _callDurations.Record(duration.TotalSeconds, methodTag, new(Metrics.ErrorTag, error));
     }
 
     public void JobEnded(string kind, string state, TimeSpan duration) =>
-        _jobDurations.Record(
-            duration.TotalSeconds,
-            new("actorcluster.job.kind", kind),
-            new("actorcluster.job.state", state)
-        );
+        _jobDurations.Record(duration.TotalSeconds, new(Metrics.JobKindTag, kind), new(Metrics.JobStateTag, state));
 
     /// <summary>Registers an up-down counter that is read on each collection.</summary>
-    public void ObserveCount(string name, string unit, string description, Func<long> read) =>
-        _meter.CreateObservableUpDownCounter($"actorcluster.{name}", read, $"{{{unit}}}", description);
+    public void ObserveCount(Metric metric, Func<long> read) =>
+        _meter.CreateObservableUpDownCounter(metric.Name, read, metric.Unit, metric.Description);
 
     /// <summary>Registers a gauge that is read on each collection, and omitted while its value is null.</summary>
-    public void ObserveGauge(string name, string unit, string description, Func<double?> read) =>
+    public void ObserveGauge(Metric metric, Func<double?> read) =>
         _meter.CreateObservableGauge(
-            $"actorcluster.{name}",
+            metric.Name,
             () => read() is { } value ? [new Measurement<double>(value)] : Enumerable.Empty<Measurement<double>>(),
-            unit,
-            description
+            metric.Unit,
+            metric.Description
         );
 
     /// <summary>
-    /// Registers a gauge with one duration for each name, which becomes the value of <paramref name="tag"/>. Names
+    /// Registers a gauge with one duration for each name, which becomes the value of the metric's only tag. Names
     /// without a duration are omitted.
     /// </summary>
-    public void ObserveSeconds(
-        string name,
-        string description,
-        string tag,
-        Func<IEnumerable<(string Name, double? Seconds)>> read
-    ) =>
+    public void ObserveSeconds(Metric metric, Func<IEnumerable<(string Name, double? Seconds)>> read) =>
         _meter.CreateObservableGauge(
-            $"actorcluster.{name}",
+            metric.Name,
             () =>
                 read()
                     .Where(entry => entry.Seconds is not null)
                     .Select(entry => new Measurement<double>(
                         entry.Seconds!.Value,
-                        new KeyValuePair<string, object?>(tag, entry.Name)
+                        new KeyValuePair<string, object?>(metric.Tags.Single(), entry.Name)
                     )),
-            "s",
-            description
+            metric.Unit,
+            metric.Description
         );
 
     public void Dispose() => _meter.Dispose();
 
-    private Histogram<double> CreateDurationHistogram(string name, string description, double[] bounds) =>
+    private void ObserveTotal(Metric metric, Func<long> read) =>
+        _meter.CreateObservableCounter(metric.Name, read, metric.Unit, metric.Description);
+
+    private Histogram<double> CreateDurationHistogram(Metric metric, double[] bounds) =>
         _meter.CreateHistogram(
-            $"actorcluster.{name}",
-            "s",
-            description,
+            metric.Name,
+            metric.Unit,
+            metric.Description,
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = bounds }
         );
 }

@@ -1,6 +1,6 @@
-namespace ActorCluster.Gateway.Tests;
+namespace ActorCluster.Tests.Shared;
 
-/// <summary>Where the files are that tests share with other languages.</summary>
+/// <summary>Finds the files of the clone in which the tests run.</summary>
 internal static class Repository
 {
     public static string Root { get; } = Find();
