@@ -67,15 +67,14 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
   <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"10.0.3\" />
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
-  $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Presence,SignalR,Users} \
+  $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Downing,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Placement,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
     Microsoft.{AspNetCore.{Identity,Mvc.Testing,SignalR},EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
-awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
-  "$root"/docs/{controllers,users,identity,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms}.md \
-  "$root"/docs/{search,user-data,conferences,entities,files}.md \
-  "$root"/docs/{effects,entity-keys,streaming,assistants,inbox,aspire,akka,dotnet-client}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
+pages=("$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md)
+for page in "$root"/docs/*.md; do [[ $page = */testing.md ]] || pages+=("$page"); done # GuideExamples runs the blocks of that page.
+awk -v to=readers/Manual -f "$here/snippets.awk" "${pages[@]}"
 for example in auction existing-cluster moderation orders shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
