@@ -126,6 +126,7 @@ public sealed class TestNode
     }
 
     /// <summary>Partitions this node from the given nodes: traffic in both directions is dropped from now on.</summary>
+    /// <remarks>No third node relays it.</remarks>
     public Task CutAsync(params TestNode[] others) =>
         SetPartitionsAsync("is partitioned from", others, dropOutgoing: true, dropIncoming: true);
 

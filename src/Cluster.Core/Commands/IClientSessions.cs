@@ -39,7 +39,7 @@ public interface IClientSessions
     /// ends. The user stays a member of a chat room, but leaves a conference. The result counts the subscriptions that
     /// ended. Release 0.2.1 does not support rechecks, so a node that runs it never confirms one.
     /// <para>
-    /// If the policy throws or times out, the subscription ends with <c>Unavailable</c>. A subscription that is opening
+    /// The code is <c>NotAllowed</c>, or <c>Unavailable</c> if the policy has failed. A subscription that is opening
     /// at that moment is checked again before it delivers anything. The renewal of a token checks a connection's
     /// subscriptions too, with the new claims; if the policy fails then, they continue, and the client retries the
     /// renewal.

@@ -11,8 +11,9 @@ public static class BotExtensions
     /// of missed messages. Call it on every node.
     /// </summary>
     /// <remarks>
-    /// A room that has only bots and no owner goes to the first person who joins. A bot owns a room only if it creates
-    /// it, is appointed, or owned it before it was declared. Conferences treat a bot like any other user.
+    /// A room that has only bots and no owner goes to the first person who joins. A bot owns a room only if it calls
+    /// <c>CreateAsync</c>, is appointed, or owned it before it was declared. Conferences treat a bot like any other
+    /// user.
     /// </remarks>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithChatRooms</c>.</param>
     /// <param name="user">The bot's user id. Make sure that no person can sign in with it.</param>

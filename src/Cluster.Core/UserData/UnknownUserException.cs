@@ -2,9 +2,9 @@ namespace ActorCluster.Users;
 
 /// <summary>Nothing is stored about the user id that was to be exported or erased.</summary>
 /// <remarks>
-/// Finding that out reads the whole journal, for which the control centre and the sample's page wait only 30 s. The
-/// control centre then returns 400 with the code <c>UnknownUser</c>, and the tool exits with 64. A user who has used
-/// only entities that they do not own counts as unknown.
+/// Finding that out reads the whole journal, for which the control centre and the sample's page wait only 30 s. For
+/// an unknown id, the control centre returns 400 with the code <c>UnknownUser</c>, and the tool exits with 64. A user
+/// who has used only entities that they do not own counts as unknown.
 /// </remarks>
 public sealed class UnknownUserException : ArgumentException
 {

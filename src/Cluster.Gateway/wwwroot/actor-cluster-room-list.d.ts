@@ -24,12 +24,12 @@ export interface ActorClusterRoomListEvents {
 }
 
 /**
- * The user's invitations and rooms. It lists up to 5,000 rooms, and sees changes in 1,000 of them at once, and in the others within a
- * minute. Below the list, the user chooses the notices of the selected room. A mute ends by the device's clock. The element raises no
- * desktop notifications.
+ * The user's invitations and rooms. It lists up to 5,000 rooms, and sees changes in 1,000 of them at once, and in the
+ * others within a minute. Below the list, the user chooses the notices of the selected room. A mute ends by the
+ * device's clock. The element raises no desktop notifications.
  *
- * Style it with `::part`: `frame`, `rooms`, `room` (with `selected` and `unread`), `label`, `preview`, `note`, `count`, `mentions`,
- * `empty`, `notify`, `status`, `unsent` and `error`.
+ * Style it with `::part`: `frame`, `rooms`, `room` (with `selected` and `unread`), `label`, `preview`, `note`,
+ * `count`, `mentions`, `empty`, `notify`, `status`, `unsent` and `error`.
  */
 export class ActorClusterRoomList extends HTMLElement {
   accessToken: AccessTokenCallback | null;

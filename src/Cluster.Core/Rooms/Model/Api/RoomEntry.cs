@@ -6,7 +6,7 @@ namespace ActorCluster.ChatRooms;
 /// <summary>The kind of an entry in a room's history.</summary>
 public enum RoomEntryKind
 {
-    /// <summary>The user created the room.</summary>
+    /// <summary>The user created the room. A join that creates a room has this kind too.</summary>
     Created,
 
     /// <summary>The user joined the room.</summary>
