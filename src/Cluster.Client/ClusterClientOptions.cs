@@ -65,8 +65,8 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// The maximum number of commands in flight, 1 to 128; the server may ask for fewer. A sixteenth is kept for
-    /// streams and token renewals. Further commands wait, in call order for each room and each entity. They pass the
-    /// calls to entities that have used their share.
+    /// streams and token renewals. Further commands wait, in call order for each room and each entity. They overtake
+    /// the waiting calls of entities that have used their share.
     /// </summary>
     public int UnansweredMax { get; init; } = 128;
 

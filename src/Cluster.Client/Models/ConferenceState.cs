@@ -75,7 +75,9 @@ public sealed record ConferencePerson
 }
 
 /// <summary>An action that a user performed in a conference or on a room.</summary>
-/// <param name="Act">The action, such as <c>mute</c>. docs/conference-protocol.md lists them.</param>
+/// <param name="Act">
+/// The action, such as <c>mute</c>. docs/conference-protocol.md and docs/client-protocol.md list them.
+/// </param>
 /// <param name="Whom">The target user; empty if the action applies to everyone.</param>
 /// <param name="Media">For <c>send</c>: the media that the user sends from now on.</param>
 public sealed record ConferenceDeed(string Act, string Whom, IReadOnlyList<string> Media);

@@ -141,10 +141,10 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// for a stored entity. The keys of all entities are then rebuilt.
     /// </summary>
     /// <remarks>
-    /// Keys are also rebuilt when one of the two methods is first added, when <c>StateVersion</c> is raised, after a
-    /// node of version 0.3.0 has run, and when the cluster has no record of the kind's last host. The rebuild scans the
-    /// whole journal. An entity that it cannot read keeps its old keys and is logged (event 2372). A finding then stays
-    /// until that entity is deleted, stores an event, or is read by the next rebuild.
+    /// Keys are also rebuilt when one of the two methods is first added, and when <c>StateVersion</c> is raised. It can
+    /// also happen after a node of version 0.3.0 has run, and when the cluster has no record of the kind's last host.
+    /// The rebuild scans the whole journal. An entity that it cannot read keeps its old keys and is logged (event
+    /// 2372). A finding then stays until that entity is deleted, stores an event, or is read by the next rebuild.
     /// </remarks>
     int KeysVersion => 1;
 
@@ -163,9 +163,9 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// 20 times. They are those to or from an entity that it has found, those from a command to an entity that the user
     /// owned just before or after it, and those that have the user's id as a whole JSON value or name. An id of digits
     /// also matches an equal number, unless the JSON is indented. Other effects are not found, such as one between two
-    /// shared entities, nor can the erasure foresee what a later timer, job or command gives the user. Its result
-    /// counts only messages, not entities, and its <c>Remains</c> names at most 20 entities and effects, the failures
-    /// first.
+    /// shared entities, one for an entity that was deleted before the erasure, or a rejection by such an entity. Nor
+    /// can the erasure foresee what a later timer, job or command gives the user. Its result counts only messages, not
+    /// entities, and its <c>Remains</c> names at most 20 entities and effects, the failures first.
     /// </para>
     /// </remarks>
     string? OwnerOf(TState state) => null;
