@@ -5,8 +5,8 @@ imagePullSecrets: []
 
 replicas: 2
 # If an autoscaler or kubectl decides, set this: an upgrade then keeps the number that is running. That does not
-# work through "helm template". "helm rollback" can conflict with it, so deploy the old image instead. To take the number
-# back, upgrade with "--set autoscaled=false --force-conflicts". Helm 3 needs no --force-conflicts.
+# work through "helm template". "helm rollback" can conflict with it, so deploy the old image instead. To take the
+# number back, upgrade with "--set autoscaled=false --force-conflicts". Helm 3 needs no --force-conflicts.
 autoscaled: false
 
 # An existing Secret, and its keys that hold Cluster:Secret and Cluster:Store:Postgres.

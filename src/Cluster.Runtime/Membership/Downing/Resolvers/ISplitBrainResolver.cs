@@ -21,8 +21,8 @@ public interface ISplitBrainResolver
     /// act first. The wait begins when the partition has lasted for <c>Cluster:Downing:StableAfter</c>.
     /// </summary>
     /// <remarks>
-    /// If it throws, or returns a wait outside that range, the larger side survives, 6 s later than usual, and the
-    /// diagnostics report the error.
+    /// If it throws, or returns a wait that is negative or longer than a minute, the larger side survives, 6 s later
+    /// than usual, and the diagnostics report the error.
     /// </remarks>
     /// <returns>
     /// Zero to one minute. If one side should act before another, their waits must differ by at least a second. Null
