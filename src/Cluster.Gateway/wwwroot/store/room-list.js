@@ -6,14 +6,13 @@ import { failureOf } from './failures.js';
 import { Membership } from './membership.js';
 import { entryWith } from './overlay.js';
 import { lacksPosition } from './read-position.js';
+import { Recount } from './recount.js';
 import { STREAMS_MAX } from './streams.js';
 
 /** @import { Item, OwnRoom } from '../actor-cluster-client.js' */
 /** @typedef {ReturnType<typeof entryWith> & {waiting?: import('./unconfirmed.js').Outgoing}} Listed It has its last unsent message. */
 
 const ROOMS_MAX = 5000;
-/** By then the server has resolved the mentions of a message. */
-const RECOUNT_AFTER_MS = 1500;
 /** Nothing reports that a message has expired, or has reached a room without a stream. */
 const IDLE_MS = 60000;
 
@@ -34,7 +33,7 @@ export class RoomList {
   #running = null;
   /** @type {Promise<void> | null} */
   #next = null;
-  #recount = { isDue: false, afterMs: RECOUNT_AFTER_MS };
+  #recount = new Recount((ms, action) => this.#connection.after(ms, action), () => this.#isExact, () => this.refresh());
   #cancelIdle = () => {};
 
   /** @param {import('./connection.js').Connection} connection */
@@ -191,8 +190,8 @@ export class RoomList {
     }
     this.isLoaded = true;
     this.failure = null;
-    if (this.#isExact) this.#recount.afterMs = RECOUNT_AFTER_MS;
-    else this.#recountLater();
+    this.#recount.answered();
+    if (!this.#isExact) this.#recountLater();
     this.#cancelIdle();
     if (store.list?.withLast || listed.size > STREAMS_MAX) this.#cancelIdle = this.#connection.after(IDLE_MS, () => this.refresh());
     streams.update();
@@ -218,17 +217,7 @@ export class RoomList {
 
   get #isExact() { return [...this.all.values()].every(room => !room.isMember || room.isCurrent); }
 
-  #recountLater() {
-    const recount = this.#recount;
-    if (recount.isDue || !this.#connection.store.list) return;
-    recount.isDue = true;
-    this.#connection.after(recount.afterMs, () => {
-      recount.isDue = false;
-      if (this.#isExact) return;
-      recount.afterMs = Math.min(2 * recount.afterMs, IDLE_MS);
-      this.refresh();
-    });
-  }
+  #recountLater() { if (this.#connection.store.list) this.#recount.later(); }
 
   /** @param {unknown} error */
   #fail(error) {
