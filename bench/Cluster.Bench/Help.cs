@@ -17,10 +17,10 @@ internal static class Help
         In the output, 'value' is the result, 'yardstick' is that of the baseline or the other system, and 'ratio' is
         the median of value / yardstick over the pairs of runs.
 
-        Benchmarks start their own servers. Those with 'postgres' in their name or arguments, feed and restore need
-        PostgreSQL, with initdb on the PATH or below /usr/lib/postgresql. chat, chat-postgres, backplane and
-        backplane-slow need redis-server, and files-s3 needs SeaweedFS (weed). Release builds use precompiled Akka.NET
-        and database drivers, as a published server does.
+        Benchmarks start their own servers. Those with 'postgres' in their name or arguments, feed, restore, nodes,
+        notice-rows and room-deletion need PostgreSQL, with initdb on the PATH or below /usr/lib/postgresql. chat,
+        chat-postgres, backplane and backplane-slow need redis-server, and files-s3 needs SeaweedFS (weed). Release
+        builds use precompiled Akka.NET and database drivers, as a published server does.
 
         bench/against.sh [--field FIELD]... COMMIT ROUNDS NAME [ARGUMENTS] runs a benchmark alternately on the working
         tree and on another commit, and prints the ratio of the results, or of the named fields.

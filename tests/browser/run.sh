@@ -27,11 +27,13 @@ cases() { # script, arguments
   check "ESLint" node_modules/.bin/eslint --max-warnings 0 .
   check "the types of the source" node_modules/.bin/tsc -p .
   check "the copies of other projects" node build/vendor.mjs --check
+  check "the chart of the benchmarks" node bench/chart.mjs --check
   cases texts.mjs
   cases markdown.mjs
   cases unread.mjs
   cases timeline.mjs
   cases membership.mjs
+  cases recount.mjs
   cases news.mjs
   cases package.mjs "$work"
   cases store.mjs
