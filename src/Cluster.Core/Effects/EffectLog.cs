@@ -10,6 +10,7 @@ namespace ActorCluster.Effects;
 internal sealed partial class EffectLog(ILogger log)
 {
     private readonly LogPace _stuck = new();
+    private readonly LogPace _missingRoom = new();
 
     /// <summary>Returns a sender or receiver for operators, who must not see who is in a direct conversation.</summary>
     public static string Shown(string address)
@@ -35,10 +36,14 @@ internal sealed partial class EffectLog(ILogger log)
         var sender = Shown(effect.Sender);
         var receiver = Shown(effect.Receiver);
         var text = OneLine.Sanitize(reason);
+        var lacksRoom =
+            EffectAddress.GroupOf(effect.Receiver) == EffectAddress.Rooms && reason == nameof(RoomRefusal.NotInRoom);
         if (effect.OutcomeBytes is null)
             EffectRejected(log, sender, receiver, text);
         else
             OutcomeUnused(log, receiver, sender, text);
+        if (lacksRoom && _missingRoom.IsDue())
+            RoomMissing(log, sender, receiver);
     }
 
     [LoggerMessage(
@@ -64,4 +69,12 @@ internal sealed partial class EffectLog(ILogger log)
         "An effect from {Sender} to {Receiver}, or the command for its outcome, was rejected: {Reason}"
     )]
     private static partial void OutcomeUnused(ILogger log, string sender, string receiver, string reason);
+
+    [LoggerMessage(
+        2383,
+        LogLevel.Warning,
+        "A message from {Sender} to {Receiver} was dropped, because that room does not exist. "
+            + "Join or create a room before an effect posts to it."
+    )]
+    private static partial void RoomMissing(ILogger log, string sender, string receiver);
 }

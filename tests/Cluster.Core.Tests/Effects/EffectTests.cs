@@ -327,6 +327,19 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
     }
 
     [Fact]
+    public async Task A_transactions_message_to_a_missing_room_is_reported_with_its_cause()
+    {
+        await StartAsync();
+        await using var connection = Store.Open();
+        await using var transaction = await connection.BeginTransactionAsync();
+
+        await Node.Get<IEffects>().AddAsync(transaction, [Effect.Post("order-17", "Welcome")]);
+        await transaction.CommitAsync();
+
+        await Net.NotedAsync("order-17 was dropped, because that room does not exist");
+    }
+
+    [Fact]
     public async Task The_effects_of_a_transaction_happen_if_and_only_if_it_commits()
     {
         await StartAsync();
