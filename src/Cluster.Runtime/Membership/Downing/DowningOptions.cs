@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using ActorCluster.Common;
-using ActorCluster.Downing;
 
 namespace ActorCluster.Hosting;
 
