@@ -64,12 +64,15 @@ cp "$here/RuntimeOnly.cs" readers/Runtime
 project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"10.11.1\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
+  <PackageReference Include=\"OpenTelemetry.Extensions.Hosting\" Version=\"1.21.0\" />
+  <PackageReference Include=\"OpenTelemetry.Exporter.Prometheus.AspNetCore\" Version=\"1.20.1-beta.1\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
   <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"10.0.3\" />
   <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
   $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Downing,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Placement,Presence,SignalR,Users} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
-    Microsoft.{AspNetCore.{Identity,Mvc.Testing,SignalR},EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization})
+    Microsoft.{AspNetCore.{Identity,Mvc.Testing,SignalR},EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization} \
+    OpenTelemetry.Metrics)
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
 pages=("$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md)
