@@ -116,7 +116,8 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     }
 
     /// <summary>
-    /// Returns one incarnation for each node name: one that is up, else one that is joining, else the newest.
+    /// Returns one incarnation for each node name: one that is up, else one that is joining, else the newest. A
+    /// replica that has left is omitted, because each restart would add one.
     /// </summary>
     private static IEnumerable<Incarnation> Incarnations(NodeState node) =>
         (node.Membership?.Snapshot.Incarnations ?? [])
@@ -124,6 +125,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 (row.State == IncarnationState.Up, row.State != IncarnationState.Down, row.Ordinal)
             )
             .DistinctBy(row => row.Name)
+            .Where(row => !row.IsRetiredReplica)
             .OrderBy(row => row.Name, StringComparer.Ordinal);
 
     private static JsonObject Row(NodeState node, Incarnation incarnation, IEnumerable<Finding> findings) =>

@@ -56,7 +56,9 @@ public static class ClusterNodeExtensions
         if (imported.Hosts.Count > 0)
             options.Node.Name = imported.Settings["Cluster:Node:Name"]; // Use the imported host list's spelling.
         complete?.Invoke(options);
-        options.Node.Name = ReplicaName.Expand(options.Node.Name);
+        var name = ReplicaName.Expand(options.Node.Name);
+        options.Node.HasGeneratedName = name != options.Node.Name;
+        options.Node.Name = name;
         if (options.Node.LinkHost.Length > 0)
             options.Node.Link = NodeLink.Format(options.Node.LinkHost, options.Node.LinkPort);
 

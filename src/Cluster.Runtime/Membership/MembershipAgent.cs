@@ -28,7 +28,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private const int DecisionsKept = 20;
 
     /// <summary>The reason that is stored in <c>ac_life.why</c> for a graceful leave. It is a stored format.</summary>
-    private const string LeftGracefully = "it left in good order";
+    public const string LeftGracefully = "it left in good order";
 
     private readonly Cluster _cluster;
     private readonly IJoiner _joiner;

@@ -1,5 +1,7 @@
+using ActorCluster.Admin;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
 using ActorCluster.Tests.Shared;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -26,6 +28,28 @@ public sealed class PlatformTests(ITestOutputHelper output)
 
         Assert.Equal(store, $"{options.Store.Sqlite}|{options.Store.Postgres}");
         Assert.Matches("-[0-9a-f]{8}$", options.Node.Name);
+    }
+
+    [Fact]
+    public async Task A_replica_that_has_left_is_not_listed_but_a_named_node_is()
+    {
+        await using var net = new TestCluster(output)
+        {
+            Settings = (_, options) => options.Data = options.Data.TrimEnd('*'),
+        };
+        var stays = net.Start("stays");
+        await TestCluster.ServeAsync(stays);
+        TestNode[] leaving = [net.Start("named"), net.Start("web-*")];
+        await TestCluster.UntilAsync("three nodes are up", () => Listed().Count(row => row.EndsWith("up")) == 3);
+
+        foreach (var node in leaving)
+            await node.StopAsync();
+
+        await TestCluster.UntilAsync("two have left", () => Listed().Count(row => !row.EndsWith("out")) == 1);
+        Assert.Equal(["named out", "stays up"], Listed());
+
+        IEnumerable<string> Listed() =>
+            NodeViews.FromSnapshot(stays.Get<NodeState>()).Select(row => $"{row!["name"]} {row["health"]}");
     }
 
     [Theory]

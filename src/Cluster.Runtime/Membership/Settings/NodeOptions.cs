@@ -73,6 +73,9 @@ public sealed class NodeOptions
     /// </summary>
     internal bool IsListed { get; set; }
 
+    /// <summary>Whether <see cref="Name"/> was made from a pattern, so that no later process has it.</summary>
+    internal bool HasGeneratedName { get; set; }
+
     /// <summary>The node's Akka.Cluster roles, separated by commas.</summary>
     public string Roles { get; set; } = "";
 

@@ -32,6 +32,9 @@ internal sealed record Incarnation
     /// </summary>
     public const string NoLan = "no-lan";
 
+    /// <summary>Marks a node in <see cref="Roles"/> whose name lasts only as long as its process.</summary>
+    private const string GeneratedName = "actorcluster:generated-name";
+
     /// <summary>
     /// The incarnation's random id. It is also the key of the lock that the node holds while it runs, by which other
     /// nodes detect a crash.
@@ -95,6 +98,10 @@ internal sealed record Incarnation
     /// <summary>Why it is down (column <c>why</c>, see <see cref="DownReasons"/>); empty before that.</summary>
     public string DownReason { get; init; } = "";
 
+    /// <summary>Whether it has left gracefully under a generated name, so that nobody expects it back.</summary>
+    public bool IsRetiredReplica =>
+        DownReason == MembershipAgent.LeftGracefully && CommaList.Split(Roles).Contains(GeneratedName);
+
     public static long NewId() => BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue;
 
     /// <summary>Creates a new incarnation for this actor system.</summary>
@@ -118,11 +125,12 @@ internal sealed record Incarnation
             options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
             && LanAddress.IsLocal(new Uri(options.Node.Clients).IdnHost);
         string[] lanMarker = options.Node.DisableLan ? [NoLan] : [];
+        string[] nameMarker = options.Node.HasGeneratedName ? [GeneratedName] : [];
         return this with
         {
             Url = hidesLanUrl ? "" : options.Node.Clients,
             Description = OneLine.Sanitize(options.Descriptions.GetValueOrDefault(Name, ""), 200),
-            Roles = string.Join(',', [.. CommaList.Split(Roles), .. lanMarker, .. capabilities]),
+            Roles = string.Join(',', [.. CommaList.Split(Roles), .. lanMarker, .. nameMarker, .. capabilities]),
             Zone = options.Node.Zone,
             Capacity = options.Node.Capacity,
         };
