@@ -23,6 +23,13 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     public static JsonArray FromSnapshot(NodeState node) =>
         ViewFormat.Table(Incarnations(node), incarnation => Row(node, incarnation, []));
 
+    /// <summary>The control centre would count each restart of a replica as one more node that is not well.</summary>
+    public static void RemoveRetiredReplicas(NodeState node, JsonArray rows)
+    {
+        var retired = Incarnations(node).Where(row => row.IsRetiredReplica).Select(row => row.Name).ToHashSet();
+        rows.RemoveAll(row => retired.Contains($"{row!["name"]}"));
+    }
+
     public async Task<JsonObject> ReadAsync()
     {
         var store = node.Store;
@@ -116,8 +123,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     }
 
     /// <summary>
-    /// Returns one incarnation for each node name: one that is up, else one that is joining, else the newest. A
-    /// replica that has left is omitted, because each restart would add one.
+    /// Returns one incarnation for each node name: one that is up, else one that is joining, else the newest.
     /// </summary>
     private static IEnumerable<Incarnation> Incarnations(NodeState node) =>
         (node.Membership?.Snapshot.Incarnations ?? [])
@@ -125,7 +131,6 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 (row.State == IncarnationState.Up, row.State != IncarnationState.Down, row.Ordinal)
             )
             .DistinctBy(row => row.Name)
-            .Where(row => !row.IsRetiredReplica)
             .OrderBy(row => row.Name, StringComparer.Ordinal);
 
     private static JsonObject Row(NodeState node, Incarnation incarnation, IEnumerable<Finding> findings) =>

@@ -31,7 +31,7 @@ public sealed class PlatformTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_replica_that_has_left_is_not_listed_but_a_named_node_is()
+    public async Task Only_the_control_centre_omits_a_replica_that_has_left()
     {
         await using var net = new TestCluster(output)
         {
@@ -46,7 +46,10 @@ public sealed class PlatformTests(ITestOutputHelper output)
             await node.StopAsync();
 
         await TestCluster.UntilAsync("two have left", () => Listed().Count(row => !row.EndsWith("out")) == 1);
-        Assert.Equal(["named out", "stays up"], Listed());
+        var overview = await stays.Get<IOperator>().ViewAsync("overview", AdminArguments.Empty);
+        var nodes = await stays.Get<IOperator>().ViewAsync("nodes", AdminArguments.Empty);
+        Assert.Equal(["named", "stays"], overview["nodes"]!.AsArray().Select(row => $"{row!["name"]}"));
+        Assert.Equal(3, nodes["nodes"]!.AsArray().Count);
 
         IEnumerable<string> Listed() =>
             NodeViews.FromSnapshot(stays.Get<NodeState>()).Select(row => $"{row!["name"]} {row["health"]}");
