@@ -7,12 +7,12 @@ const MARKUP = ['innerHTML', 'outerHTML', 'insertAdjacentHTML']
 export default [
   {
     ignores: [
-      '**/bin/', '**/obj/', '**/dist/', 'artifacts/', 'classic/',
+      '**/bin/', '**/obj/', '**/dist/', 'artifacts/', 'classic/', '**/wwwroot/vendor/',
       // These are not linted yet.
       'src/Cluster.Gateway/Admin/centre{,-actions,-table}.js',
       'src/Cluster.Gateway/wwwroot/actor-cluster-{client,commands,conference,files,media,rooms,session}.js',
       'src/Cluster.Sample/wwwroot/{chat,page,sign-in}.js',
-      'src/Cluster.Sample/wwwroot/chat-{about,people,room,search,self}.js',
+      'src/Cluster.Sample/wwwroot/chat-{room,self}.js',
       'tests/Cluster.Client.Tests/{browser,conference,vectors}.mjs',
       'tests/Cluster.Media.Tests/looks.js',
     ],

@@ -1,8 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Common;
+using ActorCluster.Entities;
 using ActorCluster.Jobs;
+using ActorCluster.Rooms;
 using Akka.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -15,11 +18,16 @@ internal sealed partial class AnswerJob(
     AkkaConfigurationBuilder akka,
     IChatRooms rooms,
     IJobs jobs,
+    RoomsFeature tables,
+    IChatHost host,
+    UserLookup users,
     IServiceProvider services,
     ILogger<AnswerJob> log
 ) : IJob
 {
     public const string Kind = "assistant-answer";
+
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(2);
 
     private long _answerSeq;
 
@@ -43,7 +51,9 @@ internal sealed partial class AnswerJob(
                 return await AnswerAsync(run, stop).ConfigureAwait(false);
             }
             catch (Exception cause)
-                when (_answerSeq == 0 && cause is ChatRoomException { IsTransient: true } or JobException)
+                when (_answerSeq == 0
+                    && cause is ChatRoomException { IsTransient: true } or JobException or CallFailedException
+                )
             {
                 if (isFirst)
                     Waiting(log, cause, run.Id);
@@ -65,6 +75,9 @@ internal sealed partial class AnswerJob(
         var context = new QuestionContext(rooms, jobs, assistant, room, stop);
         if (await context.FindAsync(seq).ConfigureAwait(false) is not { } message)
             return ModelAnswer.Unwanted;
+        var merger = new QuestionMerger(tables.Journal, jobs, assistant, room, stop);
+        if (await merger.FollowUpsAsync(message).ConfigureAwait(false) is not { } followUps)
+            return QuestionMerger.Merged;
 
         var question = new AssistantQuestion
         {
@@ -74,12 +87,15 @@ internal sealed partial class AnswerJob(
             Key = run.Id,
         };
         AssistantQuestion.Current = question;
-        var messages = await context.ReadAsync(message).ConfigureAwait(false);
+        List<RoomEntry> messages = [.. await context.ReadAsync(message).ConfigureAwait(false), .. followUps];
+        var names = assistant.Options.DisplayNames
+            ? await AssistantNames.AskAsync(user, messages.Select(one => one.User), host, users).ConfigureAwait(false)
+            : null;
         var prompts = Prompt.BuildWithFallbacks(
             assistant,
             messages,
-            await context.AnsweredElsewhereAsync(messages).ConfigureAwait(false),
-            prefixesAuthors: RoomName.KindOf(room) != RoomKind.Direct
+            await context.AnsweredElsewhereAsync(messages, message).ConfigureAwait(false),
+            authors: names ?? (RoomName.KindOf(room) == RoomKind.Direct ? null : [])
         );
 
         // An earlier attempt may have run tools for another text.
@@ -99,6 +115,11 @@ internal sealed partial class AnswerJob(
             end = await WriteAsync(question, model.StreamAsync(prompts, CancellationToken.None), run.Attempt, stop)
                 .ConfigureAwait(false);
             return end.Cause.Length == 0 ? $"{end.State}" : $"{end.State}: {end.Cause}";
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested && _answerSeq > 0)
+        {
+            await StopIfCancelledAsync(question).ConfigureAwait(false);
+            throw;
         }
         finally
         {
@@ -128,6 +149,9 @@ internal sealed partial class AnswerJob(
 
     [LoggerMessage(2602, LogLevel.Information, "The answer of assistant {User} in job {Job} was stopped or deleted.")]
     private static partial void Stopped(ILogger log, string user, Guid job);
+
+    [LoggerMessage(2608, LogLevel.Debug, "The answer in job {Job} stays open until it is taken over or lapses.")]
+    private static partial void NotStopped(ILogger log, Exception cause, Guid job);
 
     [LoggerMessage(2603, LogLevel.Warning, "OnAnswered of assistant {User} has failed in job {Job}.")]
     private static partial void ReportFailed(ILogger log, Exception cause, string user, Guid job);
@@ -170,6 +194,25 @@ internal sealed partial class AnswerJob(
             // The streamed message has ended, so a retry of the job would have nothing to do.
             Interrupted(log, failure.InnerException, question.Assistant, question.Key, failure.Message);
             return (StreamState.Interrupted, failure.Message);
+        }
+    }
+
+    /// <summary>After any other interruption, the message stays open for the next attempt.</summary>
+    private async Task StopIfCancelledAsync(AssistantQuestion question)
+    {
+        using var timeout = new CancellationTokenSource(s_stopTimeout);
+        try
+        {
+            if (
+                await jobs.FindAsync(question.Key, timeout.Token).ConfigureAwait(false) is { State: JobState.Cancelled }
+            )
+                await rooms
+                    .StopMessageAsync(question.Room, question.Assistant, _answerSeq, timeout.Token)
+                    .ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is ChatRoomException or JobException or OperationCanceledException)
+        {
+            NotStopped(log, cause, question.Key);
         }
     }
 

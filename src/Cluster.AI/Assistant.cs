@@ -34,11 +34,12 @@ internal sealed class Assistant(string user, AssistantOptions options)
 
     /// <summary>
     /// Counts a question against the room's rate limit, and returns whether it may be answered. Each user may ask once
-    /// a minute in any case, so that another cannot silence the assistant for them.
+    /// a minute in any case, so that another cannot silence the assistant for them. A question counts at the time when
+    /// it was asked, so a backlog is not a flood.
     /// </summary>
-    public bool TryCountQuestion(string room, string asker)
+    public bool TryCountQuestion(string room, string asker, DateTimeOffset askedAt)
     {
-        var now = TimeProvider.System.GetElapsedTime(0);
+        var now = askedAt - DateTimeOffset.UnixEpoch;
         var isGuaranteed = _guaranteed.Take($"{asker}\n{room}", now) == 0;
         return _rateLimit.Take(room, now) == 0 || isGuaranteed;
     }

@@ -5,8 +5,8 @@ using ActorCluster.Entities;
 namespace ActorCluster.AI;
 
 /// <summary>
-/// Asks the application's user directory for the assistants' display names, by which they can then be mentioned.
-/// Otherwise a name would count only once a client has been shown it.
+/// Asks the application's user directory for display names: those of the authors in a prompt, and the assistants' own.
+/// Otherwise an assistant could be mentioned by its name only once a client has been shown it.
 /// </summary>
 internal static class AssistantNames
 {
@@ -15,25 +15,46 @@ internal static class AssistantNames
     {
         var isComplete = true;
         foreach (var assistant in assistants.Where(assistant => users.IsUsed && assistant.TakeNameRefresh()))
-            isComplete &= await TryAskAsync(assistant.User, new(host) { Users = users }).ConfigureAwait(false);
+            isComplete &=
+                await AskAsync(assistant.User, [assistant.User], host, users).ConfigureAwait(false) is not null;
         return isComplete;
     }
 
-    /// <summary>The directory answers only a signed-in caller, so the assistant asks for itself.</summary>
-    private static async Task<bool> TryAskAsync(string user, CommandDispatcher dispatcher)
+    /// <summary>
+    /// Returns the display names of some users, by their ids; null if the directory or the database has failed. The
+    /// directory answers only a signed-in caller, so the assistant asks as itself.
+    /// </summary>
+    public static async Task<Dictionary<string, string>?> AskAsync(
+        string assistant,
+        IEnumerable<string> ids,
+        IChatHost host,
+        UserLookup users
+    )
     {
         string[] claims = [ClaimTypes.NameIdentifier, ClaimTypes.Name, "sub"];
-        var self = new ClaimsPrincipal(new ClaimsIdentity(claims.Select(type => new Claim(type, user)), "assistant"));
+        var self = new ClaimsPrincipal(
+            new ClaimsIdentity(claims.Select(type => new Claim(type, assistant)), "assistant")
+        );
+        var request = new UsersRequest(
+            [.. ids.Where(id => id.Length > 0).Distinct().Take(UsersRequest.IdsMax)],
+            Text: null,
+            Limit: 0
+        );
         try
         {
-            var shown = await dispatcher
-                .DispatchAsync(new Caller(user, self), new UsersRequest([user], Text: null, Limit: 0))
+            var (shown, rejection) = await new CommandDispatcher(host) { Users = users.IsUsed ? users : null }
+                .DispatchAsync(new Caller(assistant, self), request)
                 .ConfigureAwait(false);
-            return shown.Rejection is null;
+            return rejection is not null
+                ? null
+                : shown
+                    .Where(profile => profile.DisplayName.Length > 0 && profile.DisplayName != profile.Id)
+                    .DistinctBy(profile => profile.Id)
+                    .ToDictionary(profile => profile.Id, profile => profile.DisplayName);
         }
         catch (CallFailedException)
         {
-            return false; // The lookup has logged the directory's exception.
+            return null; // The lookup has logged the directory's exception.
         }
     }
 }

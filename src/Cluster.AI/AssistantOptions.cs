@@ -42,10 +42,31 @@ public sealed class AssistantOptions
     /// </para>
     /// <para>
     /// Custom data and the text of an open streamed message are replaced by a note. The model gets no reactions, pins,
-    /// display names, times, title or topic. It is not told of edits, nor of messages that exceed the limits.
+    /// times, title or topic. It is not told of edits, nor of messages that exceed the limits.
     /// </para>
     /// </remarks>
     public int ContextMessages { get; set; } = 30;
+
+    /// <summary>
+    /// Whether the model gets the display name of each message's author, also in a direct conversation. False by
+    /// default, with which it gets only ids.
+    /// </summary>
+    /// <remarks>
+    /// A message then begins as in <c>"Ann Lee" (u-17): </c>. The name is quoted and the id follows it, so no name can
+    /// pass for another user's. Your user directory is asked with the assistant as its caller. If it fails, the
+    /// model gets only the ids.
+    /// </remarks>
+    public bool DisplayNames { get; set; }
+
+    /// <summary>
+    /// Messages that one user sends with pauses of at most this long are one question, with one answer: 0 to 30 s.
+    /// Each answer then begins that much later. With 0, the default, each message is answered alone.
+    /// </summary>
+    /// <remarks>
+    /// Only one of the messages must address the assistant, and at most 10 are merged.
+    /// <see cref="AssistantQuestion.Message"/> is the last one that does.
+    /// </remarks>
+    public TimeSpan MergeWithin { get; set; }
 
     /// <summary>
     /// The maximum total length of the messages that are sent to the model, in UTF-16 code units; 32,000 by default.
@@ -109,6 +130,8 @@ public sealed class AssistantOptions
             yield return $"ContextCharacters is {ContextCharacters}; give 0 or more.";
         if (AnswersPerMinute is < 1 or > 10_000)
             yield return $"AnswersPerMinute is {AnswersPerMinute}; give 1 to 10,000.";
+        if (MergeWithin < TimeSpan.Zero || MergeWithin > TimeSpan.FromSeconds(30))
+            yield return $"MergeWithin is {MergeWithin}; give 0 to 30 s.";
         if (Calls is < 1 or > 5)
             yield return $"Calls is {Calls}; give 1 to 5.";
         if (Silence < shortest || Silence > TimeSpan.FromHours(1))

@@ -24,14 +24,14 @@ internal static class Prompt
     /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
     /// <param name="messages">The messages, oldest first. The last one is the question.</param>
     /// <param name="answeredElsewhere">The jobs of the questions whose answers are not among the messages.</param>
-    /// <param name="prefixesAuthors">
-    /// Whether each text is prefixed with its author's id, because several users take part.
+    /// <param name="authors">
+    /// The display names for the model, by user id. Null if the texts are not prefixed with their authors at all.
     /// </param>
     public static Queue<List<ModelMessage>> BuildWithFallbacks(
         Assistant assistant,
         IReadOnlyList<RoomEntry> messages,
         IReadOnlyDictionary<long, JobState> answeredElsewhere,
-        bool prefixesAuthors
+        Dictionary<string, string>? authors
     )
     {
         var all = Fit(messages, assistant);
@@ -50,7 +50,7 @@ internal static class Prompt
         return new(
             choices
                 .DistinctBy(kept => string.Join(' ', kept.Select(message => message.Seq)))
-                .Select(kept => Build(assistant, kept, NoteFor, prefixesAuthors, isNarrowed: kept.Count < all.Count))
+                .Select(kept => Build(assistant, kept, NoteFor, authors, isNarrowed: kept.Count < all.Count))
         );
 
         // A question whose answer the model does not see needs a note, or the model would repeat its tools.
@@ -78,7 +78,7 @@ internal static class Prompt
         Assistant assistant,
         List<RoomEntry> messages,
         Func<RoomEntry, string?> noteFor,
-        bool prefixesAuthors,
+        Dictionary<string, string>? authors,
         bool isNarrowed
     )
     {
@@ -86,9 +86,9 @@ internal static class Prompt
         foreach (var (index, message) in messages.Index())
         {
             var role = message.User == assistant.User ? ChatRole.Assistant : ChatRole.User;
-            var text = role == ChatRole.User ? WithQuotation(messages, index, prefixesAuthors) : message.Text;
-            if (prefixesAuthors && role == ChatRole.User)
-                text = WithAuthor(message, text);
+            var text = role == ChatRole.User ? WithQuotation(messages, index, authors is not null) : message.Text;
+            if (authors is not null && role == ChatRole.User)
+                text = WithAuthor(message, authors.GetValueOrDefault(message.User), text);
             if (role == ChatRole.Assistant && message.Stream is StreamState.Interrupted or StreamState.Stopped)
                 text += $"\n\n{Failed}";
             if (prompt.Count == 0 && role == ChatRole.Assistant)

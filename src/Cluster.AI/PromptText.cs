@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 
@@ -56,13 +57,15 @@ internal static class PromptText
     }
 
     /// <summary>Puts the author before a text from <see cref="WithQuotation"/>.</summary>
-    public static string WithAuthor(RoomEntry message, string text)
+    public static string WithAuthor(RoomEntry message, string? name, string text)
     {
         var author =
             message.IsSystem ? "[System message]"
             : message.User is ['[' or '>' or '"' or ' ', ..] || message.User.Contains(": ", StringComparison.Ordinal)
                 ? $"\"{JsonEncodedText.Encode(message.User)}\""
             : message.User;
+        if (name is not null && !message.IsSystem)
+            author = $"\"{JsonEncodedText.Encode(name, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\" ({author})";
         return text.StartsWith(Indent, StringComparison.Ordinal) ? $"{author}:\n{text}" : $"{author}: {text}";
     }
 

@@ -65,17 +65,23 @@ internal sealed class QuestionContext(
     /// Returns the jobs of the earlier questions among some messages whose answers are not among them. The model
     /// must not take these up again, or it would repeat their tools.
     /// </summary>
-    public async Task<Dictionary<long, JobState>> AnsweredElsewhereAsync(List<RoomEntry> messages)
+    public async Task<Dictionary<long, JobState>> AnsweredElsewhereAsync(List<RoomEntry> messages, RoomEntry question)
     {
         Dictionary<long, JobState> found = [];
-        foreach (var earlier in messages.SkipLast(1).Where(MayBeQuestion))
+        foreach (var earlier in messages.Where(message => message.Seq < question.Seq && MayBeQuestion(message)))
         {
             if (messages.Exists(message => assistant.Answers(earlier, message)))
                 continue;
-            if (await JobOfAsync(earlier).ConfigureAwait(false) is { } job)
+            if (await JobOfAsync(earlier).ConfigureAwait(false) is { } job && !IsMerged(earlier, job))
                 found[earlier.Seq] = job.State;
         }
         return found;
+
+        // The job of an earlier part of this question may not have ended yet.
+        bool IsMerged(RoomEntry earlier, Job job) =>
+            job.HasEnded
+                ? job.Result == QuestionMerger.Merged
+                : Burst.From(earlier, messages, assistant.Options.MergeWithin).Contains(question);
     }
 
     private Task<Job?> JobOfAsync(RoomEntry message) =>

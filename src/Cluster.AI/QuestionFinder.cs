@@ -134,7 +134,7 @@ internal sealed partial class QuestionFinder(
         var id = question.IdFor(assistant.User);
         if (message.IsEdited && await jobs.FindAsync(id, cancel).ConfigureAwait(false) is not null)
             return;
-        if (!assistant.TryCountQuestion(room, message.User))
+        if (!assistant.TryCountQuestion(room, message.User, message.At))
             RateLimited(log, assistant.User, message.Seq);
         else if (!await jobs.TrySubmitForAsync(message.User, assistant.Lane, input, id, cancel).ConfigureAwait(false))
             TooManyWaiting(log, assistant.User, message.Seq, JobQueue.PerOwnerMax);

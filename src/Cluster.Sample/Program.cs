@@ -68,6 +68,7 @@ static WebApplication Build(string[] args)
             {
                 defaults.Data = data;
                 defaults.Node.Name = "node1";
+                defaults.Inbox.ReplyNotices = true;
                 defaults.Node.Clients =
                     builder.Configuration["Cluster:PublicUrl"]?.Trim() is { } url && NodeOptions.IsWebUrl(url)
                         ? url

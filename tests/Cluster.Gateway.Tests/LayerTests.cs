@@ -30,7 +30,7 @@ public sealed partial class LayerTests
     [
         "Model Commands Streams",
         "Serialization",
-        "Storage Mentions Unread",
+        "Storage Threads Mentions Unread",
         "Calls",
         "Subscriptions",
         "Actors",

@@ -31,13 +31,13 @@ internal static class AccountPages
         await taro.ReadsAsync("#notice", "表示名を保存しました。");
         var phone = await OpenAsync(browser, "fr-CA", "/");
         await SignInAsync(phone, given);
-        await phone.ReadsAsync("#connection", "山田太郎 sur node1");
+        await phone.ReadsAsync("#connection", "山田太郎");
         await taro.ReloadAsync();
         await Expect(taro.Locator("#sessions li")).ToHaveCountAsync(2);
         await taro.LooksGoodAsync("an account");
 
         await ann.FillAsync("#room-name", "山田");
-        await ann.ClickAsync("#suggested .person");
+        await ann.ClickAsync("#suggested button");
         await Expect(ann.Locator("#title")).ToHaveTextAsync("山田太郎");
         await ann.SayAsync("Welcome");
         await phone.ChooseAsync("ann");

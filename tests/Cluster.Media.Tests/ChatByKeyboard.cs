@@ -39,9 +39,14 @@ internal static class ChatByKeyboard
         await Expect(page.Line("first").Locator(".reactions")).ToHaveTextAsync("👍 1");
         await page.GoToAsync("Reply");
         await keys.PressAsync("Enter");
+        await keys.TypeAsync("an answer");
+        await keys.PressAsync("Enter");
+        await Expect(page.Line("first").Locator(".replies")).ToHaveTextAsync("1 reply");
+        await keys.PressAsync("Escape");
+        await Expect(page.Locator("#text")).ToBeFocusedAsync();
         await keys.TypeAsync("third");
         await keys.PressAsync("Enter");
-        await Expect(page.Line("third").Locator(".quote")).ToContainTextAsync("first");
+        await Expect(page.Line("third")).ToBeVisibleAsync();
 
         await keys.PressAsync("ArrowUp"); // In an empty field: what one said last.
         await Expect(page.Locator("#text")).ToHaveValueAsync("third");
@@ -65,7 +70,7 @@ internal static class ChatByKeyboard
         await keys.PressAsync("Enter");
         await Expect(page.Line("first")).ToBeFocusedAsync();
 
-        await page.GoToAsync("1 member", back: true);
+        await page.GoToAsync("Invite somebody", back: true);
         await keys.PressAsync("Enter");
         await page.GoToAsync("Leave the room");
         await keys.PressAsync("Enter");

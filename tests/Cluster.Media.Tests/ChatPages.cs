@@ -79,7 +79,8 @@ internal static class ChatPages
         await bob.DoAsync("See you at ten", "React with 👍");
         await Expect(ann.Line("See you at ten").Locator(".reactions")).ToHaveTextAsync("👍 1");
         await bob.DoAsync("See you at ten", "Reply");
-        await bob.SayAsync("Fine");
+        await bob.CheckAsync("[part=in-room] input");
+        await bob.ReplyAsync("Fine");
         await Expect(ann.Line("Fine").Locator(".quote")).ToContainTextAsync("See you at ten");
         await ann.SayAsync("My password is hunter2");
         await Expect(bob.Line("hunter2")).ToBeVisibleAsync();
@@ -132,15 +133,13 @@ internal static class ChatPages
             picture => {
               const files = new DataTransfer();
               for (const name of ['wrong.png', 'right.png']) files.items.add(new File([Uint8Array.from(atob(picture), c => c.charCodeAt(0))], name));
-              document.getElementById('title').dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
+              document.getElementById('room').dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
             }
             """,
             Picture
         );
         await bob.GetByLabel("Do not send wrong.png").ClickAsync();
-        await ann.RouteAsync("**/*", route =>
-            route.Request.ResourceType == "image" ? route.AbortAsync() : route.ContinueAsync()
-        );
+        await ann.RouteAsync("**/ws/files/**", route => route.AbortAsync());
         await bob.PressAsync("#text", "Enter");
         await Expect(ann.Locator("#log .file:has-text('right.png')"))
             .ToContainTextAsync("The picture cannot be loaded.");
@@ -241,14 +240,14 @@ internal static class ChatPages
         await Expect(ann.Line("First, @ann")).ToBeInViewportAsync();
         await Expect(archive.Locator(".mentions")).ToHaveTextAsync("@1");
         await ann.ClickAsync("#mentions");
-        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann", "First, @ann"]);
+        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann", "First, @ann", "Fine"]);
         await ann.Locator("#found button").First.ClickAsync();
         await Expect(ann.Line("Last, @ann")).ToBeFocusedAsync();
         await ann.LooksGoodAsync("the mentions");
         await eve.DeleteAsync("archive", first);
-        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann"]);
+        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Last, @ann", "Fine"]);
         await eve.SayAsync("archive", "Later, @ann");
-        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Later, @ann", "Last, @ann"]);
+        await Expect(ann.Locator("#found .text")).ToHaveTextAsync(["Later, @ann", "Last, @ann", "Fine"]);
         await ann.ClickAsync("#mentions");
         await Expect(archive.Locator(".mark")).ToBeVisibleAsync(); // She has skipped the straw.
         await ann.GetByText("Mark as read").ClickAsync();
@@ -297,7 +296,7 @@ internal static class ChatPages
         await bob.ClickAsync("#more");
         await Expect(bob.Locator("#members")).ToContainTextAsync($"– {Name}", new() { Timeout = 15_000 });
         await bob.DoAsync("bad=1", "Reply");
-        await bob.SayAsync("What?");
+        await bob.ReplyAsync("What?");
         await bob.FillAsync("#wanted", "<script>");
         await bob.PressAsync("#wanted", "Enter");
         await Expect(bob.Locator("#found mark")).ToHaveTextAsync("<script>");
@@ -326,7 +325,7 @@ internal static class ChatPages
         await page.FillAsync("#name", "Ève");
         await page.FillAsync("#password", "correct horse battery");
         await page.ClickAsync("#send");
-        await Expect(page.Locator("#connection")).ToContainTextAsync("Ève on node2", new() { Timeout = 15_000 });
+        await Expect(page.Locator("#connection")).ToContainTextAsync("Ève", new() { Timeout = 15_000 });
         await page.JoinAsync("lobby");
         await Expect(page.Line("See you at ten")).ToBeVisibleAsync();
         Console.WriteLine("somebody signs in");

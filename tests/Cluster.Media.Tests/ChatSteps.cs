@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -29,7 +30,7 @@ internal static class ChatSteps
         await Expect(page.Locator("#title")).ToHaveTextAsync(room, new() { Timeout = 15_000 });
 
         // The room shows at once. Its members are counted when the server has accepted the join.
-        await Expect(page.Locator("#more")).ToContainTextAsync("member", new() { Timeout = 15_000 });
+        await Expect(page.Locator("#more")).ToContainTextAsync(new Regex("member|Invite"), new() { Timeout = 15_000 });
     }
 
     public static async Task ChooseAsync(this IPage page, string room)
@@ -44,6 +45,12 @@ internal static class ChatSteps
         await page.PressAsync("#text", "Enter");
     }
 
+    public static async Task ReplyAsync(this IPage page, string text)
+    {
+        await page.FillAsync("#thread-text", text);
+        await page.PressAsync("#thread-text", "Enter");
+    }
+
     /// <summary>Presses what the pointer finds on a message, each button in turn.</summary>
     public static async Task DoAsync(this IPage page, string message, params string[] buttons)
     {
@@ -56,7 +63,7 @@ internal static class ChatSteps
     public static Task AgreeAsync(this IPage page) => page.ClickAsync("dialog [value=yes]");
 
     public static ILocator Room(this IPage page, string name) =>
-        page.Locator("#rooms button", new() { HasText = name });
+        page.Locator("#rooms [part~=room]", new() { HasText = name });
 
     public static ILocator Line(this IPage page, string text) =>
         page.Locator("#log .room [part~=message]", new() { Has = page.Locator(".text", new() { HasText = text }) });

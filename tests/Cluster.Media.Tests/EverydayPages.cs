@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ActorCluster.Client;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -90,7 +91,7 @@ internal static class EverydayPages
         await Expect(done.Locator("strong")).ToHaveTextAsync("Done");
         await Expect(done.Locator("code")).ToHaveTextAsync(["a*b*c", "**kept**"]);
         await Expect(done.Locator("a")).ToHaveTextAsync(["https://example.org/_a_/b_(c)", "docs"]);
-        await Expect(done).ToContainTextAsync("- one - two");
+        await Expect(done.Locator("li")).ToHaveTextAsync([new Regex("one$"), new Regex("two$")]);
         await Expect(done).ToContainTextAsync(@"\\files\plans");
         await Expect(ann.Line("bad=1").Locator(".text")).ToHaveTextAsync(Scripts);
         await Expect(ann.Line("bad=1").Locator(".text *")).ToHaveCountAsync(0);
@@ -132,8 +133,7 @@ internal static class EverydayPages
         await bob.SayAsync("projekt-x", "Something else");
         var reply = await bob.ReplyAsync("projekt-x", root, "Monday");
         await ann.Line("Which day?").GetByText("1 reply").ClickAsync();
-        await ann.FillAsync("#thread-text", "Agreed");
-        await ann.PressAsync("#thread-text", "Enter");
+        await ann.ReplyAsync("Agreed");
         await bob.EditAsync("projekt-x", reply, "Tuesday");
         await Expect(ann.Locator("#log .panel .text")).ToHaveTextAsync(["Which day?", "Tuesday", "Agreed"]);
         await Expect(ann.Line("Which day?").Locator(".replies")).ToHaveTextAsync("2 replies");
@@ -143,13 +143,16 @@ internal static class EverydayPages
         await Expect(ann.Locator("#title")).ToHaveTextAsync("projekt-x");
 
         await ann.DoAsync("Something else", "Reply");
-        await ann.FillAsync("#text", "Yes, approved");
+        await ann.FillAsync("#thread-text", "Yes, approved");
         var tab = await ann.Context.NewPageAsync();
         await tab.GotoAsync(ann.Url);
-        await Expect(tab.Locator("#text")).ToHaveValueAsync("Yes, approved");
-        await tab.PressAsync("#text", "Enter");
-        await Expect(ann.Line("Yes, approved").Locator(".quote")).ToContainTextAsync("Something else");
-        await Expect(ann.Locator("#text")).ToHaveValueAsync("");
+        await Expect(tab.Line("Something else").Locator("[part=draft]")).ToBeVisibleAsync();
+        await tab.Line("Something else").Locator(".replies").ClickAsync();
+        await Expect(tab.Locator("#thread-text")).ToHaveValueAsync("Yes, approved");
+        await tab.PressAsync("#thread-text", "Enter");
+        await Expect(ann.Locator("#log .panel .text")).ToHaveTextAsync(["Something else", "Yes, approved"]);
+        await Expect(ann.Locator("#thread-text")).ToHaveValueAsync("");
+        await ann.GoBackAsync();
         await ann.FillAsync("#text", "A long thought");
         await Expect(tab.Locator("#text")).ToHaveValueAsync("A long thought"); // Else typing there would replace it unseen.
         await ann.FillAsync("#text", "");
@@ -161,7 +164,7 @@ internal static class EverydayPages
     {
         await ann.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await ann.DoAsync("Which day?", "More", "Copy a link");
-        await ann.ReadsAsync("#notice", "copied");
+        await ann.ReadsAsync("#log", "copied");
         var link = await ann.EvaluateAsync<string>("navigator.clipboard.readText()");
         await ann.GoBackAsync();
         await Expect(ann.Locator("#title")).ToHaveTextAsync("General");
@@ -207,7 +210,7 @@ internal static class EverydayPages
         await tab.ReadsAsync("#preview-title", "ann, bob");
         await Expect(ann.Locator("[part=call-link]")).ToHaveAttributeAsync("href", tab.Url);
         await tab.JoinCallAsync();
-        await tab.ReadsAsync("#notice", "No media server is available");
+        await tab.ReadsAsync("#trouble", "No media server is available");
         await tab.GotoAsync($"{SampleNodes.UrlOf(0)}/conference.html?user=ann");
         await tab.FillAsync("#name", "planning");
         await tab.FillAsync("#starts", "2099-03-04T10:00");

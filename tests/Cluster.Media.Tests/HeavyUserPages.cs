@@ -37,7 +37,7 @@ internal static class HeavyUserPages
         var (page, tab) = (await browser.OpenChatAsync(0, "ann"), await browser.OpenChatAsync(0, "ann"));
         foreach (var one in (IPage[])[page, tab])
             await one.ChooseAsync("room-001");
-        await Expect(page.Locator("#rooms button")).ToHaveCountAsync(s_rooms.Length);
+        await Expect(page.Locator("#rooms [part~=room]")).ToHaveCountAsync(s_rooms.Length);
         await page.FillAsync("#text", "A draft");
         await bob.SayAsync("room-999", "In the last room");
         await Expect(tab.Room("room-999").Locator(".mark")).ToHaveTextAsync("1", new() { Timeout = 15_000 });

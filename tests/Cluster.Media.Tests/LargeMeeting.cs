@@ -33,8 +33,12 @@ internal static class LargeMeeting
         await host.JoinCallAsync();
         await chat.EvaluateAsync(Crowd);
         await Expect(host.Locator("#waiting .who")).ToHaveTextAsync(["p26", "p3", "p11"]);
+        await host.ClickAsync("#hand");
+        await host.ReadsAsync("#hands", "4");
         await host.ReloadAsync();
         await host.JoinCallAsync();
+        await host.ReadsAsync("#hands", "4");
+        await host.ClickAsync("#hand");
         await Expect(host.Locator("#waiting .who")).ToHaveTextAsync(["p26", "p3", "p11"]);
         await host.ReadsAsync("#hands", "3");
         await Expect(host.Locator("#people [data-user=p26]")).ToBeVisibleAsync();

@@ -61,7 +61,7 @@ internal static class SignInPages
         await page.FillAsync("#name", "ann");
         await page.FillAsync("#password", "correct horse battery");
         await page.ClickAsync("#send");
-        await Expect(page.Locator("#connection")).ToContainTextAsync("ann on node1", new() { Timeout = 15_000 });
+        await Expect(page.Locator("#connection")).ToContainTextAsync("ann", new() { Timeout = 15_000 });
         Assert.StartsWith("wss://localhost:8443/ws", Assert.Single(sockets), StringComparison.Ordinal);
         var cookie = Assert.Single(await page.Context.CookiesAsync());
         Assert.True(cookie is { Secure: true, HttpOnly: true }, $"The cookie {cookie.Name} is open to others.");

@@ -71,7 +71,7 @@ export const inboxCases = {
     gateway.store({ user: 'ann', text: 'mine' });
     await open();
     await part('message').hover();
-    await part('button', 'Delete').dblclick();
+    await part('actions').getByRole('button', { name: 'Delete' }).dblclick();
     await part('button', 'Confirm delete').waitFor();
     await part('input').press('ArrowUp');
     await say('');
@@ -89,10 +89,10 @@ export const inboxCases = {
     assert.equal(await part('input').inputValue(), '@bo');
     await part('input').fill('');
     await part('emoji').click();
-    for (const key of ['ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
     assert.equal(await part('input').inputValue(), '🥳');
     await part('message').hover();
-    for (const label of ['⋯', 'Choose an emoji', '🚀']) await part('button', label).click();
+    for (const name of ['More', 'Choose an emoji', '🚀']) await page.getByRole('button', { name }).click();
     await part('reaction', '🚀 1').waitFor();
   },
 

@@ -93,8 +93,8 @@ export const teamCases = {
     await open();
     const line = part('message', 'Buy now').first();
     await act(line, 'More');
-    assert.deepEqual((await part('actions').getByRole('button').allTextContents()).slice(4),
-      ['Reply', '⋯', 'Choose an emoji', 'Open the thread']);
+    const labels = await part('actions').getByRole('button').evaluateAll(all => all.map(one => one.ariaLabel ?? one.textContent));
+    assert.deepEqual(labels.slice(4), ['Reply', 'More', 'Choose an emoji', 'Open the thread']);
     gateway.isAdmin = true;
     await page.reload();
     await act(line, 'Delete', 'More', 'Pin');

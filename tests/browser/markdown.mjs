@@ -3,7 +3,9 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { codeIn, parseMessage, plainText } from '../../src/Cluster.Gateway/wwwroot/text/markdown.js';
+import { codeIn } from '../../src/Cluster.Gateway/wwwroot/text/code.js';
+import { parseMessage } from '../../src/Cluster.Gateway/wwwroot/text/markdown.js';
+import { plainText } from '../../src/Cluster.Gateway/wwwroot/text/nodes.js';
 import { runCases } from './cases.mjs';
 
 const ROUNDS = Number(process.env.MARKDOWN_ROUNDS ?? 1000);
@@ -16,10 +18,15 @@ const all = nodes => nodes.flatMap(node => [node, ...all(node.children ?? [])]);
 const depthOf = nodes => Math.max(0, ...nodes.map(node => node.children ? 1 + depthOf(node.children) : 0));
 const written = nodes => nodes.map(node => {
   if (node.type === 'text') return node.text;
-  const detail = node.language || (node.href !== node.text && node.href);
+  const detail = node.language || node.marker || node.level || node.align || (node.href !== node.text && node.href);
   return `<${node.type}${detail ? ` ${detail}` : ''}:${node.children ? written(node.children) : node.text}>`;
 }).join('');
-const shown = text => written(parseMessage(text));
+const shown = (text, isGrowing) => written(parseMessage(text, isGrowing));
+/** A list shows the markers that were typed, so only its white space differs. */
+const unlisted = nodes => nodes.flatMap(node => (node.type === 'list'
+  ? node.children.flatMap(item => [{ type: 'text', text: ` ${item.marker} ` }, ...unlisted(item.children), { type: 'text', text: ' ' }])
+  : [node]));
+const spaced = text => text.replace(/\s+/g, ' ').trim();
 
 const number = () => pick(['', '', '-', '+', '−', '~', '$', '<', '>']) + some(3, () => below(1000), pick(['.', ',', '_', "'", ':']));
 const name = () => pick(['a', 'temp', '_docs', '__init__', '_x_', '.ssh', '*', '**', '*.log', '*a*', '~$b', '~~c~~', '資料', '_報告_', '7']);
@@ -38,9 +45,9 @@ const CODE = [
 const PIECES = [
   '*', '**', '***', '_', '__', '~', '~~', '~~~', '`', '``', '```', '\n', '\n', '\n\n', '\r\n', ' ', ' ', ' ', '> ', '>',
   '\\', '[', ']', '(', ')', '](', 'https://x.y/', 'mailto:', 'javascript:', 'a', 'b', 'js', '1', '23', '-', '+', '.', '/', '@',
-  '「', '」', '重', 'を', '😀', '\ud83d', '\ufffc',
+  '「', '」', '重', 'を', '😀', '\ud83d', '\ufffc', '\n- ', '\n  - ', '\n    1. ', '\n## ', '|', ' | ', '\n|-|-|\n', '\n---\n',
 ];
-const noise = () => some(30, () => pick(PIECES));
+const noise = () => some(40, () => pick(PIECES));
 
 /** The server's pattern for what has no mentions, with its atomic groups as look-aheads. */
 function serversPattern() {
@@ -77,6 +84,27 @@ await runCases({
     ]) assert.equal(shown(text), expected);
   },
 
+  'headings, lists and tables format'() {
+    for (const [text, expected] of [
+      ['# Plan\n\na\n### **b**\n---', '<heading 1:Plan>a\n<heading 3:<strong:b>><rule:--->'],
+      ['#general\n# comment\n#'],
+      ['3. a\n  - b\n\t\t* c\n\n17. d\ne', '<list:<item 3.:a\n<list:<item -:b\n<list:<item *:c>>>>><item 17.:d>>e'],
+      ['1. run\n   ```sh\n   ls\n   ```\n2. go', '<list:<item 1.:run\n<block sh:ls>><item 2.:go>>'],
+      ['a | b\r\n:-: | -:\r\n`c|d` | e\\|f', '<table:<row:<cell center:a><cell end:b>><row:<cell center:<code:c|d>><cell end:e|f>>>'],
+      ['| a | b |\n|-|\nls | wc'],
+    ]) assert.equal(shown(text), expected ?? text);
+  },
+
+  'a table that is being streamed never shows its pipes, and leaves the text above it alone'() {
+    const above = '## Costs\n- one\n- two\n\nSee:\n\n';
+    const table = '| Plan | Price |\n|:--|--:|\n| Free | 0 |\n| Team | 12 |';
+    for (let length = 1; length <= table.length; length++) {
+      const [before, after] = shown(above + table.slice(0, length), true).split('<table:');
+      assert.equal(before, '<heading 2:Costs><list:<item -:one><item -:two>>See:\n');
+      assert.doesNotMatch(after, /\||-/);
+    }
+  },
+
   'code keeps its first line, and the markers that may be something else'() {
     for (const [text, expected] of [
       ['```DELETE FROM orders\nWHERE id = 7\n```', '<block:DELETE FROM orders\nWHERE id = 7>'],
@@ -109,8 +137,12 @@ await runCases({
       '_foo_bar_', '#undef _real_', '2 *3* 4', 'a *3 and 4* 2', 'a *(b+c)* d', 'x **a**/**b**', '_config_.yml or a/_x_',
     ];
     const start = () => pick(['', '- ', '+ ', '* ', '> ', `${below(40)}. `, `${below(40)}) `]) + below(100);
-    const line = () => below(2) === 0 ? pick(CODE) : `${start()} ${some(4, () => pick([sum, path])(), ' ')}`;
-    for (const text of [...typed, ...CODE, ...Array.from({ length: ROUNDS }, () => some(4, line, '\n'))]) assert.equal(shown(text), text);
+    // Below an item, an indented line continues it.
+    const code = CODE.filter(text => !text.startsWith(' '));
+    const line = () => below(2) === 0 ? pick(code) : `${start()} ${some(4, () => pick([sum, path])(), ' ')}`;
+    for (const text of [...typed, ...CODE, ...Array.from({ length: ROUNDS }, () => some(4, line, '\n'))]) {
+      assert.equal(spaced(written(unlisted(parseMessage(text)))), spaced(text));
+    }
   },
 
   'a line of code keeps its backticks'() {
@@ -136,18 +168,18 @@ await runCases({
   'any text loses nothing but markers, and gives well-formed nodes'() {
     const typedOf = nodes => nodes.map(node => {
       if (node.type === 'link' && node.text !== node.href) return `[${node.text}](${node.href})`;
-      return node.children ? typedOf(node.children) : (node.language ?? '') + node.text;
+      return node.children ? (node.marker ?? '') + typedOf(node.children) : (node.language ?? '') + node.text;
     }).join('');
-    const withoutMarkers = text => text.replace(/[*_~`>\s]/g, '');
+    const withoutMarkers = text => text.replace(/[*_~`>\s#|:\\-]/g, '');
     const digitsOf = text => text.match(/\d+/g) ?? [];
     for (let round = 0; round < 5 * ROUNDS; round++) {
       const text = noise();
       const nodes = parseMessage(text);
       const message = JSON.stringify(text);
       assert.equal(withoutMarkers(typedOf(nodes)), withoutMarkers(text), message);
-      assert.ok(depthOf(nodes) <= 5, message);
+      assert.ok(depthOf(nodes) <= 20, message);
       for (const node of all(nodes)) {
-        assert.ok(node.children ? node.type === 'quote' || node.children.length > 0 : node.type === 'block' || node.text !== '', message);
+        assert.ok(['quote', 'block', 'row', 'cell'].includes(node.type) || (node.children ?? node.text).length > 0, message);
         if (node.type === 'link') assert.match(node.href, /^(https?:\/\/|mailto:)\S+$/, message);
       }
       if (!text.includes('](') && !text.includes('```')) assert.deepEqual(digitsOf(plainText(nodes)), digitsOf(text), message);
@@ -174,26 +206,35 @@ await runCases({
   },
 
   'the time grows no faster than the text'() {
-    const timeOf = text => {
-      const before = process.cpuUsage();
-      parseMessage(text);
-      return process.cpuUsage(before).user / 1000;
-    };
+    /** The least of several measurements, each of which parses 64,000 characters or so. */
+    const timeOf = (text, runs) => Math.min(...Array.from({ length: runs }, () => {
+      const times = Math.round(64_000 / text.length);
+      const before = performance.now();
+      for (let time = 0; time < times; time++) parseMessage(text);
+      return (performance.now() - before) / times;
+    }));
     const parts = [
       '*a ', '**_', '*', '[', '[a](', '[a](http://', '[a.bc](http://a)', '[http://a ', '> ', '> a\n', '\n', '\n ', ' ', '`', '`a', '```\n',
-      '~~~a\n', 'http://', 'http:///', 'http://a(', 'http://a)', 'http://.', '**重', '.',
-      ...Array.from({ length: ROUNDS / 250 }, () => some(4, () => pick(PIECES))),
+      '~~~a\n', 'http://', 'http:///', 'http://a(', 'http://a)', 'http://.', '**重', '.', '|', '|\n', '|-\n', '- ', '- a\n', '## a\n',
+      ...Array.from({ length: ROUNDS / 100 }, () => some(5, () => pick(PIECES))),
     ];
     const makers = [
       ...parts.map(part => length => part.repeat(length / part.length)),
       length => Array.from({ length: Math.sqrt(2 * length) }, (_, ticks) => `a${'`'.repeat(ticks)}`).join(''),
+      length => Array.from({ length: Math.sqrt(length) }, (_, depth) => `${'  '.repeat(depth)}- a\n`).join(''),
+      length => `${'|a'.repeat(length / 8)}\n${'|-'.repeat(length / 8)}${'\n|'.repeat(length / 4)}`,
       length => `${'*a '.repeat(length / 6)}${'a* '.repeat(length / 6)}`,
       length => `[a](http://${'a'.repeat(length)}`,
     ];
-    for (const make of makers) {
-      // Quadratic time would be 256-fold. A garbage collection may spoil one measurement, but not all.
-      const isLinear = () => timeOf(make(32_000)) < 15 + 64 * timeOf(make(2000));
-      assert.ok(isLinear() || isLinear() || isLinear(), JSON.stringify(make(60)));
-    }
+    // Quadratic time would be 100-fold. On a busy machine, only that can be told from linear time.
+    const limit = Number(process.env.MARKDOWN_RATIO ?? 40);
+    const ratios = makers.map(make => {
+      const ratioOf = runs => timeOf(make(32_000), runs) / timeOf(make(3200), runs);
+      const ratio = [2, 10, 30].reduce((last, runs) => (last <= limit ? last : ratioOf(runs)), Infinity);
+      assert.ok(ratio <= limit, `${ratio} times for ${JSON.stringify(make(60))}`);
+      return { ratio, ms: timeOf(make(32_000), 1) };
+    });
+    const worst = name => Math.max(...ratios.map(measured => measured[name])).toFixed(1);
+    console.log(`32,000 characters: at most ${worst('ms')} ms, and ${worst('ratio')} times the time of 3,200`);
   },
 });

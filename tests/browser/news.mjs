@@ -1,14 +1,9 @@
 // What the sample's chat page notifies its user of.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { wantedIn } from '../../src/Cluster.Gateway/wwwroot/room/inbox/notifications.js';
+import { ANSWERED, HUNG_UP, RING_MS, isHandled, ringingIn } from '../../src/Cluster.Sample/wwwroot/rooms/news.js';
 import { runCases } from './cases.mjs';
-
-// The sample's pages find the SDK in their own folder.
-const sdk = new URL('../../src/Cluster.Gateway/wwwroot/', import.meta.url);
-const source = readFileSync(new URL('../../src/Cluster.Sample/wwwroot/rooms/news.js', import.meta.url), 'utf8');
-const { ANSWERED, HUNG_UP, RING_MS, noticesIn, ringingIn, wantedIn } =
-  await import(`data:text/javascript,${encodeURIComponent(source.replaceAll("from '../", `from '${sdk}`))}`);
 
 const message = (seq, fields) => ({ kind: 'message', seq, user: 'bob', at: 1000, reactions: {}, ...fields });
 const call = (seq, fields) => message(seq, { type: 'call', data: { conference: 'c' }, ...fields });
@@ -21,12 +16,12 @@ await runCases({
     assert.deepEqual(choices.map(choice => wantedIn({ ...entry, ...choice }, 10)), [2, 5, 0, 0, 5]);
   },
 
-  'a message that is read, deleted, unfinished or a call that was answered elsewhere is no notice'() {
+  'a call that was answered or declined elsewhere is no notice'() {
     const messages = [
-      message(1), message(2), message(3, { deleted: true }), message(4, { stream: 'open' }), message(5, { user: 'ann' }),
-      call(6, { reactions: { [ANSWERED]: ['ann'] } }), call(7, { reactions: { [HUNG_UP]: ['bob'] } }),
+      call(1, { reactions: { [ANSWERED]: ['ann'] } }), call(2, { reactions: { [HUNG_UP]: ['bob'] } }),
+      call(3), message(4, { user: 'ann', reply: 3 }),
     ];
-    assert.deepEqual(seqsOf(noticesIn(messages, 1, 'ann')), [2, 7]);
+    assert.deepEqual(messages.slice(0, 3).map(one => isHandled(one, messages, 'ann')), [true, false, true]);
   },
 
   'a call rings until it is answered, declined, given up, repeated or over'() {

@@ -38,6 +38,7 @@ cases() { # script, arguments
   cases package.mjs "$work"
   cases store.mjs
   cases store-model.mjs
+  [ $# = 1 ] || cases live.mjs
 } >"$work/static.log" &
 [ $# = 1 ] || { cases element.mjs; cases react.mjs "$work"; cases targets.mjs 5000; } >"$work/element.log"
 wait

@@ -106,14 +106,16 @@ function filesWith(pattern) {
 async function gzippedKilobytesOf(...modules) {
   const entry = 'virtual:entry';
   const code = modules.map(name => `export * from '${sourceOf(`Cluster.Gateway/wwwroot/actor-cluster-${name}.js`)}';`).join('\n');
-  const { output: [bundle] } = await build({
+  const { output } = await build({
     configFile: false,
     logLevel: 'silent',
     plugins: [{ name: 'entry', resolveId: id => (id === entry ? id : null), load: id => (id === entry ? code : null) }],
     build: { write: false, rolldownOptions: { input: entry, preserveEntrySignatures: 'strict' } },
   });
-  assert.deepEqual(bundle.moduleIds.filter(id => id.includes('node_modules')), []);
-  return Math.round(gzipSync(bundle.code).length / 1000);
+  const entryChunk = output.find(({ isEntry }) => isEntry);
+  const loaded = output.filter(chunk => chunk === entryChunk || entryChunk.imports.includes(chunk.fileName));
+  assert.deepEqual(output.flatMap(({ moduleIds }) => moduleIds).filter(id => id.includes('node_modules')), []);
+  return Math.round(gzipSync(loaded.map(chunk => chunk.code).join('')).length / 1000);
 }
 
 try {
@@ -202,6 +204,7 @@ try {
     async 'the bundles have no framework'() {
       const sizes = [await gzippedKilobytesOf('client', 'room', 'room-list'), await gzippedKilobytesOf('store')];
       console.log(`minified and gzipped: ${sizes[0]} KB for the client and the elements, ${sizes[1]} KB for the store alone`);
+      assert.ok(sizes[0] <= 100);
     },
   });
 } finally {

@@ -70,7 +70,7 @@ await runCases({
   'the server counts the mentions that are left in a partly read room, since it knows names that the page does not'() {
     const counts = new UnreadCounts();
     counts.learn({ head: 9, read: 2, unread: 7, mentions: 1 });
-    counts.markRead(5, { head: 9, messages: 3, mentions: 0, hasAtSign: true });
+    counts.markRead(5, { head: 9, messages: 3, mentions: 0, mayMention: true });
     assert.equal(counts.isExact, false);
   },
 });

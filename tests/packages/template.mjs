@@ -9,6 +9,8 @@ import { browser, client, connected, newPage, say, sees } from './browser.mjs';
 const [, , url, replica, signal] = process.argv;
 const PASSWORD = 'only for this test';
 const press = (page, name) => page.getByRole('button', { name }).click();
+const listed = (page, hasText) => page.locator('[part~=room]', { hasText });
+const shows = (page, room) => sees(page, room, 'title');
 const emailOf = name => `${name.split(' ')[0]}@example.org`;
 
 async function submit(page, button, fields) {
@@ -54,28 +56,60 @@ async function chat(ann, bob) {
   await bob.locator('[part~=input]').pressSequentially('@An');
   assert.equal((await bob.getByRole('option', { name: 'Ann' }).textContent()).trim(), 'Ann <i>Lee');
 
-  await press(ann, 'New chat');
-  await submit(ann, 'Start the public room # sales-team', { 'Find a person': ' #Sales Team' });
-  await ann.getByRole('heading', { name: 'sales-team' }).waitFor();
-  const listed = ann.locator('[part~=room]', { hasText: 'sales-team' });
-  await listed.click();
-  ann.once('dialog', dialog => dialog.accept());
-  await press(ann, 'Leave');
-  await listed.waitFor({ state: 'detached' });
-  await ann.goBack();
-  assert.match(await ann.locator('h1').textContent(), /lobby/);
-  await press(ann, 'New chat');
-  await ann.getByLabel('Find a person').fill('BOB');
+  await submit(ann, 'Join or create the room sales', { 'Name of a room': ' #sales' });
+  await shows(ann, 'sales');
+  await ann.locator('[part~=details-button]').click();
+  await press(ann, 'Leave the room');
+  await listed(ann, 'sales').waitFor({ state: 'detached' });
+  await ann.getByLabel('Name of a room').fill('BOB');
+  await ann.locator('[part~=finder] li').waitFor();
   await inspect(ann, 'finder');
-  await press(ann, '@ Bob');
-  await ann.getByRole('heading', { name: 'Bob' }).waitFor();
+  await ann.locator('[part~=finder] li button').click();
+  await shows(ann, 'Bob');
   await say(ann, 'Only for you');
   await sees(bob, 'Only for you', 'preview');
   await inspect(bob, 'chat');
+  await listed(ann, 'lobby').click();
   await ann.goBack();
+  await shows(ann, 'Bob');
   await ann.goForward();
-  await ann.getByRole('heading', { name: 'Bob' }).waitFor();
-  await ann.goBack();
+  await shows(ann, 'lobby');
+}
+
+async function privateRoom(ann, bob) {
+  await submit(ann, 'New private room Launch', { 'Name of a room': 'Launch' });
+  await shows(ann, 'Launch');
+  await press(ann, 'Invite somebody');
+  await ann.getByLabel('Invite somebody').fill('Bob');
+  await ann.getByRole('button', { name: 'Invite', exact: true }).click();
+  await listed(bob, 'Launch').click();
+  await press(bob, 'Join');
+  await say(ann, 'Which day suits you?');
+  await bob.locator('[part~=message]').hover();
+  await press(bob, 'Reply');
+  await bob.keyboard.type('Thursday\n');
+  await sees(ann, 'Bob replied in a thread', 'reply-line');
+  await sees(ann, 'Bob', 'members');
+  await inspect(ann, 'details');
+  await inspect(bob, 'thread');
+
+  const linked = await newPage(bob.url(), bob.context());
+  await shows(linked, 'Launch');
+  await linked.getByRole('searchbox').fill('thursday');
+  await linked.getByRole('searchbox').press('Enter');
+  await sees(linked, 'Thursday', 'search');
+  await inspect(linked, 'search');
+  await linked.close();
+
+  await press(ann, 'Delete the room');
+  await ann.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  for (const page of [ann, bob]) await listed(page, 'Launch').waitFor({ state: 'detached' });
+}
+
+async function missingPage() {
+  const page = await newPage(`${url}/no/such/page`);
+  await page.getByRole('heading', { name: 'no such page' }).waitFor();
+  await inspect(page, 'missing');
 }
 
 async function visitTenRooms(page) {
@@ -84,11 +118,11 @@ async function visitTenRooms(page) {
   await page.reload();
   await client(await connected(page), own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`))));
   for (let index = 0; index < 10; index++) {
-    await page.locator('[part~=room]', { hasText: `room-${index}` }).click();
-    await page.getByRole('heading', { name: `room-${index}` }).waitFor();
+    await listed(page, `room-${index}`).click();
+    await shows(page, `room-${index}`);
     await sees(page, 'made the room', 'event');
   }
-  await page.locator('[part~=room]', { hasText: 'lobby' }).click();
+  await listed(page, 'lobby').click();
   console.log(`WebSockets of a tab that visits ten rooms: ${sockets}`);
   assert.equal(sockets, 1);
 }
@@ -118,7 +152,7 @@ async function endAccounts(witness) {
   await account.getByText('Delete my account').click();
   await endsChat('deletion', laptop, () => submit(account, 'Delete for good', { 'Your password': `${PASSWORD}!` }));
   await witness.getByText(/My secret|Carla/).first().waitFor({ state: 'detached' });
-  await sees(witness, 'Unknown user', 'event');
+  await sees(witness, 'Deleted account left', 'event');
 }
 
 async function failOver(pages) {
@@ -142,9 +176,14 @@ try {
   assert.deepEqual(names.filter(name => !name.endsWith('.chat')), []);
   assert.match(await ann.title(), /My\.Chat$/);
   await chat(ann, bob);
+  await privateRoom(ann, bob);
+  await missingPage();
   await visitTenRooms(bob);
   await endAccounts(bob);
-  if (replica) await failOver([ann, bob]);
+  if (replica) {
+    await listed(ann, 'lobby').click();
+    await failOver([ann, bob]);
+  }
 } finally {
   await browser.close();
 }

@@ -5,12 +5,13 @@ namespace ActorCluster.Bench.Office;
 /// <summary>Which chat page a <see cref="Page"/> imitates.</summary>
 internal enum PageKind
 {
+    /// <summary>The present one, without the last messages in its list.</summary>
     Present,
 
     /// <summary>That of 0.2.1.</summary>
     Released,
 
-    /// <summary>The present one, with last messages in its list.</summary>
+    /// <summary>The present one, as it is.</summary>
     Inbox,
 }
 
@@ -265,6 +266,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         if (_isListOutdated)
             List();
+        if (kind == PageKind.Inbox)
+            Draw();
     }
 
     private void TakeItems(JsonElement frame)
@@ -282,10 +285,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
                 if (room.Count(item, _user) && kind != PageKind.Released && !OnlyListens)
                     _recountAtMs = Math.Min(_recountAtMs, _nowMs + RecountAfterMs);
             }
-            if (room != _open)
-                continue;
-            Show(room, item);
-            Draw();
+            if (room == _open)
+                Show(room, item);
+            if (room == _open || kind == PageKind.Inbox)
+                Draw();
         }
     }
 
@@ -301,9 +304,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         }
 
         _unanswered.Remove(id);
+        _hasReceipts &= command.Name != "receipts";
         if (command.Name == "receipts" && kind != PageKind.Inbox)
-            _hasReceipts = false;
-        else if (command.Name != "focus") // A released server does not know it.
+            return;
+        if (command.Name != "focus") // A released server does not know it.
             Rejections.Add(new(command.Frame, error.GetRawText(), command.Name == "say" ? command.Room!.Name : null));
     }
 
@@ -344,11 +348,11 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             room.Shown.Add(user.GetString()!);
     }
 
-    /// <summary>Asks for the display names that the open room needs, one query at a time.</summary>
+    /// <summary>Asks for the display names that the open room and the list need, one query at a time.</summary>
     private void Draw()
     {
         Look();
-        if (OnlyListens || _isNaming || _open is not { Loading: 0 } room)
+        if (OnlyListens || _isNaming || (_open is not { Loading: 0 } && kind != PageKind.Inbox))
             return;
         if (kind != PageKind.Released && _nowMs - _namedSinceMs > NamesFreshMs)
         {
@@ -356,7 +360,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             _namedSinceMs = _nowMs;
         }
 
-        if (room.Shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users)
+        IEnumerable<string> shown = _open is { Loading: 0 } room ? room.Shown : [];
+        if (kind == PageKind.Inbox)
+            shown = shown.Concat(_rooms.Values.Select(one => one.LastAuthor).OfType<string>());
+        if (shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users)
             return;
         _isNaming = true;
         Ask("users", null, UsersField(users), _ =>

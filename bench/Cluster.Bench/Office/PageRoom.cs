@@ -27,6 +27,8 @@ internal sealed class PageRoom(string name)
     /// <summary>The users whose names it shows.</summary>
     public HashSet<string> Shown { get; } = new(StringComparer.Ordinal);
 
+    public string? LastAuthor { get; private set; }
+
     /// <summary>Its entry in the list, which the page keeps up to date from the stream.</summary>
     private OwnRoom Entry { get; set; } = new(name, 0, RoomRole.Member);
 
@@ -53,7 +55,9 @@ internal sealed class PageRoom(string name)
             TakeLast(last);
     }
 
-    public void TakeLast(JsonElement message) =>
+    public void TakeLast(JsonElement message)
+    {
+        LastAuthor = message.GetProperty("user").GetString();
         Entry = Entry with
         {
             Last = new(
@@ -62,6 +66,7 @@ internal sealed class PageRoom(string name)
                 0
             ),
         };
+    }
 
     public void TakeCounts(JsonElement counts)
     {

@@ -70,7 +70,7 @@ internal sealed class FeedFeature(
     /// <inheritdoc cref="Add" path="/exception" />
     public void AddMissed<T>(string name, FeedOptions options)
         where T : IMissedMessageHandler =>
-        AddMissed(name, options, (scope, message, user, cancel) =>
+        AddMissed(name, options, inbox.ReplyNotices, (scope, message, user, cancel) =>
             ScopedInstance.CallAsync<T>(scope, handler =>
                 handler.HandleAsync(new(user, message.Room, message.Entry), cancel)
             )
@@ -82,9 +82,16 @@ internal sealed class FeedFeature(
         string name,
         FeedOptions options,
         Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle
+    ) => AddNotices(name, options, inbox.ReplyNotices, handle);
+
+    private void AddNotices(
+        string name,
+        FeedOptions options,
+        bool withReplies,
+        Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle
     )
     {
-        var notices = new UnreadNotices(journal);
+        var notices = new UnreadNotices(journal, withReplies);
         Add(
             new FeedSetup(name, options, (scope, message, user, cancel) =>
                 notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel))
@@ -101,6 +108,7 @@ internal sealed class FeedFeature(
     private void AddMissed(
         string name,
         FeedOptions options,
+        bool withReplies,
         Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> handle
     ) =>
         Add(
@@ -111,9 +119,10 @@ internal sealed class FeedFeature(
                         message,
                         journal,
                         services.GetRequiredService<IPresence>(),
+                        withReplies,
                         cancel
                     ),
-                Wants = MissedMessages.MayHaveRecipients,
+                Wants = feedEvent => MissedMessages.MayHaveRecipients(feedEvent, withReplies),
                 Delay = MissedMessages.Delay,
                 NeedsPresence = true,
                 WaitsForStreams = true,
@@ -136,12 +145,13 @@ internal sealed class FeedFeature(
             );
         }
 
+        var withReplies = inbox.ReplyNotices && options.ReplyNotices;
         if (options.Types.Contains(WebhookBody.Unread))
-            AddNotices($"{feed}-unread", options.Feed, (_, message, notice, cancel) =>
+            AddNotices($"{feed}-unread", options.Feed, withReplies, (_, message, notice, cancel) =>
                 sender.HandleNoticeAsync(message, notice, cancel)
             );
         if (options.Types.Contains(WebhookBody.Missed))
-            AddMissed($"{feed}-missed", options.Feed, (_, message, user, cancel) =>
+            AddMissed($"{feed}-missed", options.Feed, withReplies, (_, message, user, cancel) =>
                 sender.HandleMissedAsync(message, user, cancel)
             );
     }

@@ -7,8 +7,8 @@ using ActorCluster.Persistence;
 namespace ActorCluster.Rooms;
 
 /// <summary>
-/// Runs the background tasks from which unread messages and mentions are counted, each on the oldest available member
-/// that has rooms and knows the task.
+/// Runs the background tasks from which unread messages, mentions and replies are counted, each on the oldest available
+/// member that has rooms and knows the task.
 /// </summary>
 internal sealed class UnreadFeature(
     NodeState node,
@@ -21,12 +21,15 @@ internal sealed class UnreadFeature(
     private static readonly TimeSpan s_pollEvery = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_cleanUpEvery = TimeSpan.FromSeconds(30);
 
+    /// <summary>Few queries need this index, and each reads the newer events of only one room.</summary>
+    private static readonly TimeSpan s_indexRepliesEvery = TimeSpan.FromSeconds(10);
+
     private bool HasRooms => chat.Plan is not null || conferences.Plan is not null;
 
     public override void Configure(NodeContext context)
     {
         if (chat.Plan is not null)
-            node.Capabilities.Add(CapabilityOf(TaskNames.Mentions));
+            node.Capabilities.UnionWith([CapabilityOf(TaskNames.Mentions), CapabilityOf(TaskNames.Threads)]);
         if (HasRooms)
             node.Capabilities.Add(CapabilityOf(TaskNames.UnreadCounts));
     }
@@ -44,6 +47,7 @@ internal sealed class UnreadFeature(
         if (chat.Plan is null)
             return;
         context.Run(TaskOf(TaskNames.Mentions, "Mentions are not stored", new MentionWriter(journal, WriteAsync)));
+        context.Run(TaskOf(TaskNames.Threads, "Replies are not indexed", new ReplyWriter(journal.Store, WriteAsync)));
         context.WhileServing.Start(DropOutdatedNamesAsync, context.Log);
 
         Task WriteAsync(StoreWork work) => store.DisposeWith(context.System).WriteAsync(work);
@@ -67,7 +71,7 @@ internal sealed class UnreadFeature(
     private BackgroundTask TaskOf(string name, string consequence, IJournalFollower follower)
     {
         var cleanedUpAt = node.Clock.GetTimestamp();
-        return new(name, consequence, s_pollEvery, StepAsync)
+        return new(name, consequence, follower is ReplyWriter ? s_indexRepliesEvery : s_pollEvery, StepAsync)
         {
             ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, CapabilityOf(name))),
             IsPaused = () => journal.IsUnavailable(),

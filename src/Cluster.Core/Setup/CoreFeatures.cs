@@ -56,9 +56,18 @@ internal static class CoreFeatures
         node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
         node.Add(jobs);
 
-        var roomJournal = new RoomJournal(state.Store, options.Retention.JournalAge, state.Clock);
+        var roomJournal = new RoomJournal(
+            state.Store,
+            options.Retention.JournalAge,
+            state.Clock,
+            options.Inbox.ReplyNotices
+        );
         var limits = RoomSettingsOf(options);
-        var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters) { Inbox = options.Inbox };
+        var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters)
+        {
+            Inbox = options.Inbox,
+            AnswerJobs = new AnswerJobs(state.Store),
+        };
         var rooms = new RoomServices(limits, host, host.ActorSetup);
         var chat = new ChatFeature(state, rooms);
         var presence = new PresenceFeature(state, host.Presence);
@@ -99,6 +108,7 @@ internal static class CoreFeatures
             FeedFeature.Capability,
             ReadPositionsUpdate.Capability,
             PresenceBatch.Capability,
+            Thumbnail.Capability,
         ]);
         state.Capabilities.UnionWith([
             FileStores.Capability,

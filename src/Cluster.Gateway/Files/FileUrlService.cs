@@ -19,6 +19,14 @@ internal sealed class FileUrlService(
     TimeProvider time
 ) : IDisposable
 {
+    /// <summary>
+    /// With the token in this header, the URL may end with the file's id. It then stays the same, so that a browser can
+    /// cache the file, and yet it is of no use to anybody else.
+    /// </summary>
+    private const string TokenHeader = "File-Token";
+
+    private const string CachedForAWeek = "private, max-age=604800, immutable";
+
     private readonly TokenSeal _seal = FileUrlGrant.CreateSeal(secrets);
 
     public FileTransfers Transfers { get; } = new(files, time);
@@ -55,7 +63,8 @@ internal sealed class FileUrlService(
         if (HttpMethods.IsOptions(context.Request.Method))
         {
             headers.AccessControlAllowMethods = "GET, HEAD, POST";
-            headers.AccessControlAllowHeaders = "Content-Type, Range, If-Range, If-Match, If-None-Match";
+            headers.AccessControlAllowHeaders =
+                "Content-Type, Range, If-Range, If-Match, If-None-Match, " + TokenHeader;
             headers.AccessControlMaxAge = "7200";
             context.Response.StatusCode = StatusCodes.Status204NoContent;
             return;
@@ -64,19 +73,23 @@ internal sealed class FileUrlService(
         if (await TransferAsync(context, token).ConfigureAwait(false) is not { } rejection)
             return;
         context.Response.StatusCode = rejection.Status;
+        headers.CacheControl = "private";
         if (rejection.Status == 503)
             headers.RetryAfter = "1";
         await context.Response.WriteAsJsonAsync(rejection, FileJson.Default.Rejection).ConfigureAwait(false);
     }
 
-    private async Task<FileRejection?> TransferAsync(HttpContext context, string token)
+    private async Task<FileRejection?> TransferAsync(HttpContext context, string segment)
     {
+        var isStable = RoomFile.IsId(segment);
+        var token = isStable ? context.Request.Headers[TokenHeader].ToString() : segment;
         var isUpload = HttpMethods.IsPost(context.Request.Method);
         if (Transfers.IsStopping)
             return new(503, "Unavailable", "This node is stopping; try again.", Retry: true);
         if (
             FileUrlGrant.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } grant
             || (grant.Bytes > 0) != isUpload
+            || (isStable && (isUpload || grant.File != segment))
         )
             return new(403, "BadToken", reason, Retry: true);
         if (host.State != HostState.Serving)
@@ -101,6 +114,8 @@ internal sealed class FileUrlService(
                     );
             }
 
+            if (isStable)
+                context.Response.Headers.CacheControl = CachedForAWeek;
             return await FindAsync(RoomAccess.Of(membership), grant.Room, grant.File).ConfigureAwait(false) is { } file
                 ? await Transfers.DownloadAsync(context, grant.User, file).ConfigureAwait(false)
                 : FileTransfers.NoSuchFile;

@@ -119,6 +119,19 @@ internal static class CommandBindings
         {
             HasLargeReply = true,
         },
+        [CommandNames.Threads] = new UnorderedBinding<IReadOnlyList<MessageThread>>(
+            AddressRequirement.ChatRoom,
+            (room, frame) => new ThreadsRequest(room!, frame.Fields.Seqs),
+            (json, threads, _) => ThreadFrames.WriteThreads(json, threads)
+        )
+        {
+            HasLargeReply = true,
+        },
+        [CommandNames.Answers] = new UnorderedBinding<List<MissingAnswer>>(
+            AddressRequirement.ChatRoom,
+            (room, frame) => new AnswersRequest(room!, frame.Fields.Seqs),
+            (json, answers, _) => ThreadFrames.WriteAnswers(json, answers)
+        ),
         [CommandNames.Mentions] = new UnorderedBinding<MessagePage>(
             AddressRequirement.None,
             (_, frame) => new MentionsRequest(frame.Limit, frame.Fields.Before),
@@ -253,7 +266,9 @@ internal static class CommandBindings
         {
             Reply = frame.Fields.Reply,
             Answers = frame.Fields.Answers,
+            IsInRoom = frame.Fields.IsInRoom,
             Files = frame.Fields.Files,
+            Thumbnails = frame.Fields.Thumbnails,
             Type = frame.Fields.Type,
             Data = frame.Fields.Data,
             IsStreamed = frame.Fields.IsStreamed,

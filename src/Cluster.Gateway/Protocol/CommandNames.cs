@@ -68,9 +68,10 @@ internal static class CommandNames
     /// </summary>
     /// <value>
     /// A room, and <c>text</c> (0 to 8,000 characters). Optional: <c>reply</c> (the <c>seq</c> of its thread's first
-    /// message), <c>answers</c> (that of the message in the thread that it answers), <c>files</c> (up to 10 file ids),
-    /// <c>type</c>, <c>data</c>, <c>"streamed":true</c> to continue it with <c>append</c>, and an outbox's
-    /// <c>outboxKey</c>, <c>seenSeq</c> and <c>seenAt</c>.
+    /// message), <c>answers</c> (that of the message in the thread that it answers), <c>"inRoom":true</c> to show a
+    /// reply in the room too, <c>files</c> (up to 10 file ids), their <c>thumbnails</c>, <c>type</c>, <c>data</c>,
+    /// <c>"streamed":true</c> to continue it with <c>append</c>, and an outbox's <c>outboxKey</c>, <c>seenSeq</c> and
+    /// <c>seenAt</c>.
     /// </value>
     /// <returns><c>seq</c> of the message.</returns>
     public const string Say = "say";
@@ -182,6 +183,25 @@ internal static class CommandNames
     /// there is more to search; possibly <c>partial</c>, if the search did not cover all messages.
     /// </returns>
     public const string Search = "search";
+
+    /// <summary>
+    /// Query: who has replied to some messages. A message that has expired, or that the user may not read, is left out.
+    /// </summary>
+    /// <value>A chat room, and <c>seqs</c> (1 to 50 messages).</value>
+    /// <returns>
+    /// <c>threads</c>, each with the message's <c>seq</c> and <c>user</c>, and its <c>writers</c>. A writer has
+    /// <c>user</c>, <c>first</c> (their first reply) and <c>seqs</c> (their replies that are not deleted). A thread has
+    /// <c>partial</c> if it may have more replies, as it does beyond 1,000.
+    /// </returns>
+    public const string Threads = "threads";
+
+    /// <summary>Query: the answers that assistants have not finished, or have given up.</summary>
+    /// <value>A chat room, and <c>seqs</c> (1 to 10 questions).</value>
+    /// <returns>
+    /// <c>answers</c>, each with the question's <c>seq</c>, the assistant as <c>user</c>, and <c>state</c>:
+    /// <c>queued</c> (also while it is being written), <c>failed</c> or <c>cancelled</c>.
+    /// </returns>
+    public const string Answers = "answers";
 
     /// <summary>Query: the read and unread messages that mention the user, newest first.</summary>
     /// <value><c>limit</c> (1 to 100); optional <c>before</c>.</value>

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
@@ -88,6 +89,15 @@ internal sealed record RoomFields
 
     /// <summary>For <c>say</c>: the ids of the files that are attached to the message.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <inheritdoc cref="SayCommand.Thumbnails" />
+    public IReadOnlyDictionary<string, Thumbnail> Thumbnails { get; init; } = FrozenDictionary<string, Thumbnail>.Empty;
+
+    /// <inheritdoc cref="SayCommand.IsInRoom" />
+    public bool IsInRoom { get; init; }
+
+    /// <summary>For <c>threads</c> and <c>answers</c>: the messages.</summary>
+    public IReadOnlyList<long> Seqs { get; init; } = [];
 
     /// <summary>For <c>do</c>: the user that the action applies to.</summary>
     public string Whom { get; init; } = "";
@@ -203,6 +213,9 @@ internal sealed record RoomFields
             Bytes = Number("bytes", -1, ref error),
             File = Text("file", ref error),
             Files = FileIds(ref error),
+            Thumbnails = ThumbnailFields.Parse(root),
+            IsInRoom = Flag("inRoom"),
+            Seqs = ThreadFrames.ParseSeqs(root),
             Whom = Text("whom", ref error),
             Act = EnumNames.Find<RoomAct>(Text("act", ref error)),
             Show = EnumNames.Find<Availability>(Text("show", ref error)),

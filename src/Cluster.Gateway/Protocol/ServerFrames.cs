@@ -59,7 +59,9 @@ internal static class ServerFrames
         IEnumerable<ChatNode> hosts,
         TimeSpan? expiresIn = null,
         bool takesOutboxKeys = false,
-        long? fileBytesMax = null
+        long? fileBytesMax = null,
+        bool takesThumbnails = false,
+        ChatRooms.InboxOptions? inbox = null
     ) =>
         Write(json =>
         {
@@ -75,12 +77,18 @@ internal static class ServerFrames
             WriteHosts(json, hosts);
             if (takesOutboxKeys)
                 json.WriteBoolean("outboxKeys", true);
+            if (inbox is { ReplyNotices: true })
+                json.WriteBoolean("replyNotices", true);
+            if (inbox is { ClientsDeleteRooms: true })
+                json.WriteBoolean("deletesRooms", true);
             json.WriteStartObject("limits");
             json.WriteNumber("textChars", ChatRoom.TextCharactersMax);
             json.WriteNumber("unanswered", GatewayLimits.PendingCommands);
             json.WriteNumber("frameBytes", GatewayLimits.FrameBytes);
             if (fileBytesMax is { } bytes)
                 json.WriteNumber("fileBytes", bytes);
+            if (takesThumbnails)
+                json.WriteNumber("thumbnailBytes", Thumbnail.BytesMax);
             json.WriteEndObject();
         });
 

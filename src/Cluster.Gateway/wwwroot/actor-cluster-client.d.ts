@@ -82,6 +82,10 @@ export interface RoomFile {
   name: string;
   type: string;
   bytes: number;
+  /** The id of a small copy of a picture, which `file` takes too. Its sender has made it, and has given the picture's size in pixels. */
+  thumbnail?: string;
+  width?: number;
+  height?: number;
 }
 
 /** An item of a room's stream. It covers the sequence numbers `from` to `seq`. */
@@ -108,6 +112,8 @@ export interface Item {
   reply?: number;
   /** The message that this one answers, within the thread that begins with `reply`. */
   answers?: number;
+  /** A reply that is shown in the room too, where threads are kept apart. */
+  inRoom?: true;
   /** The item that ended a streamed message. The message is unread until the read position reaches it. */
   endSeq?: number;
   edited?: boolean;
@@ -317,7 +323,8 @@ export class ClusterClient {
     room: Room,
     text: string,
     options?: MessageContent & Targeted & {
-      reply?: number; answers?: number; files?: readonly { id: string }[]; outboxKey?: string; seenSeq?: number; seenAt?: number;
+      reply?: number; answers?: number; inRoom?: boolean; files?: readonly Pick<RoomFile, 'id' | 'thumbnail' | 'width' | 'height'>[];
+      outboxKey?: string; seenSeq?: number; seenAt?: number;
     },
   ): Promise<Sequenced>;
   /** Without `data`, the message keeps its data. */

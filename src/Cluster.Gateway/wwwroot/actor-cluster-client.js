@@ -153,8 +153,9 @@ export class ClusterClient {
    * {seq} of the message, which comes in the stream as well. reply: the first message of its thread.
    * answers: the one there that it answers. files: 10 at most, as attach() gave them.
    */
-  say(room, text, { reply, answers, files = [], type, data, asOf, outboxKey, seenSeq, seenAt, [SIGNAL]: signal } = {}) {
-    const fields = given({ reply, answers, type, data, outboxKey, seenSeq, seenAt, asOf: positionOf(asOf) });
+  say(room, text, { reply, answers, inRoom, files = [], type, data, asOf, outboxKey, seenSeq, seenAt, [SIGNAL]: signal } = {}) {
+    const thumbnails = files.filter(f => f.thumbnail).map(({ id, thumbnail, width, height }) => ({ file: id, id: thumbnail, width, height }));
+    const fields = given({ reply, answers, inRoom, thumbnails: thumbnails.length > 0 ? thumbnails : undefined, type, data, outboxKey, seenSeq, seenAt, asOf: positionOf(asOf) });
     return this.#run('say', room, { text, ...fields, ...(files.length > 0 && { files: files.map(f => f.id) }) }, signal);
   }
 

@@ -11,6 +11,8 @@ export interface OutboxDraft extends MessageContent, Targeted {
   key?: string;
   reply?: number;
   answers?: number;
+  /** Shows a reply in the room too, where threads are kept apart. */
+  inRoom?: boolean;
   files?: File[];
   /** Any `seq` that the user has seen in the room. The message then cannot reach the successor of a deleted room. */
   seenSeq?: number;

@@ -8,9 +8,18 @@ import type { ChatStore } from './actor-cluster-store.js';
 /** Returns the content of a room's button, or null for the standard one. */
 export type RoomRenderer = (entry: OwnRoom, texts: { label: string; preview: string }) => Node | null | undefined;
 
-export interface ActorClusterRoomListAttributes extends Omit<ActorClusterRoomAttributes, 'room' | 'private' | 'direct'> {
+export interface ActorClusterRoomListAttributes extends Omit<ActorClusterRoomAttributes, 'room' | 'private' | 'direct' | 'threads' | 'header'> {
   /** The id of the `<actor-cluster-room>` that shows the chosen room. */
   for?: string;
+  /**
+   * Adds the fields that find and create rooms and conversations, and that search messages. The list then also shows who is online, and
+   * asks before it accepts an invitation. New private rooms share their history with later members.
+   */
+  toolbar?: boolean | '';
+  /** Keeps the selected room in the fragment of the page's URL, and follows links to rooms and messages. */
+  links?: boolean | '';
+  /** Offers desktop notifications, by the user's choice for each room. They need an open page. */
+  notifications?: boolean | '';
 }
 
 /** They bubble. The element also raises `actor-cluster-error` and `actor-cluster-connection`. */
@@ -26,10 +35,10 @@ export interface ActorClusterRoomListEvents {
 /**
  * The user's invitations and rooms. It lists up to 5,000 rooms, and sees changes in 1,000 of them at once, and in the
  * others within a minute. Below the list, the user chooses the notices of the selected room. A mute ends by the
- * device's clock. The element raises no desktop notifications.
+ * device's clock.
  *
  * Style it with `::part`: `frame`, `rooms`, `room` (with `selected` and `unread`), `label`, `preview`, `note`,
- * `count`, `mentions`, `empty`, `notify`, `status`, `unsent` and `error`.
+ * `count`, `mentions`, `avatar`, `draft`, `empty`, `notify`, `status`, `unsent`, `error`, `toolbar`, `finder`, `search` and `allow`.
  */
 export class ActorClusterRoomList extends HTMLElement {
   accessToken: AccessTokenCallback | null;
@@ -40,6 +49,8 @@ export class ActorClusterRoomList extends HTMLElement {
   /** The title of the selected room, or the name of the conversation's other user. */
   readonly selectedLabel: string;
   readonly rooms: OwnRoom[];
+  /** For a badge: the invitations, and the rooms with unread messages that are neither silent nor muted. */
+  readonly unreadRooms: number;
   renderRow: RoomRenderer | null;
   store: ChatStore | null;
   /** The element's own client on the store's connection. Null outside a document. */

@@ -2,20 +2,28 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { ClientElement, LINK, START, STOP } from './room/element.js';
+import { isTouchScreen } from './room/dom.js';
+import { Navigation } from './room/inbox/navigation.js';
 import { InboxPanel } from './room/inbox/panel.js';
 import { paced } from './room/paced.js';
-import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, hasMarkdown, languageOf, roomOf } from './room/settings.js';
+import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, isOn, languageOf, roomOf, setRoomOf } from './room/settings.js';
+import { attentionIn } from './store/membership.js';
 import { listenTo } from './store/signal.js';
+import { emojiSignal } from './text/emoji.js';
 import { wordsFor } from './text/words.js';
 
 /** @import { OwnRoom } from './actor-cluster-client.js' */
 
+const FLAGS = ['toolbar', 'links', 'notifications'];
+
 export class ActorClusterRoomList extends ClientElement {
-  static observedAttributes = [...COMMON_ATTRIBUTES, 'for'];
+  static observedAttributes = [...COMMON_ATTRIBUTES, 'for', ...FLAGS];
 
   #root = this.attachShadow({ mode: 'open' });
   /** @type {InboxPanel | null} */
   #panel = null;
+  /** @type {Navigation | null} */
+  #navigation = null;
   /** @type {string | null} */
   #selected = null;
   /** @type {import('./actor-cluster-room-list.js').RoomRenderer | null} */
@@ -26,6 +34,7 @@ export class ActorClusterRoomList extends ClientElement {
   #update = paced(() => this.#draw());
   #observer = new MutationObserver(() => this.#draw());
   #stopListening = () => {};
+  #onLeft = () => { this.selected = null; };
 
   constructor() {
     super();
@@ -35,12 +44,8 @@ export class ActorClusterRoomList extends ClientElement {
   get selected() { return this.#target ? roomOf(this.#target) : this.#selected; }
 
   set selected(room) {
-    const address = room ? addressOf(room) : null;
     this.#selected = room;
-    for (const name of ROOM_ATTRIBUTES) {
-      if (name === address?.kind) this.#target?.setAttribute(name, address.name);
-      else this.#target?.removeAttribute(name);
-    }
+    if (this.#target) setRoomOf(this.#target, room);
     this.#drawLabel();
     this.#update();
   }
@@ -48,6 +53,8 @@ export class ActorClusterRoomList extends ClientElement {
   get selectedLabel() { return this.#label; }
 
   get rooms() { return structuredClone(this.#entries); }
+
+  get unreadRooms() { return attentionIn(this.#entries); }
 
   get renderRow() { return this.#renderRow; }
 
@@ -75,19 +82,27 @@ export class ActorClusterRoomList extends ClientElement {
   [STOP]() {
     this.#stopListening();
     this.#observer.disconnect();
+    this.#navigation?.close();
+    this.#navigation = null;
   }
 
   [START]() {
     const link = this[LINK];
-    const panel = this.#panel = new InboxPanel(this.#root, wordsFor(languageOf(this)), {
-      hasMarkdown: hasMarkdown(this),
+    const words = wordsFor(languageOf(this));
+    const [hasMarkdown, hasToolbar, hasLinks, hasNotifications] = ['markdown', ...FLAGS].map(name => isOn(this, name));
+    const panel = this.#panel = new InboxPanel(this.#root, words, {
+      hasMarkdown,
       reconnect: () => link.restart(),
-      choose: room => this.#choose(room),
+      choose: room => this.#navigation?.open(room),
     });
     try {
       const store = link.open({ onListFailed: failure => link.dispatch('error', failure) });
       store.showList(true);
-      this.#stopListening = listenTo([store.signal, store.listSignal], this.#update);
+      this.#navigation = new Navigation(store, panel, {
+        words, hasMarkdown, hasToolbar, hasLinks, hasNotifications,
+        selected: () => this.selected, select: (room, seq) => this.#choose(room, seq),
+      });
+      this.#stopListening = listenTo([store.signal, store.listSignal, store.presenceSignal, emojiSignal], this.#update);
       this.#draw();
     } catch (error) {
       panel.notify(Object(error).message);
@@ -95,14 +110,21 @@ export class ActorClusterRoomList extends ClientElement {
     }
   }
 
-  /** @param {string} room */
-  #choose(room) {
+  /**
+   * @param {string | null} room
+   * @param {number} [seq]
+   */
+  #choose(room, seq) {
     const link = this[LINK];
-    if (!link.dispatch('select', { room, ...addressOf(room) }, true)) return;
-    if (link.store?.connection.list.entryOf(room).invited) link.store.actsIn(room).join();
+    const target = Object(this.#target);
+    if (room && !link.dispatch('select', { room, ...addressOf(room) }, true)) return;
+    if (room && link.store?.connection.list.entryOf(room).invited) link.store.actsIn(room).join();
     this.selected = room;
-    Object(this.#target).reopen?.();
-    this.#target?.scrollIntoView({ block: 'nearest' });
+    if (!room) return;
+    target.reopen?.();
+    target.scrollIntoView?.({ block: 'nearest' });
+    if (seq) target.showMessage?.(seq);
+    else if (isOn(this, 'toolbar') && !isTouchScreen()) queueMicrotask(() => target.focus?.()); // By then the page may have shown it.
   }
 
   #draw() {
@@ -110,7 +132,9 @@ export class ActorClusterRoomList extends ClientElement {
     if (!store) return;
     const entries = this.#entries;
     if (this.#target) this.#observer.observe(this.#target, { attributeFilter: ROOM_ATTRIBUTES });
+    this.#target?.addEventListener('actor-cluster-left', this.#onLeft);
     this.#panel?.draw(store, entries, this.selected, this.#renderRow);
+    this.#navigation?.update(entries);
     const text = JSON.stringify(store.connection.list.isLoaded ? entries : null);
     if (text !== this.#reported) {
       this.#reported = text;

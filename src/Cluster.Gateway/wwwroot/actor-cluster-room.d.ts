@@ -35,6 +35,12 @@ export interface ActorClusterRoomAttributes {
   user?: string;
   /** Unless it is absent or `false`, messages are shown with their Markdown. Otherwise only URLs and mentions are highlighted. */
   markdown?: boolean | '';
+  /** Replies stay in their threads, except those that are also sent to the room. One that concerns the user shows as a short line. */
+  threads?: boolean | '';
+  /** Shows the room's name and topic, and a panel with its members, invitations and settings. The slots `start` and `end` are in it. */
+  header?: boolean | '';
+  /** Offers links to the room and its messages, which a list with the same attribute follows. Back then closes an open panel. */
+  links?: boolean | '';
 }
 
 /** The events of `<actor-cluster-room>`. They bubble. */
@@ -43,6 +49,8 @@ export interface ActorClusterRoomEvents {
   'actor-cluster-items': CustomEvent<{ room: Room; items: Item[] }>;
   'actor-cluster-error': CustomEvent<{ code: ErrorCode; message: string }>;
   'actor-cluster-connection': CustomEvent<ConnectionChange>;
+  /** The user has left, hidden or deleted the room in the header's panel. Choosing a member there raises `actor-cluster-select`. */
+  'actor-cluster-left': CustomEvent<{ room: Room }>;
 }
 
 /**
@@ -50,8 +58,7 @@ export interface ActorClusterRoomEvents {
  * them, once the queue is empty or a minute has passed; the user stays a member. The browser asks before it leaves a page with waiting
  * acts. Messages do not count as read while the window has no focus (in a frame of another origin: the frame), or while the page hides,
  * clips or covers the element, or gives it `inert` or `pointer-events: none`. The element cannot detect a cover that leaves its middle
- * free, lets clicks through, or lies outside its frame or window; set `hidden` on it then. A count such as "2+ replies" includes only the
- * replies that the timeline has loaded.
+ * free, lets clicks through, or lies outside its frame or window; set `hidden` on it then.
  */
 export class ActorClusterRoom extends HTMLElement {
   /**

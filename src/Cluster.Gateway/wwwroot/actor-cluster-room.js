@@ -1,8 +1,9 @@
 // <actor-cluster-room room="lobby">: a complete chat room in one tag (docs/browser.md). Importing this module defines the element.
 
-import { ClusterClientError } from './actor-cluster-client.js';
+import { ClusterClientError, addressOf } from './actor-cluster-client.js';
+import { fragmentOf } from './room/address.js';
 import { ClientElement, LINK, START, STOP } from './room/element.js';
-import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, hasMarkdown, languageOf, roomOf } from './room/settings.js';
+import { COMMON_ATTRIBUTES, ROOM_ATTRIBUTES, isOn, languageOf, roomOf, setRoomOf } from './room/settings.js';
 import { View } from './room/view.js';
 import { failureOf } from './store/failures.js';
 import { Lease } from './store/lease.js';
@@ -11,8 +12,10 @@ import { wordsFor } from './text/words.js';
 /** @import { MessageContent } from './actor-cluster-client.js' */
 /** @import { Hooks } from './room/lines.js' */
 
+const FLAGS = ['threads', 'header', 'links'];
+
 export class ActorClusterRoom extends ClientElement {
-  static observedAttributes = [...ROOM_ATTRIBUTES, ...COMMON_ATTRIBUTES];
+  static observedAttributes = [...ROOM_ATTRIBUTES, ...COMMON_ATTRIBUTES, ...FLAGS];
 
   #root = this.attachShadow({ mode: 'open' });
   /** The texts and the formatting for which the view was created. @type {unknown[]} */
@@ -129,11 +132,15 @@ export class ActorClusterRoom extends ClientElement {
 
   #viewForLook() {
     const words = wordsFor(languageOf(this));
-    const look = [words, hasMarkdown(this)];
+    const [hasMarkdown, keepsThreadsApart, hasHeader, hasLinks] = ['markdown', ...FLAGS].map(name => isOn(this, name));
+    const look = [words, hasMarkdown, keepsThreadsApart, hasHeader, hasLinks];
     if (!this.#view || look.some((part, index) => part !== this.#look[index])) {
       this.#view = new View(this.#root, {
         words,
-        hasMarkdown: hasMarkdown(this),
+        hasMarkdown,
+        keepsThreadsApart,
+        header: hasHeader ? { talk: room => this.#talk(room), left: room => this[LINK].dispatch('left', { room }) } : undefined,
+        link: hasLinks ? (room, seq) => new URL(fragmentOf(room, this.#lease?.store.user ?? '', seq), location.href).href : undefined,
         isAlone: true,
         reopen: () => this.reopen(),
         failed: failure => this[LINK].dispatch('error', failure),
@@ -142,6 +149,14 @@ export class ActorClusterRoom extends ClientElement {
       this.#look = look;
     }
     return this.#view;
+  }
+
+  /** @param {string} room */
+  #talk(room) {
+    if (!this[LINK].dispatch('select', { room, ...addressOf(room) }, true)) return;
+    setRoomOf(this, room);
+    this.reopen();
+    this.#view?.focusGently();
   }
 
   /** @param {string} room */

@@ -46,6 +46,7 @@ export const itemOf = raw => ({
   ...(raw.type && { type: raw.type }),
   ...(raw.data !== undefined && { data: raw.data }),
   ...(raw.answers && { answers: raw.answers }),
+  ...(raw.inRoom && { inRoom: true }),
   ...(raw.sharedHistory && { sharedHistory: true }),
   ...(raw.endSeq && { endSeq: raw.endSeq }),
   ...(raw.stream && { stream: raw.stream }),

@@ -222,7 +222,7 @@ export class ClientSession {
     this.token = frame.token ?? this.token;
     this.expiresInMs = expiryOf(frame);
     this.takesOutboxKeys = frame.outboxKeys === true;
-    this.limits = frame.limits;
+    this.limits = { ...frame.limits, replyNotices: frame.replyNotices === true, deletesRooms: frame.deletesRooms === true };
     this.takeSpread(frame.spreadMs);
     this.takeHosts(frame);
     effects.push({ tell: { state: 'connected', node: this.node, resumed: Boolean(frame.resumed) } });

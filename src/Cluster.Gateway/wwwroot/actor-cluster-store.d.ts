@@ -89,6 +89,8 @@ interface MessageContents<Data> {
   readonly thread: number | null;
   /** The message of that thread that it answers. */
   readonly answers: number | null;
+  /** Whether the author of a reply wants it shown in the room too. */
+  readonly inRoom: boolean;
   readonly isEdited: boolean;
   readonly isDeleted: boolean;
   readonly isSystem: boolean;
@@ -201,6 +203,8 @@ export interface SendOptions {
   data?: {};
   /** The message that this one answers. It joins that message's thread. */
   replyTo?: number | null;
+  /** Shows a reply in the room too, in elements that keep threads apart. */
+  inRoom?: boolean;
 }
 
 /**

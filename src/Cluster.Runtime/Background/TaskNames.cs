@@ -14,6 +14,10 @@ internal static class TaskNames
     /// <value>One node</value>
     public const string Mentions = "mentions";
 
+    /// <summary>Indexes the replies to each message.</summary>
+    /// <value>One node</value>
+    public const string Threads = "threads";
+
     /// <summary>Records which messages do not count as unread.</summary>
     /// <value>One node</value>
     public const string UnreadCounts = "unread-counts";

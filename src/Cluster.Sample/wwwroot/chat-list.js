@@ -1,18 +1,24 @@
-// Puts the SDK's list into the chat page, and opens what the user chooses in it.
+// Puts the SDK's list and its toolbar into the chat page, and opens what the user chooses in them.
 
 import { addressOf } from './actor-cluster-client.js';
 import { $, attempt } from './page.js';
+import { element } from './room/dom.js';
 import { ListView } from './room/inbox/list-view.js';
+import { Toolbar } from './room/inbox/toolbar.js';
 import { addressOfPage } from './shell/header.js';
 import { words } from './shell/names.js';
 
-/** @param {(key: string) => unknown} choose */
-export function createList(choose) {
+/**
+ * @param {import('./store/store.js').Store} store
+ * @param {import('./room/inbox/toolbar.js').ToolbarListener} listener
+ */
+export function createList(store, listener) {
   const root = $('rooms').attachShadow({ mode: 'open' });
   const list = new ListView(root, words, key => {
     const { kind, name } = addressOf(key);
-    return kind === 'conference' ? open(addressOfPage('conference.html', { name })) : attempt(() => choose(key));
-  }, $('room-name'));
-  root.append(list.node);
-  return list;
+    return kind === 'conference' ? open(addressOfPage('conference.html', { name })) : attempt(() => listener.open(key));
+  });
+  const toolbar = new Toolbar(store, words, list, listener);
+  root.append(element('div', { part: 'frame', class: 'frame' }, toolbar.node, list.node));
+  return { list, finder: toolbar.finder };
 }

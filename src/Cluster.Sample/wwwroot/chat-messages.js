@@ -14,18 +14,13 @@ export class Messages {
 
   /**
    * @param {import('./store/store.js').Store} store
-   * @param {(room: string, seq: number) => unknown} link
+   * @param {Required<Pick<import('./room/view.js').ViewOptions, 'link' | 'header'>>} options
    */
-  constructor(store, link) {
+  constructor(store, options) {
     this.#store = store;
-    this.#view = roomViewIn($('log'), {
-      link: seq => this.#lease && link(this.#lease.conversation.room, seq),
-      // An open panel is an entry of the browser's history, so that Back closes it.
-      panelToggled: isOpen => (isOpen ? history.pushState({ isPanel: true }, '') : history.state?.isPanel && history.back()),
-    });
+    this.#view = roomViewIn($('log'), { ...options, keepsThreadsApart: true });
     this.#view.hooks = { ...this.#view.hooks, renderMessage: callOf };
     offerDrop($('log'), files => this.#view.addFiles(files));
-    addEventListener('popstate', () => history.state?.isPanel || this.#view.closePanel());
     addEventListener('beforeunload', event => store.needsPage && event.preventDefault());
   }
 
@@ -36,7 +31,7 @@ export class Messages {
 
   closePanel() { this.#view.closePanel(); }
 
-  focus() { this.#view.focus(); }
+  focus() { this.#view.focusGently(); }
 
   /**
    * @param {string | null} room
@@ -48,7 +43,4 @@ export class Messages {
     this.#view.show(this.#lease);
     if (seq) this.#lease?.conversation.openMessage(seq);
   }
-
-  /** Call it when something no longer covers the view. */
-  update() { this.#view.update(); }
 }

@@ -19,24 +19,9 @@ export class Room {
 
   get kind() { return addressOf(this.key).kind; }
 
-  get name() { return addressOf(this.key).name; }
-
   get entry() { return this.#store.connection.list.entryOf(this.key); }
 
   get label() { return labelOf(this.entry, this.#store.connection.profiles, words); }
 
-  get title() { return this.entry.title; }
-
-  get topic() { return this.entry.topic; }
-
   get isInvited() { return this.entry.invited; }
-
-  get isBlocked() { return this.#store.connection.list.isBlocked(this.name); }
-
-  get members() { return this.#membership?.members ?? null; }
-
-  /** The role whose actions are offered. */
-  get permissions() { return this.#membership?.isAdmin ? 'owner' : this.entry.role || 'member'; }
-
-  get #membership() { return this.#store.connection.list.all.get(this.key); }
 }

@@ -2,26 +2,16 @@
 
 import { addressOf } from './actor-cluster-client.js';
 import { titleOf } from './call/names.js';
+import { listedOf } from './room/inbox/entries.js';
 import { words } from './shell/names.js';
-import { labelOf } from './store/membership.js';
-
-/** @import { OwnRoom } from './actor-cluster-client.js' */
 
 /**
  * @param {import('./store/store.js').Store} store
- * @param {OwnRoom[]} entries
- * @param {{of: (user: string) => {show: string, words: string}}} people
+ * @param {import('./actor-cluster-client.js').OwnRoom[]} entries
+ * @param {string | undefined} selected
  * @returns {import('./room/inbox/list-view.js').Listed[]}
  */
-export const linesOf = ({ connection: { list, profiles }, queue }, entries, people) => [
-  ...list.invitations.map(entry => ({ ...entry, label: titleOf(addressOf(entry.room).name) })),
-  ...entries.map(entry => {
-    const { kind, name } = addressOf(entry.room);
-    return {
-      ...entry,
-      label: labelOf(entry, profiles, words),
-      presence: kind === 'direct' ? people.of(name) : undefined,
-      rejected: queue.entries.findLast(({ room, rejection, draft }) => room === entry.room && rejection && draft),
-    };
-  }),
+export const linesOf = (store, entries, selected) => [
+  ...store.connection.list.invitations.map(entry => ({ ...entry, label: titleOf(addressOf(entry.room).name) })),
+  ...listedOf(entries, selected, { store, words, hasMarkdown: true }),
 ];

@@ -105,8 +105,10 @@ export async function connect({ path, accessToken = null, settings } = {}) {
 function showConnection(client, change) {
   const status = $('connection');
   if (change.state !== 'frameRefused') status.dataset.state = change.state;
-  if (change.state === 'connected') status.replaceChildren(...tNodes('{user} on {server}', { user: named(client.user), server: client.servers.find(server => server.name === client.node)?.description ?? client.node }));
-  else if (change.state === 'ended') {
+  if (change.state === 'connected') {
+    status.replaceChildren(named(client.user));
+    status.title = t('Connected to {server}', { server: client.servers.find(server => server.name === client.node)?.description ?? client.node });
+  } else if (change.state === 'ended') {
     const isSignedOut = ['NoUser', 'OtherUser'].includes(change.code);
     const again = element('a', isSignedOut ? t('You are signed out. Sign in again') : t('The connection has ended. Load the page again'));
     again.href = isSignedOut ? signInAddress() : location.href;

@@ -60,7 +60,7 @@ public sealed class PromptFramingTests
     private static string PromptOf(params RoomEntry[] messages)
     {
         var assistant = new Assistant("helper", new() { ContextCharacters = 700 });
-        var prompts = Prompt.BuildWithFallbacks(assistant, messages, new Dictionary<long, JobState>(), true);
+        var prompts = Prompt.BuildWithFallbacks(assistant, messages, new Dictionary<long, JobState>(), []);
         return Assert.Single(prompts.Peek()).Text;
     }
 }

@@ -26,6 +26,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     [
         ("retention", "ac_feed_cursor"),
         ("mentions", "ac_mention"),
+        ("threads", "ac_reply_state"),
         ("unread-counts", "ac_uncounted_state"),
         ("search-index", "ac_search2_segment"),
         ("erasure", "ac_erased"),
@@ -72,7 +73,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     [Fact]
     public async Task A_drain_moves_the_tasks_and_the_tool_shows_where_they_run()
     {
-        string[] ofOne = ["erasure", "mentions", "search-index", "unread-counts"];
+        string[] ofOne = ["erasure", "mentions", "search-index", "threads", "unread-counts"];
         string[] shared = ["file-cleanup", "retention", "streamed-messages", "timers-wallet"];
         await using var net = new TestNet(output) { With = akka => akka.WithEntities("wallet", new Wallets()) };
         var nodes = await net.StartInOrderAsync("ann", "bob");

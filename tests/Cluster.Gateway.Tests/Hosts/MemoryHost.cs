@@ -50,6 +50,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) => throw new NotSupportedException();
 
+    public Task<IReadOnlyList<MessageThread>?> ThreadsAsync(string room, IReadOnlyList<long> seqs, long last) =>
+        throw new NotSupportedException();
+
     public Task<bool> SetNotifyAsync(
         string room,
         string user,

@@ -89,6 +89,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public InboxOptions Inbox { get; init; } = new();
 
+    public IAnswerJobs? AnswerJobs { get; init; }
+
     public IRoomStore Store => _store;
 
     /// <summary>The dependencies of the room actors that this node hosts.</summary>

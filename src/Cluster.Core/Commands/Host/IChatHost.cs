@@ -16,6 +16,8 @@ internal interface IChatHost : IRoomHost
 
     InboxOptions Inbox => new();
 
+    IAnswerJobs? AnswerJobs => null;
+
     /// <summary>
     /// Returns false if the rooms are overloaded. A client's request that would change state must then be rejected.
     /// </summary>

@@ -137,6 +137,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) =>
         ReadAsync(() => journal.Inbox.ReceiptsAsync(room));
 
+    public Task<IReadOnlyList<MessageThread>?> ThreadsAsync(string room, IReadOnlyList<long> seqs, long last) =>
+        ReadAsync(() => journal.Threads.ReadAsync(RoomJournal.IdOf(room), seqs, last));
+
     public Task<bool> SetNotifyAsync(
         string room,
         string user,

@@ -59,7 +59,7 @@ internal sealed class MessageRates(int perMinute)
     }
 
     private double TokensIn(Bucket bucket, TimeSpan now) =>
-        Math.Min(perMinute, bucket.Tokens + ((now - bucket.UpdatedAt).TotalMinutes * perMinute));
+        Math.Min(perMinute, bucket.Tokens + (Math.Max(0, (now - bucket.UpdatedAt).TotalMinutes) * perMinute));
 
     private readonly record struct Bucket(double Tokens, TimeSpan UpdatedAt);
 }

@@ -14,15 +14,18 @@ internal static class MissedMessages
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns whether an event is a chat message that is direct or may contain a mention.</summary>
-    public static bool MayHaveRecipients(FeedEvent feedEvent) =>
+    public static bool MayHaveRecipients(FeedEvent feedEvent, bool withReplies) =>
         UnreadNotices.IsMessage(feedEvent)
-        && (RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || MentionParser.HasAtSign(feedEvent.Entry.Text));
+        && (
+            RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || UnreadNotices.MayMention(feedEvent.Entry, withReplies)
+        );
 
     /// <summary>Returns the people that the message is meant for, and who are offline and have not read it.</summary>
     public static async Task<List<string>> FindRecipientsAsync(
         FeedEvent feedEvent,
         RoomJournal journal,
         IPresence presence,
+        bool withReplies,
         CancellationToken cancel
     )
     {
@@ -38,7 +41,7 @@ internal static class MissedMessages
                     message.EndSeq,
                     [.. RoomKey.UsersOf(room).Where(user => user != message.User)]
                 )
-                : journal.Mentions.UnreadByAsync(room, message.Seq);
+                : journal.Mentions.UnreadByAsync(room, message.Seq, withReplies);
         var addressees = await unread.ConfigureAwait(false);
         addressees.RemoveAll(journal.Bots.Has);
         return addressees.Count == 0

@@ -47,6 +47,12 @@ public sealed class RoomWebhookOptions
     public string Events { get; set; } =
         string.Join(',', WebhookBody.Types.Except([WebhookBody.Missed, WebhookBody.Unread, WebhookBody.RoomDeleted]));
 
+    /// <summary>
+    /// Whether <c>message.missed</c> and <c>message.unread</c> are also sent for the replies that
+    /// <c>Cluster:Inbox:ReplyNotices</c> counts as mentions.
+    /// </summary>
+    public bool ReplyNotices { get; set; }
+
     /// <summary>How many requests, for different rooms, are sent at once; 1 to 256.</summary>
     public int Concurrency { get; set; } = 4;
 

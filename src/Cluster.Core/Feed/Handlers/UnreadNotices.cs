@@ -9,7 +9,7 @@ namespace ActorCluster.Feed;
 /// What a notice has covered is kept only in memory, so a message writes no row for any recipient. Forgetting it, as
 /// in a failover, costs one more notice for a burst, and never loses one.
 /// </remarks>
-internal sealed class UnreadNotices(RoomJournal journal)
+internal sealed class UnreadNotices(RoomJournal journal, bool withReplies)
 {
     private const int RememberedMax = 100_000;
 
@@ -20,12 +20,15 @@ internal sealed class UnreadNotices(RoomJournal journal)
         feedEvent is { Conference: null, Entry: { Kind: RoomEntryKind.Said, IsOff: false } message }
         && message is not { Stream: StreamState.Interrupted or StreamState.Stopped, Text: "" };
 
+    public static bool MayMention(RoomEntry message, bool withReplies) =>
+        MentionParser.HasAtSign(message.Text) || (withReplies && message.Of > 0);
+
     /// <summary>Returns the people to notify, among all members or <paramref name="only"/> one.</summary>
     public async Task<List<string>> FindRecipientsAsync(FeedEvent feedEvent, string? only = null)
     {
         var (room, message) = feedEvent;
-        var mentioned = MentionParser.HasAtSign(message.Text)
-            ? await journal.Mentions.UnreadByAsync(room, message.Seq).ConfigureAwait(false)
+        var mentioned = MayMention(message, withReplies)
+            ? await journal.Mentions.UnreadByAsync(room, message.Seq, withReplies).ConfigureAwait(false)
             : [];
         var members = await journal.Choices.WantingAsync(room, message, mentioned, only).ConfigureAwait(false);
         return

@@ -54,14 +54,12 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
     private async Task<Result> ReadAsync(RoomCommand command)
     {
         if (command is SayCommand say)
-            return new Result(
-                say with
-                {
-                    AttachableFiles = await journal
-                        .Files.FindAttachableAsync(room, say.User, say.Files)
-                        .ConfigureAwait(false),
-                }
-            );
+        {
+            List<string> ids = [.. say.Files.Union(say.Thumbnails.Values.Select(thumbnail => thumbnail.Id))];
+            var attachable = await journal.Files.FindAttachableAsync(room, say.User, ids).ConfigureAwait(false);
+            return new Result(say with { AttachableFiles = Thumbnail.Assign(say.Files, say.Thumbnails, attachable) });
+        }
+
         var change = (ChangeCommand)command;
         var row = await journal.FindAsync(room, change.MessageSeq).ConfigureAwait(false);
         change = change with { Original = row?.Event as SaidEvent };

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 
@@ -14,8 +15,14 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
     public long Answers { get; init; }
 
+    /// <summary>Whether a reply is also shown in the room by clients that keep threads apart.</summary>
+    public bool IsInRoom { get; init; }
+
     /// <summary>The ids of the attached files, without duplicates.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <summary>The thumbnails of some of <see cref="Files"/>, by their ids.</summary>
+    public IReadOnlyDictionary<string, Thumbnail> Thumbnails { get; init; } = FrozenDictionary<string, Thumbnail>.Empty;
 
     /// <summary>Those of <see cref="Files"/> that the user may attach. The room's actor looks them up.</summary>
     public IReadOnlyList<RoomFile> AttachableFiles { get; init; } = [];
@@ -51,7 +58,11 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
         : null;
 
     public override int TextLength =>
-        Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
+        Text.Length
+        + Type.Length
+        + Data.Length
+        + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length))
+        + Thumbnails.Sum(entry => entry.Key.Length + entry.Value.Id.Length);
 
     public override RoomEffects Effects => RoomEffects.Speak;
 
@@ -70,6 +81,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
         {
             Reply = Reply,
             Answers = Answers,
+            IsInRoom = IsInRoom && Reply > 0,
             Files = AttachableFiles,
             Type = Type,
             Data = Data,
@@ -114,6 +126,9 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
     /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
     public long Answers { get; init; }
 
+    /// <inheritdoc cref="SayCommand.IsInRoom" />
+    public bool IsInRoom { get; init; }
+
     /// <summary>The sequence number of the event that last set the text; 0 if the message was never edited.</summary>
     public long EditedBy { get; init; }
 
@@ -151,7 +166,13 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
         Text.Length
         + Type.Length
         + Data.Length
-        + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
+        + (
+            Files.Count == 0
+                ? 0
+                : Files.Sum(file =>
+                    file.Id.Length + file.Name.Length + file.Type.Length + (file.Thumbnail?.Id.Length ?? 0)
+                )
+        );
 
     public override EventFacts Describe() =>
         new(RoomEntryKind.Said)
@@ -162,6 +183,7 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
             Data = Data,
             Reply = Reply,
             Answers = Answers,
+            IsInRoom = IsInRoom,
             IsDeleted = IsDeleted,
             IsEdited = EditedBy > EndedBy && !IsDeleted,
             Stream = Stream,
@@ -184,7 +206,9 @@ internal sealed class SayCodec : IRoomCodec
                     Text = say.Text,
                     TargetSeq = say.Reply,
                     Answers = say.Answers,
+                    InRoom = say.IsInRoom,
                     Files = { say.Files },
+                    Thumbnails = { say.Thumbnails.Select(entry => ToWire(entry.Key, entry.Value)) },
                     Type = say.Type,
                     Data = say.Data,
                     Claim = JsonWire.ToWire(say.Claim),
@@ -197,7 +221,12 @@ internal sealed class SayCodec : IRoomCodec
                     Answers = wire.Answers,
                     IsStreamed = wire.Stream != 0,
                     Claim = JsonWire.From(wire.Claim),
+                    IsInRoom = wire.InRoom,
                     Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
+                    Thumbnails =
+                        wire.Thumbnails.Count == 0
+                            ? FrozenDictionary<string, Thumbnail>.Empty
+                            : wire.Thumbnails.ToFrozenDictionary(file => file.Id, file => ThumbnailOf(file)!),
                     Type = wire.Type,
                     Data = wire.Data,
                 }
@@ -211,6 +240,7 @@ internal sealed class SayCodec : IRoomCodec
         {
             TargetSeq = message.Reply,
             Answers = message.Answers,
+            InRoom = message.IsInRoom,
             EditedBy = message.EditedBy,
             Deleted = message.IsDeleted,
             Type = message.Type,
@@ -222,24 +252,38 @@ internal sealed class SayCodec : IRoomCodec
             wire.Text = message.Text;
         foreach (var (emoji, users) in message.Reactions)
             wire.Reactions.Add(new Wire.RoomEvent.Types.Reaction { Emoji = emoji, Users = { users } });
-        foreach (var (id, name, type, bytes) in message.Files)
-            wire.Files.Add(
-                new Wire.RoomEvent.Types.File
-                {
-                    Id = id,
-                    Name = name,
-                    Type = type,
-                    Bytes = bytes,
-                }
-            );
+        foreach (var file in message.Files)
+        {
+            var entry = ToWire(file.Id, file.Thumbnail);
+            entry.Name = file.Name;
+            entry.Type = file.Type;
+            entry.Bytes = file.Bytes;
+            wire.Files.Add(entry);
+        }
         return wire;
     }
+
+    private static Wire.RoomEvent.Types.File ToWire(string id, Thumbnail? thumbnail) =>
+        new()
+        {
+            Id = id,
+            Thumbnail = thumbnail?.Id ?? "",
+            Width = thumbnail?.Width ?? 0,
+            Height = thumbnail?.Height ?? 0,
+        };
+
+    private static Thumbnail? ThumbnailOf(Wire.RoomEvent.Types.File file) =>
+        file.Thumbnail.Length == 0 ? null : new(file.Thumbnail, file.Width, file.Height);
+
+    private static RoomFile FileOf(Wire.RoomEvent.Types.File file) =>
+        new(file.Id, file.Name, file.Type, file.Bytes) { Thumbnail = ThumbnailOf(file) };
 
     private static SaidEvent Read(Wire.RoomEvent wire) =>
         new(wire.User, wire.Text)
         {
             Reply = wire.TargetSeq,
             Answers = wire.Answers,
+            IsInRoom = wire.InRoom,
             EditedBy = wire.EditedBy,
             IsDeleted = wire.Deleted,
             Stream = (StreamState)wire.Stream,
@@ -248,7 +292,6 @@ internal sealed class SayCodec : IRoomCodec
             Data = wire.Data,
             Reactions =
                 wire.Reactions.Count == 0 ? [] : [.. wire.Reactions.Select(r => new Reaction(r.Emoji, [.. r.Users]))],
-            Files =
-                wire.Files.Count == 0 ? [] : [.. wire.Files.Select(f => new RoomFile(f.Id, f.Name, f.Type, f.Bytes))],
+            Files = wire.Files.Count == 0 ? [] : [.. wire.Files.Select(FileOf)],
         };
 }

@@ -68,7 +68,7 @@ internal static partial class MentionParser
     }
 
     /// <summary>
-    /// Matches the parts of a text that contain no mentions, and that no name spans. The browser SDK's text/markdown.js
+    /// Matches the parts of a text that contain no mentions, and that no name spans. The browser SDK's text/code.js
     /// treats the same parts as code.
     /// </summary>
     [GeneratedRegex(

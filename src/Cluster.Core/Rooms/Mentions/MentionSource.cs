@@ -15,7 +15,12 @@ internal sealed record MentionChanges(List<JournalMessage> Messages, List<long> 
 /// Reads the messages that may contain mentions from the journal. Thread-safe. Calls throw <see cref="DbException"/> if
 /// the database fails.
 /// </summary>
-internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func<long> oldestKeptTicks)
+internal sealed class MentionSource(
+    StoreAddress store,
+    StoreReader reader,
+    Func<long> oldestKeptTicks,
+    bool withReplies
+)
 {
     /// <summary>The columns of the journal row <c>j</c> that <see cref="MessageOf"/> reads.</summary>
     public const string Columns = "j.ordering, j.persistence_id, j.sequence_number, j.manifest, j.message";
@@ -36,6 +41,10 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// </summary>
     public static JournalMessage? MessageOf(DbDataReader row) =>
         ItemOf(row) is { Event: SaidEvent } item ? new JournalMessage(row.GetInt64(0), row.GetString(1), item) : null;
+
+    /// <summary>Returns whether a message is a reply that may count as a mention, whatever its text is.</summary>
+    public bool CountsAsReply(JournalMessage message) =>
+        withReplies && ReplyRecipients.AppliesTo(message.Id, message.Content);
 
     /// <summary>Returns the changes in a range of journal positions.</summary>
     public Task<MentionChanges> ChangesAsync(long after, long last) =>
@@ -80,14 +89,16 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     {
         // Searching the bytes for an at sign only avoids reading most messages. Fields other than the text may match
         // too.
+        var orReply = withReplies ? $"OR {store.Sql.HasBytes("j.message", "replyTag")}" : "";
         var statement = new StoreStatement(
             $"""
             SELECT {Columns} FROM {fromWhere} AND {IsKept} AND (
                 j.manifest IN ('{RoomWire.Edited}', '{RoomWire.Deleted}')
                 OR (j.manifest = '{RoomWire.Message}'
-                    AND ({store.Sql.HasBytes("j.message", "sign")} OR {store.Sql.HasBytes("j.message", "wideSign")})))
+                    AND ({store.Sql.HasBytes("j.message", "sign")} OR {store.Sql.HasBytes("j.message", "wideSign")}
+                        {orReply})))
             """,
-            [.. values, Oldest, ("sign", "@"u8.ToArray()), ("wideSign", "＠"u8.ToArray())]
+            [.. values, Oldest, ("sign", "@"u8.ToArray()), ("wideSign", "＠"u8.ToArray()), ReplyTable.ReplyTag]
         )
         {
             IsLookup = true,
@@ -103,8 +114,8 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
                     var item = RoomTraits.OfId(id).HasPlainMessages ? null : ItemOf(rows);
                     if (item?.Event is ChangedEvent change)
                         edited.Add((id, change.MessageSeq));
-                    else if (item?.Event is SaidEvent posted && isRelevant(posted.Text))
-                        messages[rows.GetInt64(0)] = new(rows.GetInt64(0), id, item);
+                    else if (item?.Event is SaidEvent)
+                        Keep(new(rows.GetInt64(0), id, item));
                 }
 
                 return true;
@@ -112,15 +123,16 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
             .ConfigureAwait(false);
 
         var changed = await FindAsync(edited).ConfigureAwait(false);
-        foreach (var message in changed)
+        changed.ForEach(Keep);
+        return new MentionChanges([.. messages.Values], changed.ConvertAll(message => message.Position));
+
+        void Keep(JournalMessage message)
         {
-            if (isRelevant(message.Content.Text))
+            if (isRelevant(message.Content.Text) || CountsAsReply(message))
                 messages[message.Position] = message;
             else
                 messages.Remove(message.Position);
         }
-
-        return new MentionChanges([.. messages.Values], changed.ConvertAll(message => message.Position));
     }
 
     private static RoomItem? ItemOf(DbDataReader row) =>

@@ -40,9 +40,9 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
             await _tables.Progress.NextAsync(_reader, _positionsInNextStep, stop).ConfigureAwait(false) is not { } range
         )
             return false;
-        var source = new MentionSource(_store, _reader, journal.OldestTicks);
+        var source = new MentionSource(_store, _reader, journal.OldestTicks, journal.Mentions.HasReplies);
         var (messages, changed) = await source.ChangesAsync(range.After, range.Last).ConfigureAwait(false);
-        var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
+        var found = await journal.Mentions.ResolveAsync(messages).ConfigureAwait(false);
 
         // Size the next step so that, at this density of mentions, it finds half of MentionsPerCommit. If this step has
         // found more than MentionsPerCommit, it stores nothing, and is repeated in the smaller size.

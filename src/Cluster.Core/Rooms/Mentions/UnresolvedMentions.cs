@@ -26,7 +26,7 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// <summary>
 /// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
 /// </summary>
-internal sealed class UnresolvedMentions(JournalBacklog backlog, MentionSource source, MentionResolver resolver)
+internal sealed class UnresolvedMentions(JournalBacklog backlog, MentionSource source, UserMentions mentions)
 {
     /// <summary>
     /// With more journal positions than this, the user's names are read first, so that other users' mentions are not
@@ -41,7 +41,9 @@ internal sealed class UnresolvedMentions(JournalBacklog backlog, MentionSource s
         var position = events.Position;
         var afterOf = events.Spans.ToDictionary(room => room.Id, room => room.After);
         var ownNames =
-            events.Newest - position > FewPositions ? await resolver.NamesOfAsync(user).ConfigureAwait(false) : null;
+            events.Newest - position > FewPositions
+                ? await mentions.Resolver.NamesOfAsync(user).ConfigureAwait(false)
+                : null;
         Dictionary<long, JournalMessage> found = [];
         HashSet<long> changed = [];
         var isComplete = await backlog.ReadAsync(events, ReadAsync).ConfigureAwait(false);
@@ -56,11 +58,12 @@ internal sealed class UnresolvedMentions(JournalBacklog backlog, MentionSource s
             changed.UnionWith(changes.Changed.Where(message => message <= position));
             if (changes.Messages.Count == 0)
                 return;
-            ownNames ??= await resolver.NamesOfAsync(user).ConfigureAwait(false);
-            var messages = changes.Messages.Where(message =>
-                message.Item.Seq > afterOf[message.Id] && MayMention(message.Content.Text)
+            ownNames ??= await mentions.Resolver.NamesOfAsync(user).ConfigureAwait(false);
+            var messages = changes.Messages.FindAll(message =>
+                message.Item.Seq > afterOf[message.Id]
+                && (MayMention(message.Content.Text) || source.CountsAsReply(message))
             );
-            foreach (var mention in await resolver.ResolveAsync(messages).ConfigureAwait(false))
+            foreach (var mention in await mentions.ResolveAsync(messages).ConfigureAwait(false))
             {
                 if (mention.User == user)
                     found[mention.Message.Position] = mention.Message;

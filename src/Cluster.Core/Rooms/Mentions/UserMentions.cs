@@ -21,21 +21,33 @@ internal sealed class UserMentions
     private readonly MentionSource _source;
     private readonly string _journal;
     private readonly UnresolvedMentions _unresolved;
+    private readonly ReplyRecipients? _replies;
 
-    public UserMentions(StoreAddress store, JournalBacklog backlog, Func<long> oldestKeptTicks, TimeProvider time)
+    /// <summary>With <c>threads</c>, a reply counts as a mention of those who take part in its thread.</summary>
+    public UserMentions(
+        StoreAddress store,
+        JournalBacklog backlog,
+        Func<long> oldestKeptTicks,
+        TimeProvider time,
+        ThreadReader? threads
+    )
     {
         _store = store;
         _reader = new StoreReader(store);
-        _source = new MentionSource(store, _reader, oldestKeptTicks);
+        _source = new MentionSource(store, _reader, oldestKeptTicks, withReplies: threads is not null);
+        _replies = threads is null ? null : new ReplyRecipients(store, _reader, threads);
         _journal = store.Table(JournalSchema.Journal);
         Tables = new MentionTables(store);
         Resolver = new MentionResolver(store, _reader, time);
-        _unresolved = new UnresolvedMentions(backlog, _source, Resolver);
+        _unresolved = new UnresolvedMentions(backlog, _source, this);
     }
 
     public MentionTables Tables { get; }
 
     public MentionResolver Resolver { get; }
+
+    /// <summary>Whether replies count as mentions.</summary>
+    public bool HasReplies => _replies is not null;
 
     /// <summary>Joins the message <c>j</c> of the stored mention <c>m</c>.</summary>
     private string WithMessage => _store.Sql.LookUp(_journal, "j", "j.ordering = m.position");
@@ -43,6 +55,20 @@ internal sealed class UserMentions
     /// <summary>The SQL condition that the stored mention <c>m</c> is shown to its user.</summary>
     private string IsShown =>
         $"{MentionSource.IsKept} AND {Tables.IsOfMembership} AND {Tables.IsNotBlocked("m.user_name", "m.author")}";
+
+    /// <summary>Returns whether a message may count as a mention of somebody.</summary>
+    public bool MayMention(JournalMessage message) =>
+        MentionParser.HasAtSign(message.Content.Text) || _source.CountsAsReply(message);
+
+    /// <summary>Returns whom the messages mention, by a name or as replies.</summary>
+    public async Task<List<Mention>> ResolveAsync(IReadOnlyCollection<JournalMessage> messages)
+    {
+        var named = await Resolver
+            .ResolveAsync(messages.Where(message => MentionParser.HasAtSign(message.Content.Text)))
+            .ConfigureAwait(false);
+        var replied = _replies is null ? [] : await _replies.ResolveAsync(messages).ConfigureAwait(false);
+        return [.. named.UnionBy(replied, mention => (mention.Message.Position, mention.User))];
+    }
 
     /// <summary>Returns a page of the read and unread messages that mention a user.</summary>
     /// <param name="user">The mentioned user.</param>
@@ -96,16 +122,25 @@ internal sealed class UserMentions
     }
 
     /// <summary>Returns the users for whom a message counts as an unread mention.</summary>
-    public async Task<List<string>> UnreadByAsync(string room, long seq) =>
-        await FindAsync(room, [seq]).ConfigureAwait(false) is [{ Content.IsDeleted: false } message]
-            ? await UnreadByAsync(message).ConfigureAwait(false)
-            : [];
+    /// <param name="room">The room's key.</param>
+    /// <param name="seq">The message.</param>
+    /// <param name="withReplies">False for only those whom its text names.</param>
+    public async Task<List<string>> UnreadByAsync(string room, long seq, bool withReplies = true)
+    {
+        if (await FindAsync(room, [seq]).ConfigureAwait(false) is not [{ Content.IsDeleted: false } message])
+            return [];
+        var users = await UnreadByAsync(message).ConfigureAwait(false);
+        if (withReplies || !_source.CountsAsReply(message))
+            return users;
+        var named = await Resolver.ResolveAsync([message]).ConfigureAwait(false);
+        return [.. users.Intersect(named.Select(mention => mention.User))];
+    }
 
     /// <summary>Returns those of a room's messages that have not expired.</summary>
     public Task<List<JournalMessage>> FindAsync(string room, IEnumerable<long> seqs) =>
         _source.FindAsync([.. seqs.Select(seq => (RoomJournal.IdOf(room), seq))]);
 
-    /// <inheritdoc cref="UnreadByAsync(string, long)" />
+    /// <summary>Returns the users for whom a message counts as an unread mention.</summary>
     public async Task<List<string>> UnreadByAsync(JournalMessage message)
     {
         // The first column tells whether the table of mentions reflects the message's current text.
@@ -127,7 +162,7 @@ internal sealed class UserMentions
             .ConfigureAwait(false);
         var users = stored is [{ IsResolved: true }, ..]
             ? stored.Select(row => row.User).OfType<string>()
-            : (await Resolver.ResolveAsync([message]).ConfigureAwait(false)).Select(mention => mention.User);
+            : (await ResolveAsync([message]).ConfigureAwait(false)).Select(mention => mention.User);
         return await UnreadByAsync(
                 RoomJournal.RoomOf(message.Id),
                 message.Item.Seq,

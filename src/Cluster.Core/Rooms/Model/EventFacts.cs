@@ -40,6 +40,9 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
     /// <inheritdoc cref="ChatRooms.ChatMessage.Answers" />
     public long Answers { get; init; }
 
+    /// <inheritdoc cref="SayCommand.IsInRoom" />
+    public bool IsInRoom { get; init; }
+
     /// <inheritdoc cref="RoomEntry.EndSeq" />
     public long EndedBy { get; init; }
 
@@ -81,6 +84,8 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
             json.WriteNumber("reply"u8, Reply);
         if (Answers > 0)
             json.WriteNumber("answers"u8, Answers);
+        if (IsInRoom)
+            json.WriteBoolean("inRoom"u8, true);
         if (EndedBy > 0)
             json.WriteNumber("endSeq"u8, EndedBy);
         if (IsOff)
@@ -101,13 +106,19 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
     public void WriteFiles(Utf8JsonWriter json, string field)
     {
         json.WriteStartArray(field);
-        foreach (var (id, name, type, bytes) in Files)
+        foreach (var file in Files)
         {
             json.WriteStartObject();
-            json.WriteString("id", id);
-            json.WriteString("name", name);
-            json.WriteString("type", type);
-            json.WriteNumber("bytes", bytes);
+            json.WriteString("id", file.Id);
+            json.WriteString("name", file.Name);
+            json.WriteString("type", file.Type);
+            json.WriteNumber("bytes", file.Bytes);
+            if (file.Thumbnail is var (id, width, height))
+            {
+                json.WriteString("thumbnail", id);
+                json.WriteNumber("width", width);
+                json.WriteNumber("height", height);
+            }
             json.WriteEndObject();
         }
         json.WriteEndArray();

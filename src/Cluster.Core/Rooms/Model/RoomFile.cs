@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>The metadata of a file that is attached to a message. The content is stored separately.</summary>
@@ -9,6 +11,13 @@ internal sealed record RoomFile(string Id, string Name, string Type, long Bytes)
 {
     /// <summary>The maximum number of files in one message.</summary>
     public const int PerMessageMax = 10;
+
+    [JsonIgnore]
+    public Thumbnail? Thumbnail { get; init; }
+
+    /// <summary>Returns the ids of the files and of their thumbnails.</summary>
+    public static IEnumerable<string> AllIdsOf(IEnumerable<RoomFile> files) =>
+        files.SelectMany(file => new[] { file.Id, file.Thumbnail?.Id ?? file.Id }).Distinct();
 
     /// <summary>Returns whether a text has the format of a file id.</summary>
     public static bool IsId(string id) => id.Length == 32 && id.All(char.IsAsciiHexDigitLower);

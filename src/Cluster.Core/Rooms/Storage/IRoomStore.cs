@@ -103,6 +103,9 @@ internal interface IRoomStore
     /// <summary>See <see cref="InboxQueries.ReceiptsAsync"/>.</summary>
     Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room);
 
+    /// <summary>See <see cref="ThreadReader.ReadAsync"/>.</summary>
+    Task<IReadOnlyList<MessageThread>?> ThreadsAsync(string room, IReadOnlyList<long> seqs, long last);
+
     /// <summary>See <see cref="NotifyChoices.Set"/>.</summary>
     Task<bool> SetNotifyAsync(string room, string user, NotifyLevel? level, long? mutedUntilUnixMs, CommandId id);
 }

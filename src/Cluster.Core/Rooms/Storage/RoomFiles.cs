@@ -153,14 +153,17 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldestKeptTicks 
         CallFailedException.OfStoreAsync(() => FindAttachableAsync(room, user, ids));
 
     /// <summary>Returns the statement that attaches files to a message, for that message's commit.</summary>
-    public StoreStatement Attach(string room, long seq, IReadOnlyList<RoomFile> files) =>
-        new(
+    public StoreStatement Attach(string room, long seq, IReadOnlyList<RoomFile> files)
+    {
+        var ids = RoomFile.AllIdsOf(files).Select((id, i) => (Name: $"id{i}", Value: (object)id)).ToList();
+        return new(
             $"""
             UPDATE {_files} SET message = @seq
-            WHERE id IN ({string.Join(", ", files.Select((_, i) => $"@id{i}"))}) AND room = @room
+            WHERE id IN ({string.Join(", ", ids.Select(id => $"@{id.Name}"))}) AND room = @room
             """,
-            [.. files.Select((file, i) => ($"id{i}", (object)file.Id)), ("seq", seq), ("room", RoomJournal.IdOf(room))]
+            [.. ids, ("seq", seq), ("room", RoomJournal.IdOf(room))]
         );
+    }
 
     /// <summary>
     /// Returns the statement that deletes the rows of a message's files, for the commit of its deletion. Their contents
@@ -180,8 +183,8 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldestKeptTicks 
     {
         // Skip the rows that an erasure has withdrawn (message = -1). They must stay until the erasure has deleted
         // their contents.
-        foreach (var file in files)
-            await DropAsync(file.Id, "message >= 0").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var id in RoomFile.AllIdsOf(files))
+            await DropAsync(id, "message >= 0").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>

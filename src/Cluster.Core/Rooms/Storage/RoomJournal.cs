@@ -30,7 +30,13 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <param name="store">The database.</param>
     /// <param name="age">No read returns events older than this; zero for any age.</param>
     /// <param name="clock">The clock for the age; the system's by default.</param>
-    public RoomJournal(StoreAddress store, TimeSpan age = default, TimeProvider? clock = null)
+    /// <param name="replyNotices">See <see cref="ChatRooms.InboxOptions.ReplyNotices"/>.</param>
+    public RoomJournal(
+        StoreAddress store,
+        TimeSpan age = default,
+        TimeProvider? clock = null,
+        bool replyNotices = false
+    )
         : base(store)
     {
         clock ??= TimeProvider.System;
@@ -42,7 +48,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Names = new DisplayNames(store, Reader);
         Conversations = new Conversations(store, Reader);
         Backlog = new JournalBacklog(store, Reader, clock);
-        Mentions = new UserMentions(store, Backlog, OldestTicks, clock);
+        Threads = new ThreadReader(store, Backlog, OldestTicks);
+        Mentions = new UserMentions(store, Backlog, OldestTicks, clock, replyNotices ? Threads : null);
         Unread = new UnreadCounts(store, Reader, Backlog, Mentions);
         Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
@@ -102,6 +109,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public UnreadCounts Unread { get; }
 
     public UserMentions Mentions { get; }
+
+    public ThreadReader Threads { get; }
 
     public DraftTable Drafts { get; }
 

@@ -48,7 +48,7 @@ internal sealed class UnreadCounts(
         var messages = await mentions.FindAsync(entry.Room, halfRead).ConfigureAwait(false);
         messages.RemoveAll(message => !Counts(message.Content, user));
         var mentioned = 0;
-        foreach (var message in messages.Where(message => MentionParser.HasAtSign(message.Content.Text)))
+        foreach (var message in messages.Where(mentions.MayMention))
             mentioned += (await mentions.UnreadByAsync(message).ConfigureAwait(false)).Contains(user) ? 1 : 0;
         return entry with { Unread = entry.Unread + messages.Count, Mentions = entry.Mentions + mentioned };
     }

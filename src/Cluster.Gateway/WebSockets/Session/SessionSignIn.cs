@@ -61,7 +61,10 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             _failover.Hosts,
             expiresIn,
             takesOutboxKeys: Gateway.Host.MemberWithout(ChatRooms.InboxOptions.Capability) is null,
-            Gateway.Files?.BytesMax
+            Gateway.Files?.BytesMax,
+            takesThumbnails: Gateway.Files is not null
+                && Gateway.Host.MemberWithout(Rooms.Thumbnail.Capability) is null,
+            Gateway.Host.Inbox
         );
         lock (session.Lock)
         {

@@ -4,6 +4,7 @@ import { ClusterClientError, addressOf } from '../actor-cluster-client.js';
 import { SIGNAL, run } from '../store/client-keys.js';
 import { isDoneAlready } from './commands.js';
 import { hasLostFiles, needsUpload } from './queue.js';
+import { withThumbnail } from './thumbnail.js';
 
 /** @import { ClusterClient } from '../actor-cluster-client.js' */
 /** @import { CommandEntry, Entry, MessageEntry, Queue } from './queue.js' */
@@ -114,5 +115,5 @@ function upload(client, queue, entry, signal) {
       entry.progress = sent.reduce((sum, part) => sum + part) / Math.max(1, total);
       queue.changed();
     },
-  })));
+  }).then(uploaded => withThumbnail(client, entry.room, file, uploaded, signal))));
 }

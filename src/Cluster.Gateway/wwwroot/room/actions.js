@@ -1,8 +1,10 @@
 // Draws the action buttons of a message. The server enforces permissions; buttons are only left out where it would reject the action.
 
 import { isolate } from '../store/signal.js';
+import { copyLink } from './dialog.js';
 import { button, element } from './dom.js';
 import { chooseEmoji } from './emoji.js';
+import { icon, iconButton } from './icons.js';
 
 /** @import { Item, Message } from '../actor-cluster-client.js' */
 /** @import { LineContext } from './lines.js' */
@@ -24,18 +26,13 @@ export function reactionsOf(item, context) {
 }
 
 /**
- * The line is redrawn for each streamed piece. A click needs the same button at press and release, so it could get lost.
  * @param {Item} item A message that is being streamed.
- * @param {LineContext} context
+ * @param {import('./lines.js').ViewContext} context
  */
-export function stopOf({ seq, user, reply, answers }, { conversation, act, words: { t } }) {
-  const { me, acts, kind, mayModerate, isReadOnly } = conversation;
+export function mayStop({ user, reply, answers }, { conversation }) {
+  const { me, kind, mayModerate, isReadOnly } = conversation;
   const isConcerned = [user, reply && conversation.find(answers ?? reply)?.user].includes(me);
-  if (isReadOnly || !(isConcerned || mayModerate || kind === 'direct')) return null;
-  const stop = () => act(() => acts.stop(seq));
-  const node = button(t('Stop'), stop, { part: 'stop', class: 'replies', 'data-key': 'stop' });
-  node.addEventListener('pointerdown', event => event.button === 0 && stop());
-  return node;
+  return !isReadOnly && (isConcerned || mayModerate || kind === 'direct');
 }
 
 /**
@@ -53,10 +50,10 @@ export function actionsOf(item, context) {
   const remove = () => context.act(() => acts.delete(item.seq));
   return element('div', { part: 'actions', class: 'actions', role: 'group', 'aria-label': t('Message actions') },
     ...reactions,
-    isChatRoom && place !== 'pins' && button(t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
+    isChatRoom && place !== 'pins' && iconButton('message-square', t('Reply'), () => context.reply(item), { 'data-key': 'reply' }),
     isChatRoom && place !== 'pins' && isOwn && item.stream !== 'open'
-      && button(t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
-    (isOwn || isOwnBots || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove),
+      && iconButton('pencil', t('Edit'), () => context.edit(item), { 'data-key': 'edit' }),
+    (isOwn || isOwnBots || mayModerate) && confirmed(t('Delete'), t('Confirm delete'), remove, icon('trash')),
     isChatRoom && moreButton(t('More'), () => moreActionsOf(item, context)));
 }
 
@@ -77,8 +74,8 @@ function moreActionsOf(item, context) {
     ...addedActionsOf(item, context),
     button(t('Choose an emoji'), node => chooseEmoji(node, context.words, emoji => toggleReaction(item, emoji, context))),
     place !== 'thread' && button(t('Open the thread'), () => context.openThread(reply || seq)),
-    place === 'thread' && button(t('Show in the room'), () => context.reveal(seq)),
-    link && button(t('Copy a link'), () => link(seq)),
+    place === 'thread' && !(context.keepsThreadsApart && reply) && button(t('Show in the room'), () => context.reveal(seq)),
+    link && button(t('Copy a link'), node => copyLink(node, context.words, link(conversation.room, seq))),
     (mayModerate || kind === 'direct') && button(isPinned() ? t('Unpin') : t('Pin'), pin),
     isRemovable && confirmed(t('Remove the author'), t('Remove {name}?', { name }), moderate('remove')),
     isRemovable && confirmed(t('Ban the author'), t('Ban {name}?', { name }), moderate('ban')),
@@ -104,12 +101,12 @@ function addedActionsOf(item, { hooks: { actions } }) {
  * @param {() => import('./dom.js').Child[]} actions Drawn only when they are asked for.
  */
 function moreButton(label, actions) {
-  return button('⋯', node => {
+  return iconButton('ellipsis', label, node => {
     node.ariaExpanded = `${node.nextElementSibling === null}`;
     if (node.nextElementSibling) node.nextElementSibling.remove();
     else node.after(element('div', { class: 'more' }, ...actions()));
     node.parentElement?.scrollIntoView({ block: 'nearest' });
-  }, { 'aria-label': label, 'aria-expanded': 'false', 'data-key': 'more' });
+  }, { 'aria-expanded': 'false', 'data-key': 'more' });
 }
 
 /**
@@ -117,16 +114,23 @@ function moreButton(label, actions) {
  * @param {string} label
  * @param {string} question
  * @param {() => unknown} action
+ * @param {Node} [sign] It is shown in place of the label.
  */
-function confirmed(label, question, action) {
-  const node = button(label, (_, { detail: clicks }) => {
+function confirmed(label, question, action, sign) {
+  const show = (/** @type {boolean} */ isAsking) => {
+    node.replaceChildren(isAsking ? question : sign ?? label);
+    node.ariaLabel = node.title = isAsking ? question : label;
+    node.className = isAsking ? 'danger' : sign ? 'tool' : '';
+  };
+  const node = button('', (_, { detail: clicks }) => {
     if (clicks > 1) return;
     const isConfirmed = node.textContent === question;
-    node.textContent = isConfirmed ? label : question;
+    show(!isConfirmed);
     if (isConfirmed) action();
   }, { 'data-key': label });
   node.addEventListener('keydown', event => event.repeat && event.key === 'Enter' && event.preventDefault());
-  node.addEventListener('blur', () => node.replaceChildren(label));
+  node.addEventListener('blur', () => node.textContent === question && show(false));
+  show(false);
   return node;
 }
 

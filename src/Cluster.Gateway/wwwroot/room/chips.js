@@ -1,21 +1,26 @@
 // The chips above a text box: the message that is answered or edited, and the attached files.
 
-import { button, element, isolated } from './dom.js';
+import { element, isolated } from './dom.js';
+import { localPictureOf } from './files/pictures.js';
+import { icon, iconButton } from './icons.js';
+import { excerptOf } from './text.js';
 
 /** @import { Unsent } from '../store/drafts.js' */
 
 export class Chips {
   node = element('div', { class: 'context' });
   #words;
+  #hasMarkdown;
   #change;
   /** The inputs from which they were last drawn. @type {unknown[]} */
   #drawn = [];
 
   /**
-   * @param {import('../text/words.js').Words} words
+   * @param {{words: import('../text/words.js').Words, hasMarkdown: boolean}} options
    * @param {(fields: Partial<Unsent>) => void} change
    */
-  constructor(words, change) {
+  constructor({ words, hasMarkdown }, change) {
+    this.#hasMarkdown = hasMarkdown;
     this.#words = words;
     this.#change = change;
   }
@@ -24,19 +29,21 @@ export class Chips {
 
   /**
    * @param {Unsent} unsent
-   * @param {import('../store/profiles.js').Profiles | undefined} profiles
+   * @param {import('../store/conversation.js').Conversation | null} conversation
    */
-  draw({ reply, edit, files, lostFiles = [] }, profiles) {
+  draw({ reply, edit, files, lostFiles = [] }, conversation) {
     const { t, tNodes } = this.#words;
-    const name = reply?.user ? profiles?.nameOf(reply.user, this.#words) : undefined;
+    const name = reply?.user ? conversation?.profiles.nameOf(reply.user, this.#words) : undefined;
+    const answered = reply && conversation?.find(reply.answers ?? reply.seq);
     const lost = lostFiles.join(', ');
-    const inputs = [reply?.seq, edit?.seq, files, lost, name];
+    const inputs = [reply?.seq, edit?.seq, files, lost, name, answered];
     if (inputs.every((input, index) => input === this.#drawn[index])) return;
     this.#drawn = inputs;
-    const chips = files.map(file =>
-      this.#chip([isolated(file.name)], t('Do not send {name}', { name: file.name }), { files: files.filter(other => other !== file) }));
+    const chips = files.map(file => this.#chip([localPictureOf(file) ?? icon('file'), isolated(file.name)],
+      t('Do not send {name}', { name: file.name }), { files: files.filter(other => other !== file) }));
     if (lost) chips.push(this.#chip(tNodes('No longer attached: {name}', { name: isolated(lost) }), t('Close'), { lostFiles: [] }));
     const replying = name ? tNodes('Reply to {name}', { name: isolated(name) }) : [t('Reply to an earlier message')];
+    if (answered && !answered.deleted) replying.push(': ', isolated(excerptOf(answered, this.#hasMarkdown)));
     if (edit) chips.unshift(this.#chip([t('Editing a message')], t('Cancel'), { edit: null }));
     else if (reply) chips.unshift(this.#chip(replying, t('Cancel'), { reply: null }));
     this.node.replaceChildren(...chips);
@@ -49,6 +56,6 @@ export class Chips {
    */
   #chip(content, label, without) {
     return element('span', { part: 'chip', class: 'chip' },
-      element('span', {}, ...content), button('×', () => this.#change(without), { 'aria-label': label }));
+      element('span', {}, ...content), iconButton('x', label, () => this.#change(without)));
   }
 }

@@ -3,12 +3,13 @@
 import { newKey } from '../outbox/shelf.js';
 import { fileBytesMaxOf } from '../store/client-keys.js';
 import { failureOf } from '../store/failures.js';
-import { sizeOf } from './attachments.js';
 import { Chips } from './chips.js';
-import { Completion } from './completion.js';
 import { button, element, isComposing, isTouchScreen, setText, typeInto } from './dom.js';
 import { FILES_MAX, NOTHING, draftKeyOf, isEmpty } from '../store/drafts.js';
 import { chooseEmoji } from './emoji.js';
+import { sizeOf } from './files/attachments.js';
+import { icon, iconButton } from './icons.js';
+import { completeText } from './suggestions.js';
 import { mayHaveArrived } from '../outbox/commands.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
@@ -21,10 +22,12 @@ import { mayHaveArrived } from '../outbox/commands.js';
  * @property {string} label
  * @property {string} placeholder
  * @property {import('../text/words.js').Words} words
+ * @property {boolean} hasMarkdown
  * @property {import('./lines.js').ViewContext['act']} act
  * @property {() => void} threadLost
  * @property {(message: string) => void} notify
  * @property {() => void} sending Called when the user sends a new message.
+ * @property {boolean} [offersRoom] Whether a reply can be sent to the room too.
  * @property {() => Item[]} items Returns the items of the list above the composer.
  */
 
@@ -36,7 +39,9 @@ export class Composer {
   #input;
   #picker = element('input', { type: 'file', multiple: '', hidden: '' });
   #attach;
-  #send = button('', () => this.#submit(), { part: 'send', class: 'send' });
+  #sendLabel = element('span', { class: 'unseen' });
+  #send = button(this.#sendLabel, () => this.#submit(), { part: 'send', class: 'tool send' });
+  #inRoom = element('input', { type: 'checkbox' });
   #emoji;
   #chips;
   #excess = element('div', { part: 'limit', class: 'limit', role: 'alert' });
@@ -53,16 +58,19 @@ export class Composer {
     const { id, label, placeholder, words: { t } } = options;
     this.#options = options;
     this.#input = element('textarea', { id, part: 'input', rows: '1', dir: 'auto', placeholder, 'aria-label': label });
-    this.#attach = button('+', () => this.#picker.click(), { part: 'attach', class: 'attach', 'aria-label': t('Attach files') });
-    this.#emoji = button('☺', node => chooseEmoji(node, options.words, emoji => typeInto(this.#input, emoji)),
-      { part: 'emoji', class: 'attach', 'aria-label': t('Choose an emoji') });
-    this.#chips = new Chips(options.words, fields => {
+    this.#attach = iconButton('paperclip', t('Attach files'), () => this.#picker.click(), { part: 'attach' });
+    this.#emoji = iconButton('face-slightly-smiling', t('Choose an emoji'), node => chooseEmoji(node, options.words, emoji => typeInto(this.#input, emoji)),
+      { part: 'emoji' });
+    this.#send.append(icon('send-horizontal'), icon('check'));
+    this.#chips = new Chips(options, fields => {
       this.#change(fields);
       this.focus();
     });
     const row = element('div', { class: 'row' }, this.#attach, this.#picker, this.#input, this.#emoji, this.#send);
-    this.node = element('div', { part: 'composer', class: 'composer' }, this.#chips.node, this.#excess, row);
-    new Completion(this.#input, async text => this.#conversation?.mentionable?.find(text) ?? [], t('People'));
+    const inRoom = options.offersRoom && element('label', { part: 'in-room', class: 'in-room' }, this.#inRoom, t('Also send to the room'));
+    this.node = element('div', { part: 'composer', class: 'composer' }, this.#chips.node, this.#excess, row, inRoom);
+    completeText(this.#input, async text => this.#conversation?.mentionable?.find(text) ?? [], options.words);
+    this.#inRoom.addEventListener('change', () => this.focus());
     this.#input.addEventListener('keydown', event => this.#keyDown(event));
     this.#input.addEventListener('input', () => this.#typed(this.#input.value));
     this.#input.addEventListener('paste', event => this.#paste(event));
@@ -80,6 +88,7 @@ export class Composer {
    */
   open(conversation, thread = 0) {
     this.#conversation = conversation;
+    this.#inRoom.checked = false;
     if (conversation) {
       this.#thread = thread;
       this.#key = draftKeyOf(conversation.room, thread);
@@ -166,10 +175,11 @@ export class Composer {
     this.#attach.disabled = isDisabled;
     this.#emoji.disabled = this.#input.readOnly;
     this.#send.disabled = isDisabled || count > limit;
-    setText(this.#send, edit ? t('Save') : t('Send'));
+    this.#send.classList.toggle('saves', Boolean(edit));
+    setText(this.#sendLabel, this.#send.title = edit ? t('Save') : t('Send'));
     const values = { count, limit };
     setText(this.#excess, count > limit ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
-    this.#chips.draw(this.#unsent, conversation?.profiles);
+    this.#chips.draw(this.#unsent, conversation);
     this.#input.ariaDescription = this.#chips.summary;
   }
 
@@ -233,9 +243,12 @@ export class Composer {
       this.#discard(repeated.key);
     }
     const { rootAt } = this.#unsent;
+    const inRoom = this.#inRoom.checked || undefined;
     const asOf = rootAt ? { seq: this.#thread, at: rootAt } : reply?.asOf;
-    const draft = { key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, files, asOf };
-    if (this.#post(draft, reply?.user ?? '')) this.#change(NOTHING);
+    const draft = { key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, inRoom, files, asOf };
+    if (!this.#post(draft, reply?.user ?? '')) return;
+    this.#inRoom.checked = false;
+    this.#change(NOTHING);
   }
 
   /**

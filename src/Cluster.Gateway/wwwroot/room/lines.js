@@ -1,12 +1,13 @@
 // Draws the lines of a room's messages.
 
-import { actionsOf, reactionsOf, stopOf } from './actions.js';
-import { attachmentsOf } from './attachments.js';
+import { actionsOf, reactionsOf } from './actions.js';
 import { button, element, isolated } from './dom.js';
-import { hueOf, initialOf } from '../store/profiles.js';
 import { sentenceOf } from '../text/sentences.js';
 import { custom } from './custom.js';
-import { textOf, unformatted } from './text.js';
+import { attachmentsOf } from './files/attachments.js';
+import { avatarOf, icon } from './icons.js';
+import { repliesOf } from './replies.js';
+import { excerptOf, grow, textOf } from './text.js';
 
 /** @import { Item, Message, RoomFile } from '../actor-cluster-client.js' */
 /** @typedef {import('../outbox/queue.js').MessageEntry['draft']} Draft */
@@ -20,8 +21,9 @@ import { textOf, unformatted } from './text.js';
  * @property {(user: string) => string} nameOf
  * @property {(act: () => Promise<unknown>) => Promise<unknown> | null} act Null if the act could not be queued, which it reports.
  * @property {(seq: number) => void} reveal
- * @property {(root: number) => void} openThread
- * @property {((seq: number) => unknown) | undefined} link
+ * @property {boolean} keepsThreadsApart
+ * @property {(root: number, seq?: number) => void} openThread It shows the reply `seq`, if one is given.
+ * @property {((room: string, seq?: number) => string) | undefined} link Returns the URL of a room or a message.
  */
 /**
  * @typedef {object} PaneContext
@@ -38,40 +40,80 @@ import { textOf, unformatted } from './text.js';
  * @property {boolean} isPinned
  * @property {boolean} isMention
  * @property {boolean} isUnsaved A change of it waits, and the server is out of reach.
- * @property {string} replies The label of its thread; empty for none.
+ * @property {boolean} isQuoting Whether it names the message that it answers.
+ * @property {string} missingAnswer Why an assistant has not answered it; empty for nothing.
+ * @property {import('./replies.js').Summary | null} replies
  * @property {string} readers The names of those who have read up to it.
  */
 
-const QUOTED_MAX = 100;
+/** The content of each line whose message is being streamed. @type {WeakMap<HTMLElement, {text: string | null, node: Node}>} */
+const growing = new WeakMap();
 
 /**
  * @param {Item} item
  * @param {Surroundings} surroundings
  * @param {LineContext} context
  */
-export function messageLine(item, { continues, isPinned, isMention, isUnsaved, replies, readers }, context) {
+export function messageLine(item, { continues, isPinned, isMention, isUnsaved, isQuoting, missingAnswer, replies, readers }, context) {
   const { conversation: { me }, place, words: { t } } = context;
   const style = item.system ? 'system' : item.user === me ? 'own' : 'other';
+  const content = item.deleted ? element('i', { class: 'note' }, t('This message was deleted.')) : contentOf(item, context);
   const bubble = element('div', { part: `bubble ${style}${isMention ? ' mentioned' : ''}`, class: 'bubble' },
-    item.reply && (place !== 'thread' || (item.answers ?? 0) > item.reply) ? quoteOf(item, context) : null,
-    item.deleted ? element('i', { class: 'note' }, t('This message was deleted.')) : contentOf(item, context),
+    isQuoting && quoteOf(item, context),
+    content,
     item.edited && !item.deleted && element('span', { class: 'note' }, ` ${t('(edited)')}`),
     endOf(item, context),
     item.files?.length && !item.deleted ? attachmentsOf(item.files, context) : null);
   const line = element('li', { part: 'message', class: `message ${style}`, tabindex: '-1', 'data-seq': `${item.seq}` },
     ...headOf(item, isPinned, context),
     bubble,
-    item.stream === 'open' && stopOf(item, context),
     !item.deleted && reactionsOf(item, context),
     isUnsaved && unsavedOf(item, context),
-    replies && button(replies, () => context.openThread(item.seq), { part: 'replies', class: 'replies', 'data-key': 'replies' }),
+    replies && repliesOf(item.seq, replies, context),
+    missingAnswer && element('div', { part: 'answer', class: 'receipt' }, missingAnswer),
     readers && element('div', { part: 'receipt', class: 'receipt' }, t('Seen by {name}', { name: readers })),
     place === 'pins' && button(t('Show in the room'), () => context.reveal(item.seq), { class: 'replies' }),
     !item.deleted && actionsOf(item, context));
   line.classList.toggle('continues', continues);
   line.classList.toggle('mention', isMention);
-  if (item.stream === 'open') line.ariaBusy = 'true';
+  line.classList.toggle('streamed', Boolean(item.stream));
+  line.classList.toggle('only-files', !item.text && !isQuoting && !item.type && Boolean(item.files?.length));
+  if (item.stream === 'open') {
+    line.ariaBusy = 'true';
+    growing.set(line, { text: item.text, node: content });
+  }
   return replaced(line, item, context);
+}
+
+/**
+ * Shows more of a streamed message in its line. Returns false if the line must be drawn again, because the application draws it.
+ * @param {HTMLElement} line
+ * @param {Item} item
+ * @param {LineContext} context
+ */
+export function growLine(line, item, context) {
+  const drawn = growing.get(line);
+  if (!drawn || drawn.text === item.text) return true;
+  const next = !context.hooks.renderRow && contentOf(item, context);
+  if (!next || ![drawn.node, next].every(node => node instanceof Element && node.matches('bdi.text'))) return false;
+  grow(drawn.node, next);
+  drawn.text = item.text;
+  return true;
+}
+
+/**
+ * @param {Item[]} items Joins and leaves.
+ * @param {LineContext} context
+ */
+export function comingsLine(items, { nameOf, words: { tNodes, listOf } }) {
+  const sentences = ['joined', 'left'].flatMap(kind => {
+    const users = [...new Set(items.filter(item => item.kind === kind).map(item => item.user))];
+    const names = isolated(listOf(users, nameOf));
+    if (users.length === 0) return [];
+    if (users.length === 1) return [kind === 'joined' ? tNodes('{user} joined', { user: names }) : tNodes('{user} left', { user: names })];
+    return [kind === 'joined' ? tNodes('{names} joined', { names }) : tNodes('{names} left', { names })];
+  });
+  return element('li', { part: 'event', class: 'event' }, ...sentences.flatMap((parts, index) => (index > 0 ? [' · ', ...parts] : parts)));
 }
 
 /**
@@ -131,19 +173,12 @@ export const dividerLine = (text, kind) => element('li', { part: `divider ${kind
  */
 function headOf({ user, at }, isPinned, { conversation: { profiles }, nameOf, words: { t, formats } }) {
   const name = nameOf(user);
-  const { avatarUrl, bot } = profiles.cached(user);
-  const avatar = element('span', { part: 'avatar', class: 'avatar', 'aria-hidden': 'true' }, initialOf(name));
-  avatar.style.setProperty('--_hue', `${hueOf(user)}`);
-  if (avatarUrl) {
-    const image = element('img', { alt: '', referrerpolicy: 'no-referrer', loading: 'lazy', src: avatarUrl });
-    image.addEventListener('error', () => image.remove());
-    avatar.append(image);
-  }
   const attributes = { part: 'time', datetime: new Date(at).toISOString(), title: formats.moment.format(at) };
-  return [avatar, element('div', { class: 'head' },
-    isolated(name, { part: 'author', class: 'author' }), ' ', bot && element('span', { part: 'bot' }, `${t('Bot')} · `),
+  return [avatarOf(user, name, profiles), element('div', { class: 'head' },
+    isolated(name, { part: 'author', class: 'author' }), ' ',
+    profiles.cached(user).bot && element('span', { part: 'bot', class: 'bot' }, t('Bot')), ' ',
     element('time', attributes, formats.time.format(at)),
-    isPinned && element('span', { part: 'pinned' }, ` · ${t('Pinned')}`))];
+    isPinned && element('span', { part: 'pinned' }, ' ', icon('pin'), t('Pinned')))];
 }
 
 /**
@@ -154,7 +189,9 @@ function endOf({ stream, text: written, answers }, { words: { t } }) {
   const note = (/** @type {string} */ text) => element('span', { part: 'stream', class: 'note' }, ` ${text}`);
   if (stream === 'open') return note(t('(writing…)'));
   if (stream === 'stopped') return note(t('(stopped)'));
-  return stream === 'interrupted' && note(written || !answers ? t('(interrupted)') : t('No answer could be written.'));
+  if (stream !== 'interrupted') return null;
+  if (!answers) return note(t('(interrupted)'));
+  return note(`${written ? t('(interrupted)') : t('No answer could be written.')} ${t('Any actions may still have taken place.')}`);
 }
 
 /**
@@ -164,7 +201,7 @@ function endOf({ stream, text: written, answers }, { words: { t } }) {
 function contentOf(item, context) {
   const { renderMessage } = context.hooks;
   const content = renderMessage && custom('renderMessage', () => renderMessage(/** @type {Message} */ (structuredClone(item))));
-  return content ?? textOf(item.text ?? '', item.at, context);
+  return content ?? textOf(item.text ?? '', item.at, context, item.stream === 'open');
 }
 
 /**
@@ -172,14 +209,13 @@ function contentOf(item, context) {
  * @param {Item} item
  * @param {LineContext} context
  */
-function quoteOf({ reply = 0, answers }, { conversation, nameOf, reveal, hasMarkdown, words: { t } }) {
+function quoteOf({ seq: own, reply = 0, answers }, { conversation, place, keepsThreadsApart, nameOf, hasMarkdown, words: { t }, ...view }) {
   const seq = answers ?? reply;
   const quoted = conversation.find(seq);
   const attributes = { part: 'quote', class: 'quote', 'data-key': 'quote' };
-  if (!quoted || quoted.deleted) return button(t('Reply to an earlier message'), () => reveal(seq), attributes);
-  const text = unformatted(quoted.text ?? '', hasMarkdown) || (quoted.files ?? []).map(file => file.name).join(', ');
-  const excerpt = [...text].slice(0, QUOTED_MAX).join('');
-  const label = element('span', {}, isolated(nameOf(quoted.user)), ': ', isolated(excerpt));
+  const reveal = () => (keepsThreadsApart && place === 'room' && quoted ? view.openThread(reply, own) : view.reveal(seq));
+  if (!quoted || quoted.deleted) return button(t('Reply to an earlier message'), reveal, attributes);
+  const label = element('span', {}, isolated(nameOf(quoted.user)), ': ', isolated(excerptOf(quoted, hasMarkdown)));
   if (!answers) label.prepend(`${t('In a thread')} · `);
-  return button(label, () => reveal(seq), attributes);
+  return button(label, reveal, attributes);
 }

@@ -91,7 +91,7 @@ export class LineList {
     const isRewrapped = this.#isRewrapped;
     if (!isRewrapped) this.#notePlace();
     const { seq, offset, height } = this.#place;
-    const focusedSeq = focused?.closest('li')?.dataset.seq;
+    const focusedSeq = focused?.closest('[data-seq]')?.getAttribute('data-seq') ?? undefined;
 
     this.#reconcile(rows);
     this.#lines.get(this.#found)?.node.classList.add('found');
@@ -178,8 +178,9 @@ export class LineList {
     const former = this.#lines;
     this.#lines = new Map(rows.map(({ key, inputs, draw, refresh }) => {
       const known = former.get(key);
-      const line = known && inputs.every((input, index) => input === known.inputs[index]) ? known : { inputs, node: draw() };
-      refresh?.(line.node);
+      const isCurrent = known && inputs.every((input, index) => input === known.inputs[index]) && refresh?.(known.node) !== false;
+      const line = isCurrent ? known : { inputs, node: draw() };
+      if (!isCurrent) refresh?.(line.node);
       return [key, line];
     }));
     for (const [key, line] of former) if (this.#lines.get(key) !== line) line.node.remove();

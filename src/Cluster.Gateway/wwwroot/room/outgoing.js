@@ -5,6 +5,7 @@ import { hasLostFiles } from '../outbox/queue.js';
 import { roomLabelOf } from '../store/api/rows.js';
 import { canRetry, reasonOf } from '../store/failures.js';
 import { button, element, isolated } from './dom.js';
+import { localPictureOf } from './files/pictures.js';
 import { textOf } from './text.js';
 
 /** @import { Entry } from '../outbox/queue.js' */
@@ -31,7 +32,8 @@ export const outgoingRow = (entry, context) => ({
  */
 function outgoingLine(entry, context) {
   const state = entry.rejection ? 'rejected' : 'pending';
-  const files = entry.fileNames.map(name => element('div', {}, isolated(name)));
+  const files = entry.fileNames.map((name, index) =>
+    element('div', { class: 'unsent-file' }, localPictureOf(entry.draft.files[index]), isolated(name)));
   return element('li', { part: state, class: `message own ${state}` },
     element('div', { part: 'bubble own', class: 'bubble' }, textOf(`${entry.draft.text}`, entry.at, context), ...files),
     entry.rejection ? choicesOf(entry, context) : !entry.seq && waitOf(entry, context));

@@ -1,5 +1,6 @@
 // What the room and the panel beside it have in common: a list of lines, and a composer for them.
 
+import { Activity } from './activity.js';
 import { Composer } from './composer.js';
 import { LineList } from './list.js';
 import { rowsOf } from './rows.js';
@@ -8,14 +9,17 @@ import { rowsOf } from './rows.js';
 /**
  * @typedef {object} PaneOptions
  * @property {import('../text/words.js').Words} words
+ * @property {boolean} hasMarkdown
+ * @property {boolean} keepsThreadsApart
  * @property {import('./lines.js').ViewContext['act']} act
  * @property {() => void} threadLost
  * @property {(message: string) => void} notify
  * @property {() => void} update Redraws the whole view.
  */
-/** @typedef {Pick<import('./composer.js').ComposerOptions, 'id' | 'label' | 'placeholder' | 'sending'>} ComposerParts */
+/** @typedef {Pick<import('./composer.js').ComposerOptions, 'id' | 'label' | 'placeholder' | 'sending' | 'offersRoom'>} ComposerParts */
 
 export class Pane {
+  activity = new Activity();
   /** @type {Item[]} */
   #items = [];
   /** @type {WeakMap<RoomFile[], HTMLElement>} */
@@ -25,28 +29,27 @@ export class Pane {
    * @param {PaneOptions} options
    * @param {ComposerParts} parts
    */
-  constructor({ words, act, threadLost, notify, update }, parts) {
+  constructor({ words, hasMarkdown, act, threadLost, notify, update }, parts) {
     this.list = new LineList(words.t('Messages'), update);
-    this.composer = new Composer({ ...parts, words, act, threadLost, notify, items: () => this.#items });
+    this.composer = new Composer({ ...parts, words, hasMarkdown, act, threadLost, notify, items: () => this.#items });
   }
 
   /**
    * @param {import('./lines.js').ViewContext} context
-   * @param {object} content
-   * @param {import('./lines.js').PaneContext['place']} content.place
-   * @param {Item[]} content.items
-   * @param {import('../store/unconfirmed.js').Outgoing[]} content.outgoing
-   * @param {boolean} content.isComplete Whether the items reach the room's end.
+   * @param {import('./lines.js').PaneContext['place']} place
+   * @param {import('./rows.js').Content} content
+   * @param {boolean} isComplete Whether the lines reach the room's end.
    */
-  draw(context, { place, items, outgoing, isComplete }) {
+  draw(context, place, content, isComplete = true) {
     const { composer } = this;
-    this.#items = items;
+    const opensThreads = context.keepsThreadsApart && place === 'room';
+    this.#items = content.lines.map(({ item }) => item);
     composer.draw();
-    this.list.update(rowsOf(items, outgoing, {
+    this.list.update(rowsOf(content, {
       ...context,
       place,
       drawnFiles: this.#drawnFiles,
-      reply: item => composer.startReply(item),
+      reply: item => (opensThreads ? context.openThread(item.reply || item.seq) : composer.startReply(item)),
       edit: item => composer.startEdit(item),
       resolve: (draft, action) => composer.resolve(draft, action),
     }), isComplete);

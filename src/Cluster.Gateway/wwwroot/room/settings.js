@@ -1,5 +1,6 @@
 // What the attributes of an element mean.
 
+import { addressOf } from '../actor-cluster-client.js';
 import { keyOf, settingsOf } from '../store/settings.js';
 import { preferredLanguage } from '../text/words.js';
 
@@ -25,8 +26,25 @@ export function storeSettingsOf(element, storage) {
   return settingsOf({ server, path, tokenUrl, user, storage });
 }
 
-/** @param {Element} element Vue and React 18 write a false value as a text. */
-export const hasMarkdown = element => !['false', null].includes(element.getAttribute('markdown'));
+/**
+ * Vue and React 18 write a false value as a text.
+ * @param {Element} element
+ * @param {string} name
+ */
+export const isOn = (element, name) => !['false', null].includes(element.getAttribute(name));
+
+/**
+ * Makes an element's attributes name a room.
+ * @param {Element} element
+ * @param {string | null} room
+ */
+export function setRoomOf(element, room) {
+  const address = room ? addressOf(room) : null;
+  for (const name of ROOM_ATTRIBUTES) {
+    if (name === address?.kind) element.setAttribute(name, address.name);
+    else element.removeAttribute(name);
+  }
+}
 
 /**
  * The language of the nearest `lang` attribute, else the browser's.

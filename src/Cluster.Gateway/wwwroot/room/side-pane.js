@@ -1,6 +1,7 @@
 // The panel beside the room, or over it where there is little space: a thread, or the pinned messages.
 
 import { button, element, isComposing, isTouchScreen, setText } from './dom.js';
+import { iconButton } from './icons.js';
 import { Pane } from './pane.js';
 import { positionAfter } from '../store/read-position.js';
 
@@ -14,6 +15,9 @@ export class SidePane {
   #conversation = null;
   /** @type {import('../store/excerpt.js').Excerpt | null} */
   #excerpt = null;
+  /** The reply to scroll to once it is loaded. */
+  wanted = 0;
+  #isLoading = false;
 
   /**
    * @param {import('./pane.js').PaneOptions} options
@@ -22,11 +26,12 @@ export class SidePane {
   constructor(options, close) {
     const { t } = options.words;
     const sending = () => this.#pane.list.scrollToEnd();
-    this.#pane = new Pane(options, { id: 'thread-text', label: t('Your reply'), placeholder: t('Your reply'), sending });
+    const offersRoom = options.keepsThreadsApart;
+    this.#pane = new Pane(options, { id: 'thread-text', label: t('Your reply'), placeholder: t('Your reply'), sending, offersRoom });
     this.composer = this.#pane.composer;
     this.node = element('section', { part: 'panel', class: 'pane panel', 'aria-labelledby': this.#title.id },
-      element('div', { class: 'title' }, this.#title, button('×', close, { 'aria-label': t('Close') })),
-      this.#earlier, element('div', { class: 'history' }, this.#pane.list.node), this.composer.node);
+      element('div', { class: 'title' }, this.#title, iconButton('x', t('Close'), close)),
+      this.#earlier, element('div', { class: 'history' }, this.#pane.list.node), this.#pane.activity.node, this.composer.node);
     this.node.addEventListener('keydown', event => {
       if (event.key === 'Escape' && !event.defaultPrevented && !isComposing(event)) close();
     });
@@ -53,13 +58,21 @@ export class SidePane {
     const { root, hasEarlier, isFull } = panel;
     const items = root ? conversation.shown(panel.items) : conversation.pinned;
     setText(this.#title, root ? t('Thread') : t('Pinned messages'));
-    setText(this.#earlier, isFull ? t('Earlier replies are only shown in the room.') : t('Load earlier messages'));
+    setText(this.#earlier, isFull ? t('Earlier replies can be found by a search.') : t('Load earlier messages'));
     this.#earlier.hidden = !hasEarlier;
     this.#earlier.disabled = isFull;
-    this.#pane.draw(context, root
-      ? { place: 'thread', items, outgoing: conversation.outgoing.filter(entry => entry.draft.reply === root), isComplete: true }
-      : { place: 'pins', items, outgoing: [], isComplete: true });
+    const lines = items.map(item => ({ item, form: /** @type {const} */ ('whole'), items: [item] }));
+    const outgoing = root ? conversation.outgoing.filter(entry => entry.draft.reply === root) : [];
+    this.#pane.activity.draw(context, root ? items : [], root && !panel.isLoaded && !panel.failure ? 'loading' : 'nothing');
+    this.#pane.draw(context, root ? 'thread' : 'pins', { lines, outgoing, missing: conversation.answers.of(conversation.items) });
+    if (this.wanted && panel.isLoaded) this.#arrive(panel);
     if (root && conversation.state !== 'ended') this.#look(conversation, root);
+  }
+
+  /** @param {import('../store/excerpt.js').Excerpt} panel */
+  #arrive({ hasEarlier, isFull }) {
+    if (this.#pane.list.reveal(this.wanted) || !hasEarlier || isFull) this.wanted = 0;
+    else this.#loadEarlier();
   }
 
   /**
@@ -69,6 +82,7 @@ export class SidePane {
   #look(conversation, thread) {
     const { timeline, position, me } = conversation;
     const { shown } = this.#pane.list;
+    if (shown) conversation.replies.see(thread, shown.last);
     if (timeline && shown) conversation.markRead(positionAfter(timeline, position, { ...shown, thread }, me) ?? 0);
   }
 
@@ -86,7 +100,11 @@ export class SidePane {
     else if (!this.composer.node.parentNode) this.node.append(this.composer.node); // Appending it again would take its focus.
   }
 
-  #loadEarlier() {
-    if (this.#excerpt) this.#conversation?.attempt(this.#excerpt.loadEarlier());
+  async #loadEarlier() {
+    if (!this.#excerpt || this.#isLoading) return;
+    this.#isLoading = true;
+    if (!await this.#conversation?.attempt(this.#excerpt.loadEarlier())) this.wanted = 0;
+    this.#isLoading = false;
+    this.#conversation?.changed();
   }
 }

@@ -1,25 +1,29 @@
 // Draws the text of a message, with its links, its mentions and, if wanted, its Markdown.
 
 import { element, isolated } from './dom.js';
+import { withEmoji } from '../text/emoji.js';
 import { urlsIn } from '../text/links.js';
-import { parseMessage, plainText } from '../text/markdown.js';
+import { parseMessage } from '../text/markdown.js';
 import { mentionsIn } from '../text/mentions.js';
+import { plainText } from '../text/nodes.js';
 
+/** @import { MessageNode } from '../text/nodes.js' */
 /** @import { LineContext } from './lines.js' */
-/** @typedef {ReturnType<typeof parseMessage>} Nodes */
+/** @typedef {LineContext & {at: number}} TextContext */
 
-const TAGS = /** @type {const} */ ({ strong: 'strong', em: 'em', strike: 's', quote: 'blockquote' });
+const EXCERPT_MAX = 100;
+const TAGS = /** @type {const} */ ({ strong: 'strong', em: 'em', strike: 's', quote: 'blockquote', row: 'tr', item: 'li' });
 
 /**
  * @param {string} text
  * @param {number} at When it was written.
  * @param {LineContext} lineContext
+ * @param {boolean} isGrowing
  */
-export function textOf(text, at, lineContext) {
+export function textOf(text, at, lineContext, isGrowing = false) {
   const context = { ...lineContext, at };
-  const node = isolated('', { part: 'text', class: 'text' });
-  node.append(...drawn(context.hasMarkdown ? parseMessage(text) : withLinks(text), context));
-  return node;
+  const nodes = context.hasMarkdown ? parseMessage(text, isGrowing) : withLinks(text);
+  return filled(isolated('', { part: 'text', class: 'text' }), nodes, context);
 }
 
 /**
@@ -27,11 +31,39 @@ export function textOf(text, at, lineContext) {
  * @param {string} text
  * @param {boolean} hasMarkdown
  */
-export const unformatted = (text, hasMarkdown) => (hasMarkdown ? plainText(parseMessage(text)) : text);
+export const unformatted = (text, hasMarkdown) => (hasMarkdown ? withEmoji(plainText(parseMessage(text))) : text);
+
+/**
+ * The beginning of a message, or the names of its files.
+ * @param {Pick<import('../actor-cluster-client.js').Item, 'text' | 'files'>} message
+ * @param {boolean} hasMarkdown
+ */
+export function excerptOf({ text, files = [] }, hasMarkdown) {
+  const whole = unformatted(text ?? '', hasMarkdown) || files.map(file => file.name).join(', ');
+  return [...whole.slice(0, 2 * EXCERPT_MAX)].slice(0, EXCERPT_MAX).join('');
+}
+
+/**
+ * Makes a drawn text equal to its next state. What has not changed stays, and so do a selection and a click in it.
+ * @param {Node} drawn
+ * @param {Node} next
+ */
+export function grow(drawn, next) {
+  const olds = [...drawn.childNodes];
+  const news = [...next.childNodes];
+  for (const [index, node] of news.entries()) {
+    const old = olds[index];
+    if (!old) drawn.appendChild(node);
+    else if (old instanceof Text && node instanceof Text && node.data.startsWith(old.data)) old.appendData(node.data.slice(old.length));
+    else if (old instanceof Element && old.cloneNode().isEqualNode(node.cloneNode())) grow(old, node);
+    else old.replaceWith(node);
+  }
+  for (const old of olds.slice(news.length)) old.remove();
+}
 
 /** @param {string} text */
 function withLinks(text) {
-  /** @type {Nodes} */
+  /** @type {MessageNode[]} */
   const nodes = [];
   let from = 0;
   for (const { url, index } of urlsIn(text)) {
@@ -43,33 +75,65 @@ function withLinks(text) {
 }
 
 /**
- * @param {Nodes} nodes
- * @param {LineContext & {at: number}} context
- * @returns {(Node | string)[]}
+ * @param {HTMLElement} parent
+ * @param {MessageNode[]} nodes
+ * @param {TextContext} context
  */
-function drawn(nodes, context) {
-  return nodes.flatMap(node => {
-    switch (node.type) {
-      case 'text': return withMentions(node.text, context);
-      case 'code': return element('code', {}, node.text);
-      case 'block': return element('pre', { dir: 'ltr', 'data-language': node.language }, element('code', {}, node.text));
-      case 'link': return element('a', { href: node.href, title: node.href, target: '_blank', rel: 'noopener noreferrer' }, node.text);
-      default: return element(TAGS[node.type], {}, ...drawn(node.children, context));
-    }
-  });
+function filled(parent, nodes, context) {
+  for (const node of nodes) parent.append(...[drawn(node, context)].flat());
+  return parent;
+}
+
+/**
+ * A heading is not one of the page's, whose outline a message must not change.
+ * @param {MessageNode} node
+ * @param {TextContext} context
+ * @returns {Node | (Node | string)[]}
+ */
+function drawn(node, context) {
+  switch (node.type) {
+    case 'text': return withMentions(node.text, context);
+    case 'code': return element('code', {}, node.text);
+    case 'rule': return element('hr');
+    case 'block': return element('pre', { dir: 'ltr', 'data-language': node.language }, element('code', {}, node.text));
+    case 'link': return element('a', { href: node.href, title: node.href, target: '_blank', rel: 'noopener noreferrer' }, node.text);
+    case 'heading': return filled(element('strong', { class: `heading level${node.level}` }), node.children, context);
+    case 'list': return listOf(node, context);
+    case 'table': return element('div', { class: 'table', tabindex: '0' }, filled(element('table'), node.children, context));
+    case 'cell': return filled(element(node.isHead ? 'th' : 'td', { class: node.align }), node.children, context);
+    default: return filled(element(TAGS[node.type]), node.children, context);
+  }
+}
+
+/**
+ * Numbers stay as typed, and so do markers that may be signs, as in "- 50 EUR".
+ * @param {Extract<MessageNode, {type: 'list'}>} list
+ * @param {TextContext} context
+ */
+function listOf({ isOrdered, children }, context) {
+  const items = children.filter(item => item.type === 'item');
+  const isSigned = (/** @type {typeof items[0]} */ { children: [first] }) => first?.type === 'text' && /^\p{Sc}?\d/u.test(first.text);
+  const isTyped = isOrdered || items.every(isSigned) || items.some(({ marker }) => marker === '+');
+  const node = element(isOrdered ? 'ol' : 'ul', { 'aria-label': context.words.t('List') });
+  for (const item of items) {
+    const line = node.appendChild(filled(element('li'), item.children, context));
+    if (isTyped) line.style.listStyleType = `"${item.marker} "`;
+  }
+  return node;
 }
 
 /**
  * @param {string} text
- * @param {LineContext & {at: number}} context
+ * @param {TextContext} context
  */
-function withMentions(text, { conversation: { isChatRoom, profiles }, nameOf, at }) {
+function withMentions(text, { conversation: { isChatRoom, profiles }, hasMarkdown, nameOf, at }) {
   const mentions = isChatRoom ? mentionsIn(text, () => profiles.knownAt(at)) : [];
+  const prose = (/** @type {string} */ part) => (hasMarkdown ? withEmoji(part) : part);
   let end = 0;
   const parts = mentions.flatMap(({ users, from, to }) => {
-    const before = text.slice(end, from);
+    const before = prose(text.slice(end, from));
     end = to;
     return [before, isolated(text.slice(from, to), { part: 'mention', class: 'at', title: users.map(nameOf).join(', ') })];
   });
-  return [...parts, text.slice(end)];
+  return [...parts, prose(text.slice(end))];
 }

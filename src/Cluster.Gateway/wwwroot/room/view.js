@@ -3,7 +3,11 @@
 import { opensRoom } from '../outbox/commands.js';
 import { failureOf } from '../store/failures.js';
 import { listenTo } from '../store/signal.js';
+import { emojiSignal } from '../text/emoji.js';
+import { showPanelInHistory } from './address.js';
+import { Details } from './details/details.js';
 import { element, frameAttributesOf, isTouchScreen, isolated, outerWindow } from './dom.js';
+import { RoomHeader } from './header.js';
 import { UnsentBar } from './outgoing.js';
 import { RoomPane } from './room-pane.js';
 import { SidePane } from './side-pane.js';
@@ -22,13 +26,16 @@ import { unformatted } from './text.js';
  * @property {boolean} [isAlone] Whether it shows the connection and the rejected acts of other rooms, because its page does not.
  * @property {() => void} [reopen] Offered when the room or the connection has ended.
  * @property {(failure: Failure) => void} [failed] An act or a query has failed.
- * @property {(seq: number) => unknown} [link] Copies a link to a message.
- * @property {(isOpen: boolean) => void} [panelToggled] The user has opened or closed the thread or the pinned messages.
+ * @property {boolean} [keepsThreadsApart] Whether replies stay out of the room.
+ * @property {(room: string, seq?: number) => string} [link] Returns the URL of a room or a message. With it, Back closes a panel.
+ * @property {Omit<import('./details/details.js').DetailsListener, 'close'>} [header] With it, the view has a header and the room's details.
  */
 
 const ANNOUNCED_MAX = 5;
 /** Below this width the panel covers the room. */
 const NARROW_PX = 700;
+/** The panels other than threads, which have the sequence number of their first message. */
+const [PINS, DETAILS] = [0, -1];
 
 export class View {
   /** Replace the whole object to draw all lines again. @type {import('./lines.js').Hooks} */
@@ -38,12 +45,15 @@ export class View {
   #lease = null;
   /** The lease's conversation when it was last drawn. @type {Conversation | null} */
   #conversation = null;
-  /** The first message of the open thread, 0 for the pinned messages, or null. @type {number | null} */
+  /** @type {number | null} */
   #panel = null;
   #isUpdateDue = false;
   #frame;
   #room;
   #side;
+  #header;
+  /** @type {Details | null} */
+  #details = null;
   #banner;
   #unsent = new UnsentBar();
   #listening = new AbortController();
@@ -60,15 +70,19 @@ export class View {
    * @param {ViewOptions} options
    */
   constructor(root, options) {
-    const { words, reopen } = options;
+    const { words, hasMarkdown, keepsThreadsApart = false, reopen } = options;
     const threadLost = () => this.#reportLostThread();
-    const paneOptions = { words, threadLost, act: this.#act, notify: this.notify.bind(this), update: this.update.bind(this) };
+    const paneOptions = {
+      words, hasMarkdown, keepsThreadsApart, threadLost, act: this.#act, notify: this.notify.bind(this), update: this.update.bind(this),
+    };
     this.#options = options;
-    this.#room = new RoomPane(paneOptions, () => this.#openPanel(0));
+    this.#room = new RoomPane(paneOptions, () => this.#openPanel(PINS));
+    this.#header = options.header && new RoomHeader(words, () => (this.#panel === DETAILS ? this.closePanel() : this.#openPanel(DETAILS)));
     this.#side = new SidePane(paneOptions, () => this.closePanel());
     this.#banner = new StatusBanner(words, reopen);
     this.#frame = element('section', { ...frameAttributesOf(words), 'aria-label': words.t('Chat') },
-      this.#banner.node, this.#unsent.node, element('div', { class: 'panes' }, this.#room.node), this.#notice, this.#announcements);
+      this.#header?.node, this.#banner.node, this.#unsent.node, element('div', { class: 'panes' }, this.#room.node), this.#notice,
+      this.#announcements);
     this.#frame.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
     this.#frame.addEventListener('drop', event => {
       if (!event.dataTransfer?.files.length) return;
@@ -88,11 +102,19 @@ export class View {
     if (lease) {
       const { signal } = this.#listening = new AbortController();
       const stops = [
-        listenTo([lease.signal, lease.store.signal], () => this.#draw()),
+        listenTo([lease.signal, lease.store.signal, emojiSignal], () => this.#draw()),
+        listenTo(this.#header ? [lease.store.presenceSignal] : [], () => this.#drawHeader()),
         lease.store.drafts.signal.listen(() => [this.#room, this.#side].forEach(({ composer }) => composer.reload())),
       ];
       signal.addEventListener('abort', () => stops.forEach(stop => stop()));
-      lease.listener = { items: items => this.#announce(items), failed: failure => this.#report(failure) };
+      lease.listener = {
+        items: items => {
+          this.#details?.take(items);
+          this.#announce(items);
+        },
+        failed: failure => this.#report(failure),
+      };
+      if (this.#options.link) addEventListener('popstate', () => history.state?.isPanel || this.closePanel(), { signal });
       document.addEventListener('visibilitychange', this.#onVisibilityChange, { signal });
       for (const target of [window, outerWindow()]) target.addEventListener('focus', this.#onVisibilityChange, { signal });
     }
@@ -101,6 +123,9 @@ export class View {
   }
 
   focus() { this.#room.composer.focus(); }
+
+  /** On a touch screen, the text box would bring up the keyboard. */
+  focusGently() { (isTouchScreen() ? this.#header : this)?.focus(); }
 
   /** Call it after the view's host was moved in the page. */
   moved() {
@@ -113,7 +138,7 @@ export class View {
    * @param {boolean} isOnPanel If true, the files go to the open thread. They also do if the thread covers the room.
    */
   addFiles(files, isOnPanel = false) {
-    (this.#panel && (isOnPanel || this.#isCovered) ? this.#side : this.#room).composer.addFiles(files);
+    (Number(this.#panel) > 0 && (isOnPanel || this.#isCovered) ? this.#side : this.#room).composer.addFiles(files);
   }
 
   closePanel() {
@@ -121,7 +146,7 @@ export class View {
     this.#panel = null;
     this.#draw();
     if (!isTouchScreen()) this.focus();
-    this.#options.panelToggled?.(false);
+    if (this.#options.link) showPanelInHistory(false);
   }
 
   /** Draws once for all changes of the current task. */
@@ -169,19 +194,26 @@ export class View {
     this.#frame.querySelector('dialog')?.close();
     this.#announcements.replaceChildren();
     this.#side.closed();
+    this.#details?.closed();
+    this.#details = null;
     this.#frame.classList.remove('covered');
+    this.#frame.classList.toggle('vacant', !conversation && this.#header !== undefined);
     this.#room.show(conversation);
     this.notify('');
   }
 
-  /** @param {number} panel */
-  #openPanel(panel) {
+  /**
+   * @param {number} panel
+   * @param {number} seq The reply to show in a thread.
+   */
+  #openPanel(panel, seq = 0) {
     const wasOpen = this.hasPanel;
     this.#panel = panel;
-    if (panel) this.#conversation?.openThread(panel);
+    this.#side.wanted = seq;
+    if (panel > 0) this.#conversation?.openThread(panel);
     this.#draw();
-    this.#side.focus();
-    if (!wasOpen) this.#options.panelToggled?.(true);
+    if (!seq) (this.#details ?? this.#side).focus();
+    if (!wasOpen && this.#options.link) showPanelInHistory(true);
   }
 
   /** @param {number} seq */
@@ -210,42 +242,57 @@ export class View {
 
   #draw() {
     const conversation = this.#lease?.conversation ?? null;
-    const { words, hasMarkdown, link, isAlone = false } = this.#options;
+    const { words, isAlone = false } = this.#options;
     if (conversation !== this.#conversation) this.#switchTo(conversation);
     this.#banner.draw(isAlone ? conversation?.connection ?? null : null, conversation?.membership);
     if (conversation) {
-      /** @type {import('./lines.js').ViewContext} */
-      const context = {
-        conversation,
-        words,
-        hasMarkdown,
-        link,
-        hooks: this.hooks,
-        act: this.#act,
-        nameOf: user => conversation.profiles.nameOf(user, words),
-        reveal: seq => this.#reveal(seq),
-        openThread: root => this.#openPanel(root),
-      };
+      const context = this.#contextOf(conversation);
       if (!conversation.timeline) this.#announcements.replaceChildren(); // A gap may hide deletions.
       this.#drawPanel(context);
       this.#room.draw(context);
     }
+    this.#drawHeader();
     this.#unsent.draw(this.#lease?.store, entry => {
       if (entry.room !== conversation?.room) return isAlone;
       return entry.command ? !(opensRoom(entry) && conversation.ending) : !this.#room.isAtEnd;
     }, words);
   }
 
+  /**
+   * @param {Conversation} conversation
+   * @returns {import('./lines.js').ViewContext}
+   */
+  #contextOf(conversation) {
+    const { words, hasMarkdown, keepsThreadsApart = false, link } = this.#options;
+    return {
+      conversation, words, hasMarkdown, keepsThreadsApart, link, hooks: this.hooks, act: this.#act,
+      nameOf: user => conversation.profiles.nameOf(user, words),
+      reveal: seq => this.#reveal(seq),
+      openThread: (root, seq) => this.#openPanel(root, seq),
+    };
+  }
+
+  #drawHeader() {
+    this.#header?.draw(this.#conversation, this.#panel === DETAILS);
+    if (this.#conversation) this.#details?.draw(this.#contextOf(this.#conversation));
+  }
+
   /** @param {import('./lines.js').ViewContext} context */
   #drawPanel(context) {
     const { conversation } = context;
-    const panel = this.#panel === null ? null : this.#panel ? conversation.thread(this.#panel) : conversation.pins;
-    if (panel?.isLost) this.#reportLostThread();
-    if (!panel || panel.isLost || conversation.membership.ending) {
-      this.#panel = null;
-      if (this.#side.node.parentNode) this.#side.closed();
-    } else if (!this.#side.node.parentNode) this.#room.node.after(this.#side.node);
+    const { header } = this.#options;
+    const root = this.#panel ?? DETAILS;
+    const excerpt = root > 0 ? conversation.thread(root) : root === PINS ? conversation.pins : null;
+    if (excerpt?.isLost) this.#reportLostThread();
+    if (excerpt?.isLost || conversation.membership.ending) this.#panel = null;
+    if (this.#panel !== DETAILS) {
+      this.#details?.closed();
+      this.#details = null;
+    } else if (header) this.#details ??= new Details(context, { ...header, close: () => this.closePanel() });
+    const shown = this.#details ?? (this.hasPanel ? this.#side : null);
+    if (shown !== this.#side && this.#side.node.parentNode) this.#side.closed();
+    if (shown && !shown.node.parentNode) this.#room.node.after(shown.node);
     this.#frame.classList.toggle('covered', this.#isCovered);
-    if (panel && this.hasPanel) this.#side.draw(context, panel);
+    if (excerpt && this.hasPanel) this.#side.draw(context, excerpt);
   }
 }

@@ -16,7 +16,7 @@ export const SIGNAL = Symbol('signal');
  * @param {string} room
  * @param {object} fields
  * @param {AbortSignal} [signal] Once it is aborted, the command is not sent again.
- * @returns {Promise<{seq: number}>}
+ * @returns {Promise<any>} The reply.
  */
 export const run = (client, kind, room, fields, signal) => Object(client)[RUN](kind, room, fields, signal);
 
@@ -28,8 +28,11 @@ export const run = (client, kind, room, fields, signal) => Object(client)[RUN](k
 export function onReply(client, handler) { Object(client)[ON_REPLY] = handler; }
 
 /**
- * The largest file that the server accepts. A node before 0.5.0 does not say it.
+ * What the server accepts and offers. A node before 0.5.0 says none of it.
  * @param {ClusterClient} client
- * @returns {number}
+ * @returns {{fileBytes?: number, thumbnailBytes?: number, replyNotices?: boolean, deletesRooms?: boolean}}
  */
-export const fileBytesMaxOf = client => Object(client)[LIMITS]?.fileBytes ?? Infinity;
+export const offersOf = client => Object(client)[LIMITS] ?? {};
+
+/** @param {ClusterClient} client */
+export const fileBytesMaxOf = client => offersOf(client).fileBytes ?? Infinity;

@@ -5,11 +5,13 @@ import { draftKeyOf } from './drafts.js';
 import { Excerpt } from './excerpt.js';
 import { failureOf } from './failures.js';
 import { Mentionable } from './mentionable.js';
+import { MissingAnswers } from './missing-answers.js';
 import { messageWith, pinsWith } from './overlay.js';
 import { Pager } from './pager.js';
 import { lastSeqOf, unreadIn } from './read-position.js';
 import { Receipts } from './receipts.js';
 import { mayModerate } from './roles.js';
+import { Threads } from './threads.js';
 import { Typing } from './typing.js';
 import { SLOW_MS } from './waits.js';
 
@@ -73,6 +75,10 @@ export class Conversation {
     this.receipts = new Receipts(client, room, changed);
     this.typing = new Typing(() => client.typing(room), changed);
     this.mentionable = this.isChatRoom ? new Mentionable(client, room, profiles) : null;
+    /** @type {Threads} */
+    this.replies = new Threads(this);
+    /** @type {MissingAnswers} */
+    this.answers = new MissingAnswers(this);
     this.pins = new Excerpt(before => client.pinnedMessages(room, { before }));
   }
 
@@ -163,8 +169,7 @@ export class Conversation {
    */
   restart(after, bringsHistory) {
     this.pager.restart(after, bringsHistory);
-    this.pins.clear();
-    this.typing.clear();
+    for (const part of [this.pins, this.typing, this.replies, this.answers]) part.clear();
     this.#cancelWait?.();
     this.#cancelWait = null;
     this.isStarted = this.#isDescribed = this.#hasWaited = false;
@@ -179,7 +184,7 @@ export class Conversation {
    * @param {Item[]} news Those of them that are not history.
    */
   take(items, news) {
-    for (const item of items) for (const part of [this.pager, this.pins, ...this.#threads.values()]) part.take(item);
+    for (const item of items) for (const part of [this.pager, this.pins, this.replies, ...this.#threads.values()]) part.take(item);
     for (const item of news) {
       if (this.lease) this.receipts.take(item, this.membership.members);
       if (item.kind === 'message') this.typing.hide(item.user);
@@ -307,6 +312,7 @@ export class Conversation {
     const { lease, place } = this;
     const wanted = lease?.wanted;
     if (lease) lease.wanted = 0;
+    this.replies.seenTo = Math.min(this.replies.seenTo, this.position);
     if (!this.isChatRoom) this.membership.clear(this.pager.head);
     if (this.isChatRoom && this.membership.isStreamed) {
       if (!this.#isDescribed) this.#describe();

@@ -64,10 +64,10 @@ export class Drafts {
   }
 
   /** Returns the first messages of a room's threads that have a draft. @param {string} room */
-  threadsOf(room) {
-    const unstored = [...this.#kept].filter(([, { isStored }]) => !isStored).map(([key]) => key);
-    return [...unstored, ...this.#shelf?.keys() ?? []].filter(key => key.startsWith(`${room}\n`)).map(key => Number(key.split('\n')[1]));
-  }
+  threadsOf(room) { return this.keys.filter(key => key.startsWith(`${room}\n`)).map(key => Number(key.split('\n')[1])); }
+
+  /** Those of all drafts that are not empty. */
+  get keys() { return [...[...this.#kept].filter(([, { isStored }]) => !isStored).map(([key]) => key), ...this.#shelf?.keys() ?? []]; }
 
   /** Whether a draft or its files would be lost if the page closed. */
   get hasUnstored() { return [...this.#kept.values()].some(({ isStored, unsent }) => !isStored || unsent.files.length > 0); }

@@ -3,6 +3,7 @@
 import { addressOf } from '../actor-cluster-client.js';
 import { hasAtSign } from '../text/mentions.js';
 import { changed, isChange } from './changes.js';
+import { OwnThreads } from './own-threads.js';
 import { isUnread } from './read-position.js';
 import { roleAfter } from './roles.js';
 import { UnreadCounts } from './unread.js';
@@ -22,6 +23,13 @@ export const chosenLevelOf = ({ room, notify }) => notify ?? (addressOf(room).ki
  * @param {number} at
  */
 export const levelOf = (choice, at) => (at < (choice.mutedUntil ?? 0) ? 'none' : chosenLevelOf(choice));
+
+/**
+ * How many rooms want the user's attention: invitations, and those with unread messages unless they are silent or muted.
+ * @param {OwnRoom[]} entries
+ */
+export const attentionIn = entries =>
+  entries.filter(entry => entry.invited || (entry.unread > 0 && levelOf(entry, Date.now()) !== 'none')).length;
 
 /**
  * @param {Pick<OwnRoom, 'room' | 'title'>} entry
@@ -84,6 +92,7 @@ export class Membership {
   #asOf = { title: 0, role: 0, members: 0 };
   /** The newest item of the stream that has ended another user's streamed message. */
   #lastStreamEnd = 0;
+  #threads = new OwnThreads();
 
   /** @param {string} key */
   constructor(key) {
@@ -144,8 +153,9 @@ export class Membership {
    * @param {Item} item The next item of the stream.
    * @param {string} me
    * @param {(item: Item) => boolean} mentionsMe
+   * @param {boolean} hasReplyNotices Whether the server counts a reply as a mention of those who take part in its thread.
    */
-  take(item, me, mentionsMe) {
+  take(item, me, mentionsMe, hasReplyNotices = false) {
     const { kind, seq, act, text } = item;
     this.cursor = seq;
     this.head = Math.max(this.head, seq);
@@ -160,6 +170,9 @@ export class Membership {
     if (role !== this.role && seq > this.#asOf.role) this.#set('role', role, seq);
     if (this.members !== null && seq > this.#asOf.members) this.#set('members', membersAfter(item, this.members), seq);
     this.#countUnread(item, me, mentionsMe);
+    if (!hasReplyNotices || kind !== 'message' || this.kind === 'direct') return;
+    if (item.user === me) this.#threads.add(item);
+    else if (item.reply && seq > this.position && this.#threads.mayHave(item.reply)) this.counts.doubt(seq);
   }
 
   /** @param {number} after The stream begins or continues after this item. */
@@ -168,6 +181,7 @@ export class Membership {
     this.cursor = after;
     this.head = Math.max(this.head, after);
     this.counts.doubt(after);
+    this.#threads.skip(after);
   }
 
   /** @param {number} after The room ends with this item, even if it had later ones. */

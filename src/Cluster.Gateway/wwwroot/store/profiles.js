@@ -57,7 +57,7 @@ export class Profiles {
     if (guest !== null) return t('{name} (guest)', { name: guest });
     this.want(user);
     if (isOpaque(user) && !this.#cache.has(user)) return '…';
-    if (isOpaque(user) && this.#cache.get(user)?.isUnknown) return t('Unknown user');
+    if (isOpaque(user) && this.#cache.get(user)?.isUnknown) return t('Deleted account');
     const { displayName, ambiguous, locked } = this.cached(user);
     const plain = displayName || user;
     const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${user})` : plain;

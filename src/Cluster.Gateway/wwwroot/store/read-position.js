@@ -28,7 +28,7 @@ export const unreadIn = (items, after, me) => items.filter(item => isUnread(item
 
 /**
  * The position once the user has seen a part of the timeline; null if unread messages may lie above that part.
- * @param {Timeline} timeline
+ * @param {Pick<Timeline, 'items' | 'from' | 'to'>} timeline With only the items that the room shows.
  * @param {number} position
  * @param {Shown} shown
  * @param {string | null} me

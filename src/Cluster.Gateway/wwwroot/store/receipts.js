@@ -63,7 +63,7 @@ export class Receipts {
 
   /**
    * Names each reader at the user's last message that they have read.
-   * @param {import('./timeline.js').Timeline | null} timeline
+   * @param {Pick<import('./timeline.js').Timeline, 'items' | 'covers'> | null} timeline
    * @param {boolean} beginsAtJoin Whether what precedes a member's join counts as read without having been shown.
    */
   readersIn(timeline, beginsAtJoin) {

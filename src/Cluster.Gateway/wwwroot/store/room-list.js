@@ -2,6 +2,7 @@
 
 import { addressOf, directRoom } from '../actor-cluster-client.js';
 import { hasAtSign, mentionsIn } from '../text/mentions.js';
+import { offersOf } from './client-keys.js';
 import { failureOf } from './failures.js';
 import { Membership } from './membership.js';
 import { entryWith } from './overlay.js';
@@ -140,7 +141,9 @@ export class RoomList {
     if (seq <= counts.read) return;
     const known = messages ?? [];
     const mentions = known.filter(this.mentionsMe).length;
-    counts.markRead(seq, { head, messages: known.length, mentions, hasAtSign: known.some(({ text }) => hasAtSign(text ?? '')) });
+    const { replyNotices } = offersOf(this.#connection.client);
+    const mayMention = known.some(({ text, reply }) => hasAtSign(text ?? '') || (replyNotices && reply));
+    counts.markRead(seq, { head, messages: known.length, mentions, mayMention });
     if (!messages && counts.unread > 0) counts.isExact = false;
     this.changed(room);
   }

@@ -1,6 +1,7 @@
 // Decides which rooms are streamed, and passes each stream to its room's entry and conversations.
 
 import { firstInLine, opensRoom } from '../outbox/commands.js';
+import { offersOf } from './client-keys.js';
 import { failureOf } from './failures.js';
 
 /** @import { Item, Joined } from '../actor-cluster-client.js' */
@@ -85,7 +86,7 @@ export class Streams {
     const room = list.all.get(key);
     if (!room?.isStreamed) return;
     for (const item of items) {
-      room.take(item, store.user, list.mentionsMe);
+      room.take(item, store.user, list.mentionsMe, offersOf(this.#connection.client).replyNotices);
       unconfirmed.take(key, item);
     }
     const news = items.filter(item => item.seq > room.liveFrom);

@@ -75,14 +75,14 @@ export class UnreadCounts {
   /**
    * The user has read up to an item on this device.
    * @param {number} seq
-   * @param {{head: number, messages: number, mentions: number, hasAtSign?: boolean}} seen The room's newest item, and what was unread
-   * until now. Only the server knows for certain whom a text with an at sign mentions.
+   * @param {{head: number, messages: number, mentions: number, mayMention?: boolean}} seen The room's newest item, and what was unread
+   * until now. Only the server knows for certain whom a message mentions.
    */
-  markRead(seq, { head, messages, mentions, hasAtSign }) {
+  markRead(seq, { head, messages, mentions, mayMention }) {
     if (seq <= this.read) return;
     this.read = seq;
     this.unread = seq >= Math.max(head, this.#countedTo) ? 0 : Math.max(0, this.unread - messages);
-    if (hasAtSign && this.unread > 0 && this.mentions > 0) this.isExact = false;
+    if (mayMention && this.unread > 0 && this.mentions > 0) this.isExact = false;
     this.mentions = Math.min(this.unread, Math.max(0, this.mentions - mentions));
   }
 

@@ -1,351 +1,145 @@
-// Parses the formatting of a chat message, in linear time. Unlike CommonMark it has no lists, escapes or headings, and
-// it leaves a marker as typed wherever that may be part of a number, a path or a line of code.
+// Parses the formatting of a chat message, in linear time. A CommonMark parser would change what people type: it renumbers
+// "3. May" and "17. May", drops the sign of "+ 200 EUR", and takes the stars of 2*3*4 for emphasis.
 
-import { urlAt } from './links.js';
+import { QUOTE_NEXT, splitAtCode } from './code.js';
+import { parseLine } from './inline.js';
+import { append, isBlank, startOf, without } from './nodes.js';
+import { tableAt } from './table.js';
 
-/**
- * @typedef {{type: 'text', text: string}
- *   | {type: 'code', text: string}
- *   | {type: 'block', text: string, language: string}
- *   | {type: 'link', href: string, text: string}
- *   | {type: 'strong' | 'em' | 'strike' | 'quote', children: MessageNode[]}} MessageNode
- * @typedef {{from: number, to: number, marks: string, isFence: boolean, isClosed: boolean}} CodeRange
- * @typedef {{type: 'strong' | 'em' | 'strike', opens: RegExp, closes: RegExp}} Style
- */
+/** @import { Line, MessageNode } from './nodes.js' */
+/** @typedef {{depth: number, isQuoted: boolean, isGrowing: boolean}} Within */
+/** @typedef {{node: MessageNode, end: number} | null} Block `end` is the first line after it. */
 
-/** Any other first line of a block is code. */
-const LANGUAGES = new Set(`bash c c# c++ cmd console cpp cs csharp css csv dart diff dockerfile elixir f# fsharp go graphql
-  haskell hcl hocon html http ini java javascript js json jsonc jsx kotlin kt log lua makefile markdown md perl php plaintext
-  powershell proto ps1 py python r razor rb ruby rs rust scala scss sh shell sql swift text toml ts tsx txt typescript vb xml
-  yaml yml zsh`.split(/\s+/));
-
-/** Stands for code or a link while the markers of a line are paired. */
-const ATOM = '\ufffc';
-
+/** Each level reads its lines once more. */
+const DEPTH_MAX = 6;
 /** Before a number, the sign means "greater than". */
 const QUOTE_START = /^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N})/u;
-const QUOTE_NEXT = /^>(?: |$)/;
-
-const LINK = /(?<![\w\])!\\])\[([^[\]]+)\]\(((?:https?:\/\/(?!\/)|mailto:)(?:[^\s()<>"]|\([^\s()]*\))+)\)|https?:\/\//gi;
-/** A label that looks like an address could pass for the link's target. */
-const ADDRESS = /:\/\/|[\p{L}\p{N}]\.\p{L}{2}/u;
-const VISIBLE = /[\p{L}\p{N}\p{S}]/u;
-
-/** A line with no emphasis at all, and one in which single stars and underscores are operators or wildcards. */
-const STATEMENT = /^(?: {4}|\t|\$ )|[;{}]\r?$/;
-const EXPRESSION = /^#|[={}|\\]|[\w)][([]|\w ?\+ ?\w|\d\* \d|&&|\s--?[a-z]|(?:^|\s)[.~]{0,2}\/\S|\*\.\w/i;
-
-const GAP = String.raw`\s|\p{Extended_Pictographic}|\ufe0f|(?![!-~])\p{P}`;
-const UNSPACED = String.raw`[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}\uff01-\uff65]`;
-const WORD_START = String.raw`(?<=(?:^|${GAP})[(*_~]{0,4})`;
-const QUOTED_START = String.raw`(?<=(?:^|${GAP})[(["'*_~]{0,4})`;
-const WORD_END = String.raw`(?=[*_~.,;:!?)\]"']{0,8}(?:$|${GAP}))`;
-const SUFFIX = String.raw`(?=['-]\p{L}|[%\p{Sc}](?![\w({]))`;
-const FIRST = String.raw`(?![\s,;:/\\)\]=]|\.(?![A-Z]))(?<!\d \*+(?=[\d(]))`;
-const LAST = String.raw`(?<![\s/\\([=])`;
-const sticky = (/** @type {string} */ source) => new RegExp(source, 'uy');
-
-/** @type {Style} */
-const EMPHASIS = {
-  type: 'em',
-  opens: sticky(`${WORD_START}[*_]${FIRST}(?![-+])`),
-  closes: sticky(String.raw`${LAST}(?<![-+,_])(?:[*_]${WORD_END}|(?<=[。、」』）：！？])\*(?=${UNSPACED}))`),
-};
-
-/**
- * The patterns match at the start of a run of markers. Only bold may begin inside Chinese or Japanese text, where a
- * single star multiplies and tildes lengthen a word.
- * @type {Record<string, Style>}
- */
-const STYLES = {
-  '*': EMPHASIS,
-  '_': EMPHASIS,
-  '**': {
-    type: 'strong',
-    opens: sticky(String.raw`(?:${QUOTED_START}|(?<=${UNSPACED})|(?<![/\\.])(?=\*+${UNSPACED}))\*+(?!\*)${FIRST}`),
-    closes: sticky(String.raw`${LAST}(?:\*+(?:${WORD_END}|${SUFFIX}|(?=${UNSPACED}))|(?<=${UNSPACED})\*+(?![*/\\.]))`),
-  },
-  '~~': {
-    type: 'strike',
-    opens: sticky(`${QUOTED_START}~~${FIRST}`),
-    closes: sticky(`${LAST}~~(?:${WORD_END}|${SUFFIX}|(?=${UNSPACED}))`),
-  },
-};
-
-/**
- * Line breaks stay in the texts, except the one that ends a block or a quotation.
- * @param {string} text
- * @returns {MessageNode[]}
- */
-export function parseMessage(text) {
-  /** @type {MessageNode[]} */
-  const nodes = [];
-  /** @type {MessageNode[] | null} */
-  let quote = null;
-  let needsBreak = false;
-  for (const line of linesOf(splitAtCode(text))) {
-    const quoted = quotedPartOf(line, quote !== null);
-    if (needsBreak && (quoted || !quote)) append(quote ?? nodes, { type: 'text', text: '\n' });
-    if (!quoted) quote = null;
-    else if (!quote) {
-      quote = [];
-      nodes.push({ type: 'quote', children: quote });
-    }
-    const parsed = parseLine(quoted ?? line);
-    for (const node of parsed) append(quote ?? nodes, node);
-    needsBreak = parsed.at(-1)?.type !== 'block';
-  }
-  return nodes;
-}
-
-/**
- * The text without its markers, for quotes and notifications.
- * @param {MessageNode[]} nodes
- * @returns {string}
- */
-export function plainText(nodes) {
-  return nodes.map((node, index) => {
-    const endsLine = (node.type === 'block' || node.type === 'quote') && index < nodes.length - 1;
-    return ('children' in node ? plainText(node.children) : node.text) + (endsLine ? '\n' : '');
-  }).join('');
-}
-
-/**
- * Where the code is, with its markers. The server's MentionParser has the same rule, since code mentions nobody.
- * @param {string} text
- * @returns {Generator<CodeRange>}
- */
-export function* codeIn(text) {
-  const runs = runsIn(text);
-  let to = 0;
-  for (const [number, { marks, index: from, twin }] of runs.entries()) {
-    if (from < to) continue;
-    if (marks.length >= 3 && startsLine(text, from)) {
-      let last = number + 1;
-      while (last < runs.length && !runs[last].marks.startsWith(marks)) last++;
-      const isClosed = last < runs.length;
-      to = isClosed ? runs[last].index : text.length;
-      while (text[to] === '`' || text[to] === '~') to++;
-      yield { from, to, marks, isFence: true, isClosed };
-    } else if (twin > 0 && text[from - 1] !== '\\') {
-      to = twin + marks.length;
-      yield { from, to, marks, isFence: false, isClosed: true };
-    }
-  }
-}
-
-/**
- * The runs of backticks and tildes. For backticks, `twin` is the index of the next equal run in their paragraph, or 0.
- * @param {string} text
- */
-function runsIn(text) {
-  const runs = [...text.matchAll(/`+|~{3,}|\n(?=[ \r]*\n)/g)].map(({ 0: marks, index }) => ({ marks, index, twin: 0 }));
-  /** @type {Map<string, number>} */
-  const later = new Map();
-  for (const run of [...runs].reverse()) {
-    run.twin = later.get(run.marks) ?? 0;
-    if (run.marks === '\n') later.clear();
-    else if (run.marks[0] === '`') later.set(run.marks, run.index);
-  }
-  return runs;
-}
+/** After a single hash, a small letter or a sign rather begins a comment. */
+const HEADING = /^(?:#{2,6} +|# +(?=[\p{Lu}\p{Lo}\p{Extended_Pictographic}*]|\d+\. ))/u;
+const RULE = /^(?:-{3,80}|\*{3,80}|_{3,80})\r?$/;
+/** All empty lines are this one, so that thousands of them keep no garbage collector busy. @type {Line} */
+const EMPTY = [];
+const ITEM = /^[ \t]{0,24}([-*+•]|\d{1,3}[.)]) {1,4}(?! )/;
 
 /**
  * @param {string} text
- * @param {number} index
+ * @param {boolean} isGrowing Whether the message is still being streamed.
  */
-function startsLine(text, index) {
-  let start = index;
-  while (text[start - 1] === ' ' || text[start - 1] === '>') start--;
-  return start === 0 || text[start - 1] === '\n';
-}
-
-/** @param {string} text */
-function splitAtCode(text) {
-  /** @type {MessageNode[]} */
-  const nodes = [];
-  let end = 0;
-  let line = { end: -1, isStatement: false };
-  for (const range of codeIn(text)) {
-    if (range.from > line.end) line = lineAt(text, range.from);
-    append(nodes, { type: 'text', text: text.slice(end, range.from) });
-    append(nodes, codeOf(text, range, line.isStatement));
-    end = range.to;
-  }
-  append(nodes, { type: 'text', text: text.slice(end) });
-  return nodes;
-}
-
-/**
- * @param {string} text
- * @param {number} index
- */
-function lineAt(text, index) {
-  const lineBreak = text.indexOf('\n', index);
-  const end = lineBreak < 0 ? text.length : lineBreak;
-  return { end, isStatement: STATEMENT.test(text.slice(text.lastIndexOf('\n', index) + 1, end)) };
-}
-
-/**
- * @param {string} text
- * @param {CodeRange} range
- * @param {boolean} isInStatement Backticks belong to a line of shell, SQL or JavaScript.
- * @returns {MessageNode}
- */
-function codeOf(text, { from, to, marks, isFence, isClosed }, isInStatement) {
-  const typed = text.slice(from, to);
-  const before = text.slice(Math.max(0, from - 3), from);
-  const content = typed.slice(marks.length, isClosed ? -marks.length : undefined);
-  if (content.trim() === '') return { type: 'text', text: typed };
-  if (!isFence && (marks.length < 3 || !content.includes('\n'))) {
-    // Inside a word or a number, a backtick stands for an apostrophe.
-    const isApostrophe = /[\p{sc=Latin}\d]$/u.test(before) || (/\d$/.test(content) && /\d/.test(text.charAt(to)));
-    return { type: 'code', text: isApostrophe || isInStatement ? typed : content };
-  }
-
-  const [first, ...others] = content.split('\n');
-  const isQuoted = /(?:^|\n)> $/.test(before) && others.every(line => QUOTE_NEXT.test(line));
-  const lines = isQuoted ? others.map(line => line.replace(QUOTE_NEXT, '')) : others;
-  const name = first.trim().toLowerCase();
-  const language = LANGUAGES.has(name) && lines.some(line => line.trim() !== '') ? name : '';
-  const hasHead = name === '' || language !== '';
-  const hasFoot = isClosed && lines.at(-1)?.trim() === '';
-
-  // Tildes also underline and decorate, so they are markers only as equal lines of their own.
-  const isDecoration = marks[0] === '~' && !(hasHead && hasFoot);
-  if (isDecoration || (isClosed && !typed.endsWith(marks))) return { type: 'block', text: typed, language: '' };
-  return { type: 'block', text: [...(hasHead ? [] : [first]), ...(hasFoot ? lines.slice(0, -1) : lines)].join('\n'), language };
-}
+export const parseMessage = (text, isGrowing = false) => blocksOf(linesOf(splitAtCode(text)), { depth: 0, isQuoted: false, isGrowing });
 
 /** @param {MessageNode[]} nodes */
 function linesOf(nodes) {
-  /** @type {MessageNode[][]} */
+  /** @type {Line[]} */
   const lines = [[]];
   for (const node of nodes) {
-    const [first, ...others] = node.type === 'text' ? node.text.split('\n').map(text => ({ ...node, text })) : [node];
-    append(lines[lines.length - 1], first);
-    for (const other of others) lines.push([other]);
+    const texts = node.type === 'text' ? node.text.split('\n') : [];
+    if (lines.at(-1) === EMPTY) lines[lines.length - 1] = [];
+    append(lines[lines.length - 1], node.type === 'text' ? { type: 'text', text: texts[0] } : node);
+    for (let at = 1; at < texts.length; at++) lines.push(texts[at] ? [{ type: 'text', text: texts[at] }] : EMPTY);
   }
   return lines;
 }
 
 /**
- * The line without its quotation sign, or null if it is not a quotation.
- * @param {MessageNode[]} line
- * @param {boolean} followsQuote
- * @returns {MessageNode[] | null}
+ * @param {Line[]} lines
+ * @param {Within} within
  */
-function quotedPartOf([first, ...others], followsQuote) {
-  if (first?.type !== 'text' || !(followsQuote ? QUOTE_NEXT : QUOTE_START).test(first.text.slice(0, 20))) return null;
-  const text = first.text.slice(2);
-  return followsQuote || others.length > 0 || text.trim() !== '' ? [{ type: 'text', text }, ...others] : null;
-}
-
-/**
- * @param {MessageNode[]} nodes
- * @param {MessageNode} node
- */
-function append(nodes, node) {
-  const last = nodes.at(-1);
-  if (node.type === 'text' && last?.type === 'text') last.text += node.text;
-  else if (isShown(node)) nodes.push(node);
-}
-
-/** @param {MessageNode} node */
-const isShown = node => node.type !== 'text' || node.text !== '';
-
-/** @param {MessageNode[]} line */
-function parseLine(line) {
-  if (line.every(node => node.type !== 'text' || !/[*_~:]/.test(node.text))) return line.filter(isShown);
-  /** @type {Map<number, MessageNode>} */
-  const atoms = new Map();
-  let flat = '';
-  for (const node of line.flatMap(part => part.type === 'text' ? splitAtLinks(part.text) : [part])) {
-    if (node.type !== 'text') atoms.set(flat.length, node);
-    flat += node.type === 'text' ? node.text : ATOM;
-  }
-
-  const pairs = pairsIn(flat, atoms);
-  /** @type {MessageNode[][]} */
-  const open = [[]];
-  let end = 0;
-  for (const at of [...atoms.keys(), ...pairs.keys(), flat.length].sort((a, b) => a - b)) {
-    const siblings = open[open.length - 1];
-    const marker = pairs.get(at);
-    append(siblings, { type: 'text', text: flat.slice(end, at) });
-    if (!marker) append(siblings, atoms.get(at) ?? { type: 'text', text: '' });
-    else if (!marker.opens) open.pop();
-    else {
-      /** @type {MessageNode[]} */
-      const children = [];
-      siblings.push({ type: STYLES[marker.marks].type, children });
-      open.push(children);
-    }
-    end = at + (marker?.marks.length ?? 1);
-  }
-  return open[0];
-}
-
-/** @param {string} text */
-function splitAtLinks(text) {
+function blocksOf(lines, within) {
   /** @type {MessageNode[]} */
   const nodes = [];
-  const starts = new RegExp(LINK);
-  let end = 0;
-  for (let match = starts.exec(text); match; match = starts.exec(text)) {
-    const { 0: typed, 1: label, 2: target, index } = match;
-    const isLabelled = label !== undefined && VISIBLE.test(label) && !ADDRESS.test(label);
-    const href = isLabelled ? target : urlAt(text.slice(index));
-    starts.lastIndex = index + 1;
-    if (href === '') continue;
-    append(nodes, { type: 'text', text: text.slice(end, index) });
-    nodes.push({ type: 'link', href, text: isLabelled ? label : href });
-    end = index + (isLabelled ? typed : href).length;
-    starts.lastIndex = end;
+  let needsBreak = false;
+  for (let at = 0; at < lines.length;) {
+    const quote = within.isQuoted ? null : quoteAt(lines, at, within);
+    const spaced = quote ? null : headingAt(lines, at) ?? listAt(lines, at, within) ?? tableAt(lines, at, within.isGrowing);
+    const last = nodes.at(-1);
+    // These blocks have margins, which take the place of a blank line.
+    if (needsBreak && !(spaced && last?.type === 'text' && last.text.endsWith('\n'))) append(nodes, { type: 'text', text: '\n' });
+    const block = quote ?? spaced;
+    const parsed = block ? [block.node] : parseLine(lines[at]);
+    for (const node of parsed) append(nodes, node);
+    needsBreak = !block && parsed.at(-1)?.type !== 'block';
+    at = block ? block.end + Number(spaced !== null && isBlank(lines[block.end])) : at + 1;
   }
-  append(nodes, { type: 'text', text: text.slice(end) });
   return nodes;
 }
 
 /**
- * The markers that have a partner, by their index. At most one of each kind is open, which bounds the nesting.
- * @param {string} line
- * @param {Map<number, MessageNode>} atoms
+ * @param {Line[]} lines
+ * @param {number} at
+ * @returns {Block}
  */
-function pairsIn(line, atoms) {
-  /** @type {Map<number, {marks: string, opens: boolean}>} */
-  const pairs = new Map();
-  if (STATEMENT.test(line) || [...atoms.values()].some(({ type }) => type === 'block')) return pairs;
-  const isExpression = EXPRESSION.test(line);
-  /** @type {{marks: string, at: number}[]} */
-  let open = [];
-  for (const { 0: run, index } of line.matchAll(/\*+|_+|~+/g)) {
-    const isEmphasisInside = open.findLast(({ marks }) => marks[0] === '*')?.marks === '*';
-    let at = index;
-    for (const marks of run !== '***' ? [run] : isEmphasisInside ? ['*', '**'] : ['**', '*']) {
-      const style = STYLES[run === '***' ? '**' : marks];
-      if (!style || (isExpression && style === EMPHASIS)) break;
-      const depth = open.findIndex(opener => opener.marks === marks);
-      if (depth >= 0 && matchesAt(style.closes, line, index)) {
-        pairs.set(open[depth].at, { marks, opens: true }).set(at, { marks, opens: false });
-        open = open.slice(0, depth);
-      } else if (matchesAt(style.opens, line, index)) {
-        open = [...open.filter(opener => opener.marks !== marks), { marks, at }];
-      } else if (depth >= 0) {
-        open.splice(depth, 1); // As in _a_b_: if one underscore is not a marker, the others are ambiguous.
-      }
-      at += marks.length;
-    }
-  }
-  return pairs;
+function headingAt(lines, at) {
+  const start = startOf(lines[at]);
+  if (lines[at].length === 1 && RULE.test(start)) return { node: { type: 'rule', text: start }, end: at + 1 };
+  const [marks] = HEADING.exec(start) ?? [''];
+  const content = without(lines[at], marks.length);
+  if (!marks || isBlank(content)) return null;
+  return { node: { type: 'heading', level: marks.trim().length, children: parseLine(content) }, end: at + 1 };
 }
 
 /**
- * @param {RegExp} pattern
- * @param {string} text
- * @param {number} index
+ * @param {Line[]} lines
+ * @param {number} at
+ * @param {Within} within
+ * @returns {Block}
  */
-function matchesAt(pattern, text, index) {
-  pattern.lastIndex = index;
-  return pattern.test(text);
+function quoteAt(lines, at, within) {
+  if (!QUOTE_START.test(startOf(lines[at]).slice(0, 20)) || isBlank(without(lines[at], 2))) return null;
+  let end = at + 1;
+  while (QUOTE_NEXT.test(startOf(lines[end]))) end++;
+  const children = blocksOf(lines.slice(at, end).map(line => without(line, 2)), { ...within, isQuoted: true });
+  return { node: { type: 'quote', children }, end };
+}
+
+/**
+ * @param {Line[]} lines
+ * @param {number} at
+ * @param {Within} within
+ * @returns {Block}
+ */
+function listAt(lines, at, within) {
+  const first = itemOf(lines[at]);
+  const indent = indentOf(lines[at]);
+  if (!first || within.depth >= DEPTH_MAX || (within.depth === 0 && indent >= 4)) return null;
+  const isNested = (/** @type {Line | undefined} */ line) => indentOf(line) > indent + 1 && !isBlank(line);
+  const isSibling = (/** @type {Line | undefined} */ line) => !isNested(line) && itemOf(line)?.isOrdered === first.isOrdered;
+  /** @type {MessageNode[]} */
+  const children = [];
+  let end = at;
+  while (isSibling(lines[end])) {
+    const { marker, length } = itemOf(lines[end]) ?? first;
+    const own = [without(lines[end++], length)];
+    while (isNested(lines[end]) || (isBlank(lines[end]) && isNested(lines[end + 1]))) own.push(dedented(lines[end++], length));
+    children.push({ type: 'item', marker, children: blocksOf(own, { ...within, depth: within.depth + 1 }) });
+    if (isBlank(lines[end]) && isSibling(lines[end + 1])) end++;
+  }
+  return { node: { type: 'list', isOrdered: first.isOrdered, children }, end };
+}
+
+/** @param {Line | undefined} line */
+function itemOf(line) {
+  const { 0: start = '', 1: marker } = ITEM.exec(startOf(line)) ?? [];
+  return line && marker && !isBlank(without(line, start.length)) ? { marker, length: start.length, isOrdered: /\d/.test(marker) } : null;
+}
+
+/** @param {Line | undefined} line */
+const spacesOf = line => /^[ \t]{0,40}/.exec(startOf(line))?.[0] ?? '';
+/** @param {Line | undefined} line */
+const indentOf = line => spacesOf(line).replaceAll('\t', '    ').length;
+
+/**
+ * A block of code in an item is indented as a whole.
+ * @param {Line} line
+ * @param {number} most
+ * @returns {Line}
+ */
+function dedented(line, most) {
+  const spaces = spacesOf(line);
+  const [, code] = line;
+  if (code?.type !== 'block' || startOf(line) !== spaces) {
+    const text = ' '.repeat(Math.max(0, indentOf(line) - most)) + startOf(line).slice(spaces.length);
+    return spaces ? [{ type: 'text', text }, ...line.slice(1)] : line;
+  }
+  const text = code.text.split('\n').map(part => (part.startsWith(spaces) ? part.slice(spaces.length) : part)).join('\n');
+  return [{ ...code, text }, ...line.slice(2)];
 }

@@ -1,6 +1,6 @@
 // Finds the users whom a text mentions, by the server's rules (docs/search.md).
 
-import { codeIn } from './markdown.js';
+import { codeIn } from './code.js';
 
 /** @import { UserProfile } from '../actor-cluster-client.js' */
 

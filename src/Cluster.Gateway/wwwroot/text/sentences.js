@@ -14,7 +14,7 @@ export function sentenceOf({ kind, user, act, whom, text, off, joined, left }, v
     case 'left': return tNodes('{user} left', values);
     case 'blocked': return off ? tNodes('{user} ended the block', values) : tNodes('{user} blocked further messages', values);
     case 'pinned': return off ? tNodes('{user} unpinned a message', values) : tNodes('{user} pinned a message', values);
-    case 'erased': return tNodes('The data of {user} was erased', values);
+    case 'erased': return tNodes('A member’s account and messages were deleted', {});
     case 'invite': return tNodes('{user} invited {whom}', values);
     case 'remove': return whom === user ? tNodes('{user} declined the invitation', values) : tNodes('{user} removed {whom}', values);
     case 'ban': return tNodes('{user} banned {whom}', values);

@@ -17,6 +17,8 @@ const cache = new Map();
 /** Firefox does not tell a locale's direction. */
 const RIGHT_TO_LEFT = ['Adlm', 'Arab', 'Hebr', 'Nkoo', 'Rohg', 'Syrc', 'Thaa'];
 
+const NAMED_MAX = 3;
+
 /** Raised when a catalog has changed. */
 export const textsSignal = new Signal();
 
@@ -139,13 +141,25 @@ function createWords(tag) {
     return chain.some(one => catalogs.get(one)?.has(key)) ? t(key) : message;
   }
 
+  /**
+   * Names up to three users, and counts the others.
+   * @param {string[]} users
+   * @param {(user: string) => string} nameOf
+   */
+  function listOf(users, nameOf) {
+    const named = users.slice(0, users.length > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX).map(nameOf);
+    const count = users.length - named.length;
+    return formats.list.format(count > 0 ? [...named, t('{count} other|{count} others', { count })] : named);
+  }
+
   const formats = {
+    list: new Intl.ListFormat(locale),
     day: new Intl.DateTimeFormat(locale, { dateStyle: 'full' }),
-    time: new Intl.DateTimeFormat(locale, { hour: '2-digit', minute: '2-digit' }),
+    time: new Intl.DateTimeFormat(locale, { timeStyle: 'short' }),
     date: new Intl.DateTimeFormat(locale, { dateStyle: 'short' }),
     short: new Intl.DateTimeFormat(locale, { dateStyle: 'short', timeStyle: 'short' }),
     moment: new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'medium' }),
   };
   const isRightToLeft = RIGHT_TO_LEFT.includes(new Intl.Locale(language).maximize().script ?? '');
-  return { language, locale, isRightToLeft, formats, t, tNodes, explain };
+  return { language, locale, isRightToLeft, formats, t, tNodes, explain, listOf };
 }

@@ -2,8 +2,10 @@
 
 import { explain, t } from '../language.js';
 import { $, attempt, notice, sure } from '../page.js';
+import { setText } from '../room/dom.js';
 import { byId, field, labelIcon, onUse } from '../shell/controls.js';
 import { drawSwitches, offerDevices } from './device-controls.js';
+import { KeptHand } from './hand.js';
 import { titleOf } from './names.js';
 import { drawRoster } from './roster.js';
 import { Sender } from './sender.js';
@@ -23,6 +25,9 @@ export class Call {
   #stage;
   #chat;
   #sender;
+  #hand;
+  /** Why the user cannot send or receive now, by that direction. @type {Map<string, string>} */
+  #troubles = new Map();
   #maySend = true;
   /** @type {(ending: Ending) => void} */
   #end = () => {};
@@ -48,17 +53,18 @@ export class Call {
     streams.onStream = (user, kind, player) => (kind === 'audio' ? this.#play(user, player) : this.#stage.show(user, kind, player));
     streams.onSpeaking = users => this.#stage.hear(users);
     streams.onSoundBlocked = () => { $('unblock').hidden = false; };
-    let trouble = '';
     streams.onTrouble = (way, message, code) => {
       const reason = code === 'MediaUnavailable' ? t('No media server is available.') : explain({ code, message: message ?? '' });
-      if ($('notice').textContent === trouble) notice(''); // Another notice stays.
-      if (message === null) return;
-      console.warn(message);
-      trouble = way === 'send'
-        ? t('You cannot be seen or heard: {reason}', { reason })
-        : t('You cannot see or hear the others: {reason}', { reason });
-      notice(trouble);
+      if (message === null) this.#troubles.delete(way);
+      else {
+        console.warn(message);
+        this.#troubles.set(way, way === 'send'
+          ? t('You cannot be seen or heard: {reason}', { reason })
+          : t('You cannot see or hear the others: {reason}', { reason }));
+      }
+      this.#drawTrouble();
     };
+    this.#hand = new KeptHand(conference, this.#me);
   }
 
   /** Resolves when the user is no longer in the conference. */
@@ -94,6 +100,9 @@ export class Call {
     const ending = await this.#ended;
     running.abort();
     this.#sender.stop();
+    this.#hand.forget();
+    this.#troubles.clear();
+    this.#drawTrouble();
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     if (ending?.code === 'Ended') this.#chat.showAfterEnd();
     return ending;
@@ -191,6 +200,12 @@ export class Call {
     if (speaker && voice.sinkId !== speaker) voice.setSinkId?.(speaker).catch(() => {}); // If the device is gone, the default one plays.
   }
 
+  /** It stays for as long as it is true, whatever the user does meanwhile. */
+  #drawTrouble() {
+    setText($('trouble'), this.#troubles.get('send') ?? [...this.#troubles.values()].join(' '));
+    drawSwitches(this.#devices, $('mute'), $('camera'), this.#troubles.has('send'));
+  }
+
   #draw() {
     const { people, count, hosts, locked, pinned, node } = this.#conference;
     const media = this.#sender.allowed;
@@ -199,7 +214,8 @@ export class Call {
       t('{count} person|{count} people', { count }), locked && t('locked'), !this.#maySend && t('You are in the audience'),
     ].filter(Boolean).join(' · ');
     for (const part of document.querySelectorAll('.for-hosts')) part.toggleAttribute('hidden', !hosts.has(this.#me));
-    drawSwitches(this.#devices, $('mute'), $('camera'));
+    this.#drawTrouble();
+    this.#hand.update().catch(error => notice(explain(error)));
     $('mute').hidden = !media.includes('audio');
     $('camera').hidden = !media.includes('camera');
     $('screen').hidden = !media.includes('screen') || !navigator.mediaDevices?.getDisplayMedia;

@@ -10,12 +10,15 @@ import { labelIcon } from '../shell/controls.js';
  * @param {Devices} devices
  * @param {HTMLElement} audio
  * @param {HTMLElement} camera
+ * @param {boolean} isCutOff Whether nothing reaches the others. A device can still be turned off for when that ends.
  */
-export function drawSwitches(devices, audio, camera) {
-  if (devices.isOn('audio')) labelIcon(audio, t('Turn the microphone off'), 'mic');
+export function drawSwitches(devices, audio, camera, isCutOff = false) {
+  if (devices.isOn('audio')) labelIcon(audio, t('Turn the microphone off'), isCutOff ? 'mic-off' : 'mic');
   else labelIcon(audio, t('Turn the microphone on'), 'mic-off');
-  if (devices.isOn('camera')) labelIcon(camera, t('Turn the camera off'), 'video');
+  if (devices.isOn('camera')) labelIcon(camera, t('Turn the camera off'), isCutOff ? 'video-off' : 'video');
   else labelIcon(camera, t('Turn the camera on'), 'video-off');
+  audio.classList.toggle('cut-off', isCutOff && devices.isOn('audio'));
+  camera.classList.toggle('cut-off', isCutOff && devices.isOn('camera'));
 }
 
 /**

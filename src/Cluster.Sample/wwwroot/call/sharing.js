@@ -2,7 +2,8 @@
 
 import { explain, t } from '../language.js';
 import { $ } from '../page.js';
-import { Completion } from '../room/completion.js';
+import { completePerson } from '../room/suggestions.js';
+import { words } from '../shell/names.js';
 import { byId, field, onUse } from '../shell/controls.js';
 import { timeOf } from './names.js';
 
@@ -16,7 +17,7 @@ export function offerSharing(client, conference) {
   const page = new URL('conference.html', location.href).href;
   const audience = conference.webinar ? '&audience' : '';
   field('link').value = `${page}?${new URLSearchParams({ name: conference.name })}${audience}`;
-  new Completion(field('whom'), async text => (await client.searchUsers(text)).profiles, t('People'));
+  const whom = completePerson(field('whom'), () => client, words);
   onUse('share', () => {
     $('shared').textContent = '';
     byId('sharing', HTMLDialogElement).showModal();
@@ -24,8 +25,7 @@ export function offerSharing(client, conference) {
   inDialog('copy-link', () => copy(field('link')));
   inDialog('copy-guest-link', () => copy(field('guest-link')));
   inDialog('invite', async () => {
-    const name = field('whom').value.trim();
-    const [found] = (await client.users([name])).profiles;
+    const [found] = (await client.users([whom()])).profiles;
     if (!found) return t('There is no user of that name.');
     await conference.do('invite', { whom: found.user });
     field('whom').value = '';

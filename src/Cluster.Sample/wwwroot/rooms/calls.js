@@ -67,9 +67,10 @@ export async function startCall(store, room, title) {
   try {
     await new Conference(store.connection.client, name).schedule();
     if (tab?.closed) return; // The user has given up waiting.
-    // Clients that do not know the type show the link.
+    // Clients that do not know the type show the link. Quotes, previews and screen readers get its label.
     const link = new URL(`conference.html?${new URLSearchParams({ name })}`, location.href).href;
-    const { seq } = await reported(store, store.actsIn(room).send({ text: link, type: CALL_TYPE, data: { conference: name } }));
+    const text = `[${t('A call has been started.')}](${link})`;
+    const { seq } = await reported(store, store.actsIn(room).send({ text, type: CALL_TYPE, data: { conference: name } }));
     if (tab && seq) watchForHangUp(store, { room, seq, tab });
   } catch (error) {
     tab?.close();

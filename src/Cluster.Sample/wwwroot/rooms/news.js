@@ -1,9 +1,6 @@
-// Decides what deserves the user's attention now. It depends on what is unread or ringing, and not on how the page has learned of it.
+// Decides which calls ring now. It depends on a room's messages, and not on how the page has learned of them.
 
-import { levelOf } from '../store/membership.js';
-import { isUnread } from '../store/read-position.js';
-
-/** @import { Item, OwnRoom } from '../actor-cluster-client.js' */
+/** @import { Item } from '../actor-cluster-client.js' */
 
 export const CALL_TYPE = 'call';
 export const DECLINED_TYPE = 'call-declined';
@@ -19,27 +16,12 @@ export function conferenceOf({ type, data, edited }) {
 }
 
 /**
- * How many of a room's unread messages the user wants to be notified of.
- * @param {OwnRoom} entry
- * @param {number} now
- */
-export const wantedIn = (entry, now) => ({ all: entry.unread, mentions: entry.mentions ?? 0, none: 0 })[levelOf(entry, now)];
-
-/**
  * @param {Item} call
  * @param {Item[]} messages Those after it are among them.
  * @param {string} me
  */
-const isHandled = ({ seq, reactions }, messages, me) =>
+export const isHandled = ({ seq, reactions }, messages, me) =>
   reactions?.[ANSWERED]?.includes(me) || messages.some(({ user, reply }) => user === me && reply === seq);
-
-/**
- * @param {Item[]} messages A room's newest.
- * @param {number} position
- * @param {string} me
- */
-export const noticesIn = (messages, position, me) => messages.filter(message =>
-  isUnread(message, position, me) && message.stream !== 'open' && !(conferenceOf(message) && isHandled(message, messages, me)));
 
 /**
  * Each caller's last call, if it still rings.

@@ -99,7 +99,8 @@ export class Ringing {
       }, 'primary'),
       button(t('Decline'), () => {
         this.#silence(line);
-        this.#store.actsIn(room).send({ text: t('I cannot take the call.'), reply: call.seq, answers: call.seq, type: DECLINED_TYPE });
+        const reply = { reply: call.seq, answers: call.seq, inRoom: true };
+        this.#store.actsIn(room).send({ text: t('I cannot take the call.'), ...reply, type: DECLINED_TYPE });
       }));
     this.#calls.add({ room, call, line });
     setTimeout(() => this.#end(other => other.line === line), remainingMs);

@@ -1,7 +1,6 @@
 // Small parts of the pages' forms.
 
-import { t } from '../language.js';
-import { attempt, notice } from '../page.js';
+import { attempt } from '../page.js';
 
 export { isComposing } from '../room/dom.js';
 
@@ -41,14 +40,4 @@ export function onUse(id, action) {
 export function labelIcon(button, label, icon = button.dataset.icon) {
   button.ariaLabel = button.title = label;
   button.dataset.icon = icon;
-}
-
-/** @param {string} address */
-export async function copyLink(address) {
-  try {
-    await navigator.clipboard.writeText(address);
-    notice(t('The link is copied.'), 'done');
-  } catch {
-    notice(t('Copy this link: {address}', { address }));
-  }
 }

@@ -19,6 +19,7 @@ return await ClusterHost.RunAsync(args, args =>
         .AddErrorDescriber<AccountRules>()
         .AddClusterAccounts(); // Signing out, a new password, a lock and a deletion reach the chat.
     builder.Services.AddSingleton<ILookupNormalizer, AccountRules>();
+    builder.Services.AddSingleton<IPasswordHasher<IdentityUser>, NormalizedPasswords>();
     builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the other nodes' cookies.
     builder.Services.AddScoped<IUserDirectory, People>();
     builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireRole("admin"));
@@ -37,9 +38,11 @@ return await ClusterHost.RunAsync(args, args =>
             .WithDatabaseSetup(Tables.CreateMissingAsync)
             .WithPresence()
             .WithChatRooms()
+            .WithConfiguredAssistant(builder.Configuration)
     );
 
     var app = builder.Build();
+    app.UseErrorPages();
     app.Use(
         (context, next) =>
         {

@@ -50,7 +50,14 @@ public sealed record ChatMessage(string Text)
 /// <param name="Bytes">Its length.</param>
 public sealed record MessageFile(string Id, string Name, string ContentType, long Bytes)
 {
-    internal static MessageFile Of(RoomFile file) => new(file.Id, file.Name, file.Type, file.Bytes);
+    /// <summary>
+    /// The id of the small picture that clients show in its place; null for none. The sender has made it, so code that
+    /// checks pictures must open this one too.
+    /// </summary>
+    public string? ThumbnailId { get; init; }
+
+    internal static MessageFile Of(RoomFile file) =>
+        new(file.Id, file.Name, file.Type, file.Bytes) { ThumbnailId = file.Thumbnail?.Id };
 }
 
 /// <summary>An emoji under a message.</summary>

@@ -9,6 +9,15 @@ public sealed class InboxOptions
     /// <summary>Whether members of a room of up to 20 see how far the others have read.</summary>
     public bool Receipts { get; set; }
 
+    /// <summary>
+    /// Whether a reply counts as a mention of the members who have begun its thread or written in it before.
+    /// </summary>
+    /// <remarks>
+    /// That covers counts, the list of mentions, notices and missed messages. A webhook needs its own
+    /// <c>ReplyNotices</c> as well.
+    /// </remarks>
+    public bool ReplyNotices { get; set; }
+
     /// <summary>Whether owners and admins may delete rooms through a client.</summary>
     public bool ClientsDeleteRooms { get; set; }
 

@@ -2,6 +2,7 @@
 
 import { addressOf } from '../../actor-cluster-client.js';
 import { button, element, isTouchScreen, isolated, setText } from '../dom.js';
+import { Emblem, icon } from '../icons.js';
 import { byArrows } from '../keys.js';
 import { folded } from '../../text/mentions.js';
 import { mayHaveArrived } from '../../outbox/commands.js';
@@ -15,6 +16,7 @@ import { LIST_CSS } from './styles.js';
  * @property {string} [author] Of the preview.
  * @property {string} [preview]
  * @property {string} [time]
+ * @property {boolean} [hasDraft]
  * @property {import('../../outbox/queue.js').Entry} [rejected]
  * @property {Node | null} [content] It replaces the standard parts.
  * @property {{show: string, words: string}} [presence]
@@ -39,13 +41,12 @@ export class ListView {
    * @param {ShadowRoot} root It gets the styles; the caller places `node`.
    * @param {import('../../text/words.js').Words} words
    * @param {(room: string) => unknown} choose
-   * @param {HTMLElement | null} field The down arrow leads from it into the list.
    */
-  constructor(root, words, choose, field = null) {
+  constructor(root, words, choose) {
     root.adoptedStyleSheets = [styleSheet(), styleSheet(LIST_CSS)];
     this.#words = words;
     this.#choose = choose;
-    this.#stopAt = byArrows(this.node, 'button', field);
+    this.#stopAt = byArrows(this.node, 'button');
     this.node.ariaLabel = words.t('Your rooms');
     this.node.addEventListener('pointermove', () => isTouchScreen() || this.#holdOrder(AIMING_MS));
     this.node.addEventListener('pointerleave', () => this.#holdOrder(0));
@@ -54,12 +55,13 @@ export class ListView {
   /**
    * @param {Listed[]} rooms
    * @param {string | null | undefined} selected
+   * @param {import('../../store/profiles.js').Profiles} profiles
    */
-  show(rooms, selected) {
+  show(rooms, selected, profiles) {
     const former = this.#lines;
     this.#lines = new Map(rooms.map(entry => {
       const line = former.get(entry.room) ?? new Line(() => this.#choose(entry.room));
-      line.fill(entry, entry.room === selected, this.#words);
+      line.fill(entry, entry.room === selected, this.#words, profiles);
       if (!line.node.parentNode) this.node.append(line.node);
       return [entry.room, line];
     }));
@@ -88,6 +90,13 @@ export class ListView {
 
   focus() { this.#current?.focus(); }
 
+  /** Returns false if no room is shown. */
+  focusFirst() {
+    const first = [...this.#lines.values()].find(line => !line.node.hidden)?.button;
+    first?.focus();
+    return first !== undefined;
+  }
+
   get #current() { return [...this.#lines.values()].find(line => line.button.ariaCurrent === 'true')?.button; }
 
   get #sorted() { return [...this.#lines.values()].map(line => line.node); }
@@ -114,6 +123,8 @@ export class ListView {
 }
 
 class Line {
+  #emblem = new Emblem();
+  #draft = element('span', { part: 'draft', class: 'draft' });
   #label = isolated('', { part: 'label', class: 'label' });
   #note = element('span', { part: 'note', class: 'aside' });
   #mentions = element('span', { part: 'mentions', class: 'mentions' });
@@ -132,15 +143,19 @@ class Line {
    * @param {Listed} entry
    * @param {boolean} isSelected
    * @param {import('../../text/words.js').Words} words
+   * @param {import('../../store/profiles.js').Profiles} profiles
    */
-  fill(entry, isSelected, { t }) {
-    const { room, label, author, preview = '', time, invited, unread, mentions = 0, presence, rejected, content } = entry;
-    const parts = content ? [content] : [this.#label, this.#note, this.#mentions, this.#mark, this.#preview];
+  fill(entry, isSelected, { t }, profiles) {
+    const { room, label, author, preview = '', time, invited, unread, mentions = 0, presence, rejected, content, hasDraft } = entry;
+    const parts = content
+      ? [content] : [this.#emblem.node, this.#label, this.#note, this.#draft, this.#mentions, this.#mark, this.#preview];
     if (this.button.firstChild !== parts[0]) this.button.replaceChildren(...parts);
     const joined = (/** @type {unknown[]} */ parts, separator = ' ') => parts.filter(Boolean).join(separator);
     const silence = entry.notify === 'none' ? t('Silent') : levelOf(entry, Date.now()) === 'none' && t('Muted');
     const failure = rejected && (mayHaveArrived(rejected) ? t('Possibly not sent') : t('Not sent'));
     setText(this.#label, label);
+    this.#emblem.draw(room, label, profiles, presence?.show);
+    if (this.#draft.hasChildNodes() !== Boolean(hasDraft)) this.#draft.replaceChildren(...hasDraft ? [icon('pencil'), t('Draft')] : []);
     if (this.#preview.textContent !== joined([author, preview], ': ')) {
       this.#preview.replaceChildren(...author ? [isolated(author), ': '] : [], ...preview ? [isolated(preview)] : []);
     }

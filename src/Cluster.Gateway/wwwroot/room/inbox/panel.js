@@ -7,11 +7,11 @@ import { custom } from '../custom.js';
 import { element, frameAttributesOf, setText } from '../dom.js';
 import { UnsentBar } from '../outgoing.js';
 import { StatusBanner } from '../status.js';
-import { unformatted } from '../text.js';
+import { listedOf } from './entries.js';
 import { ListView } from './list-view.js';
 import { NotifyChoice } from './notify-choice.js';
 
-/** @import { Message, OwnRoom } from '../../actor-cluster-client.js' */
+/** @import { OwnRoom } from '../../actor-cluster-client.js' */
 /** @import { RoomRenderer } from '../../actor-cluster-room-list.js' */
 /** @import { Store } from '../../store/store.js' */
 
@@ -19,7 +19,6 @@ export class InboxPanel {
   #words;
   #hasMarkdown;
   #banner;
-  #list;
   #choice;
   #empty;
   #unsent = new UnsentBar();
@@ -40,7 +39,7 @@ export class InboxPanel {
     this.#words = words;
     this.#hasMarkdown = hasMarkdown;
     this.#banner = new StatusBanner(words, reconnect);
-    this.#list = new ListView(root, words, choose);
+    this.list = new ListView(root, words, choose);
     this.#empty = element('p', { part: 'empty', class: 'empty', hidden: '' }, t('You have no conversations yet.'));
     this.#choice = new NotifyChoice(words, (room, change) => {
       this.notify('');
@@ -51,8 +50,9 @@ export class InboxPanel {
       }
     });
     this.#choice.draw(undefined);
-    root.replaceChildren(element('nav', { ...frameAttributesOf(words), 'aria-label': t('Your rooms') },
-      this.#banner.node, this.#unsent.node, this.#empty, this.#list.node, this.#choice.node, this.#notice));
+    this.node = element('nav', { ...frameAttributesOf(words), 'aria-label': t('Your rooms') },
+      this.#banner.node, this.#unsent.node, this.#empty, this.list.node, this.#choice.node, this.#notice);
+    root.replaceChildren(this.node);
   }
 
   /** @param {string} message */
@@ -67,9 +67,6 @@ export class InboxPanel {
   draw(store, rooms, selected, renderRow) {
     const words = this.#words;
     const { list, profiles, conversations } = (this.#store = store).connection;
-    const messages = store.queue.entries.filter(isMessage).filter(entry => !entry.isWithdrawn);
-    const rejected = new Map(messages.filter(entry => entry.rejection).map(entry => [entry.room, entry]));
-    const waiting = new Set(messages.filter(entry => !entry.rejection && entry.room !== selected).map(entry => entry.room));
     this.#banner.draw(store.connection);
     this.#empty.hidden = !list.isLoaded || rooms.length > 0;
     setText(this.#notice, list.failure ? words.explain(list.failure) : this.#fault);
@@ -79,18 +76,11 @@ export class InboxPanel {
     this.#choice.draw(rooms.find(entry => entry.room === selected && !entry.invited));
     const former = this.#rendered;
     this.#rendered = new Map();
-    this.#list.show(rooms.map(entry => {
-      const looks = {
-        label: labelOf(entry, profiles, words),
-        author: '',
-        preview: '',
-        ...(entry.last && this.#previewOf(entry.last, store)),
-        ...(waiting.has(entry.room) && { author: '', preview: words.t('Sending…') }),
-        ...(rejected.has(entry.room) && { author: '', preview: rejected.get(entry.room)?.draft.text ?? '' }),
-      };
-      const content = renderRow && this.#render(renderRow, entry, looks, former.get(entry.room));
-      return { ...entry, ...looks, content, rejected: rejected.get(entry.room) };
-    }), selected);
+    const entries = new Map(rooms.map(entry => [entry.room, entry]));
+    this.list.show(listedOf(rooms, selected, { store, words, hasMarkdown: this.#hasMarkdown }).map(listed => ({
+      ...listed,
+      content: renderRow && this.#render(renderRow, entries.get(listed.room) ?? listed, listed, former.get(listed.room)),
+    })), selected, profiles);
   }
 
   /**
@@ -113,18 +103,5 @@ export class InboxPanel {
     const node = content instanceof DocumentFragment ? element('span', {}, content) : content; // A fragment is empty once it is placed.
     this.#rendered.set(entry.room, { inputs, node });
     return node;
-  }
-
-  /**
-   * @param {Message} last
-   * @param {Store} store
-   */
-  #previewOf({ user, text, files, deleted, stream, at }, store) {
-    const words = this.#words;
-    const { t, formats } = words;
-    const time = (new Date(at).toDateString() === new Date().toDateString() ? formats.time : formats.date).format(at);
-    if (deleted) return { time, preview: t('This message was deleted.') };
-    const content = unformatted(text, this.#hasMarkdown) || files[0]?.name || (stream === 'open' ? t('(writing…)') : t('Message'));
-    return { time, author: user === store.user ? t('You') : store.connection.profiles.nameOf(user, words), preview: content };
   }
 }

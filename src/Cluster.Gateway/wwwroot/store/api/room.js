@@ -156,11 +156,11 @@ export class PublicRoom {
    * @param {number} root
    * @param {SendOptions} [options]
    */
-  #send(text, root, { files, type, data, replyTo } = {}) {
+  #send(text, root, { files, type, data, replyTo, inRoom } = {}) {
     const { store } = this.#context;
     const answered = replyTo ? this.#conversation?.find(replyTo) : undefined;
     const reply = root || answered?.reply || replyTo || undefined;
-    const message = { text, files: Array.from(files ?? []), type, data, reply, answers: replyTo || undefined };
+    const message = { text, files: Array.from(files ?? []), type, data, reply, answers: replyTo || undefined, inRoom };
     const outcome = store.actsIn(this.#key).send(message);
     const key = draftKeyOf(this.#room, root);
     const draft = store.drafts.get(key);

@@ -85,7 +85,7 @@ export function messageRow(item, room, context) {
     kind: 'message', key: unconfirmed.keyOf(room, seq), id: seq, seq, state: 'sent', author: profileRow(item.user, context), at: item.at,
     text: (stream === 'open' ? client.textSoFar(room, seq) : undefined) ?? item.text ?? '',
     type: item.type ?? '', data: item.data, files: item.files ?? [], reactions, thread: item.reply || null, answers: item.answers ?? null,
-    isEdited: item.edited === true, isDeleted: item.deleted === true, isSystem: item.system === true,
+    inRoom: item.inRoom === true, isEdited: item.edited === true, isDeleted: item.deleted === true, isSystem: item.system === true,
     mentionsMe: mentions.has(room, item), stream, progress: null, rejection: null,
   };
 }
@@ -103,7 +103,7 @@ export function outgoingRow(entry, context) {
     author: { ...profileRow(context.store.user, context), isMe: true, ...(!context.store.user && { name: context.words.t('You') }) },
     key, at, text: draft.text, type: draft.type ?? '', data: /** @type {Item['data']} */ (draft.data), files, reactions: [],
     thread: draft.reply || null, answers: draft.answers ?? null, isEdited: false, isDeleted: false, isSystem: false, mentionsMe: false,
-    stream: null, progress,
+    inRoom: draft.inRoom === true, stream: null, progress,
   };
   if (seq) return { kind: 'message', id: seq, seq, state: 'sent', ...content, rejection: null };
   const reason = rejection && rejectionRow(entry, context);

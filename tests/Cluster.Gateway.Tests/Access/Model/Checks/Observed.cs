@@ -18,6 +18,8 @@ internal static class Observed
             "search" or "mentions" or "pinnedMessages" => Each(body, "found", found =>
                 Item(labelOf(found), found["item"]!)
             ),
+            "threads" => Each(body, "threads", Thread),
+            "answers" => Each(body, "answers", answer => [$"#{answer["seq"]} awaits {answer["user"]}"]),
             "info" when body["admin"] is not null => Info(label, body).Append($"{label} is administered"),
             "info" => Info(label, body),
             "directory" => Each(body, "listed", room => Info(labelOf(room), room)),
@@ -35,6 +37,16 @@ internal static class Observed
             _ => Shows("the answer", body),
         };
     }
+
+    private static IEnumerable<string> Thread(JsonNode thread) =>
+        [
+            $"#{thread["seq"]} has writer {thread["user"]}",
+            $"#{thread["seq"]} has {thread["seq"]} by {thread["user"]}",
+            .. Each(thread, "writers", writer =>
+                Each(writer, "seqs", seq => [$"#{thread["seq"]} has {seq} by {writer["user"]}"])
+                    .Append($"#{thread["seq"]} has writer {writer["user"]}")
+            ),
+        ];
 
     public static IEnumerable<string> Item(string label, JsonNode item)
     {

@@ -30,8 +30,18 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     /// <summary>The file, if the user may download it.</summary>
     public Upload? FileFor(string user, string id) =>
         ReadsFrom(user) is { } first
-            ? From(first).SelectMany(entry => entry.Files).FirstOrDefault(file => file.Id == id)
+            ? From(first)
+                .SelectMany(entry => entry.Files.Concat(entry.Thumbnails))
+                .FirstOrDefault(file => file.Id == id)
             : null;
+
+    /// <summary>A message and its replies, also deleted ones; none if it has expired.</summary>
+    public List<Entry> ThreadOf(long root) =>
+        From(root).Where(entry => entry.Kind == "message" && (entry.Seq == root || entry.Reply == root)).ToList()
+            is [var first, ..] thread
+        && first.Seq == root
+            ? thread
+            : [];
 
     public override void Erase(string user)
     {
@@ -143,6 +153,12 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         Unsent.RemoveAll(files.Contains);
         var message = AddMessage(call);
         message.Files.AddRange(files);
+        var thumbnail = (string?)call.Fields["thumbnails"]?[0]?["id"];
+        if (files is [{ IsPicture: true }])
+            message.Thumbnails.AddRange(
+                Unsent.Where(file => file.Id == thumbnail && file.User == call.User && file.IsPicture)
+            );
+        Unsent.RemoveAll(message.Thumbnails.Contains);
         Mention(message);
         return message;
     }
@@ -212,6 +228,13 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
                 .Text.Split(' ')
                 .Where(word => word is ['@' or '＠', ..])
                 .Select(word => word[1..])
+                .Concat(Kind == "direct" ? [] : WritersBefore(message))
                 .Where(user => user != message.User && Stays.ContainsKey(user)),
         ];
+
+    /// <summary>Those who have written in a reply's thread before it, during their present stay.</summary>
+    private IEnumerable<string> WritersBefore(Entry reply) =>
+        from entry in ThreadOf(reply.Reply)
+        where entry.Seq < reply.Seq && Stays.TryGetValue(entry.User, out var stay) && entry.Seq > stay.Since
+        select entry.User;
 }

@@ -34,6 +34,8 @@ internal sealed class Entry(long seq, string kind, string user)
 
     public List<Upload> Files { get; } = [];
 
+    public List<Upload> Thumbnails { get; } = [];
+
     public HashSet<(string Emoji, string User)> Reactions { get; } = [];
 
     public HashSet<string> Mentioned { get; set; } = [];
@@ -69,6 +71,7 @@ internal sealed class Entry(long seq, string kind, string user)
         Text = Data = "";
         Draft = null;
         Files.Clear();
+        Thumbnails.Clear();
         Reactions.Clear();
         IsDeleted = true;
     }
@@ -87,8 +90,11 @@ internal sealed class Entry(long seq, string kind, string user)
     }
 }
 
-/// <summary>A file, whose content is its name.</summary>
-internal sealed record Upload(string Id, string Name, string User);
+/// <summary>A file, whose content is its name, after a signature if it is a picture.</summary>
+internal sealed record Upload(string Id, string Name, string User, bool IsPicture)
+{
+    public string Content => (IsPicture ? "GIF89a " : "") + Name;
+}
 
 /// <summary>One membership, from a join to its end.</summary>
 /// <param name="since">The join.</param>

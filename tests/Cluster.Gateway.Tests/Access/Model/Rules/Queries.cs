@@ -29,6 +29,8 @@ internal sealed class Queries(World world, Call call)
             "pinnedMessages" => FirstReadable is { } first
                 ? Items(Room, first, ((ChatModel)Room).Pinned.Contains)
                 : "NotInRoom",
+            "threads" => FirstReadable is { } first ? Threads(first) : "NotInRoom",
+            "answers" => FirstReadable is null ? "NotInRoom" : new Facts(), // The model's bots are no assistants.
             "info" when MayDescribe && call.IsAdmin => Info((ChatModel)Room, withData: true)
                 .Require($"{Room.Label} is administered"),
             "info" => MayDescribe ? Info((ChatModel)Room, withData: true) : "NotInRoom",
@@ -70,7 +72,7 @@ internal sealed class Queries(World world, Call call)
             if (room is not ChatModel chat)
                 continue;
             var files = chat
-                .Log.SelectMany(entry => entry.Files)
+                .Log.SelectMany(entry => entry.Files.Concat(entry.Thumbnails))
                 .Concat([.. chat.Unsent, .. chat.Abandoned])
                 .Where(file => file.User == User);
             facts.Allow(Facts.Shows("export", files.Select(file => file.Name)));
@@ -144,6 +146,16 @@ internal sealed class Queries(World world, Call call)
 
     private Facts Mentions(ChatModel room) =>
         Items(room, room.Stays[User].From, message => world.Mentions(message, User));
+
+    private Facts Threads(long first) =>
+        new Facts().Require(
+            from root in call.Fields["seqs"]!.AsArray().Select(seq => (long)seq!)
+            where root >= first
+            from entry in ((ChatModel)Room).ThreadOf(root)
+            from fact in (string[])[$"#{root} has writer {entry.User}", $"#{root} has {entry.Seq} by {entry.User}"]
+            where entry.Seq == root || entry.IsMessage || fact.Contains("writer", StringComparison.Ordinal)
+            select fact
+        );
 
     private Facts Receipts() =>
         new Facts().Require(

@@ -24,7 +24,7 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
                     CallAsync(Member(room), "read", room, new() { ["seq"] = 1 + Dice.Below(room.Head + 2) })
                 )
             ),
-            new(3, () => OnAsync<ChatModel>(UploadAsync)),
+            new(3, () => OnAsync<ChatModel>(SendFileAsync)),
             new(3, () => OnAsync<ChatModel>(room => DownloadAsync(room, Member(room)))),
             new(1, UseFormerUrlAsync),
         ];
@@ -49,7 +49,7 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
         var url = new Uri(Scene.Node.Url, (string)answer.Body["url"]!);
         _downloads.Add((user, room, file, url));
         using var response = await Scene.Node.Http.GetAsync(url);
-        if (await response.Content.ReadAsStringAsync() != file.Name)
+        if (await response.Content.ReadAsStringAsync() != file.Content)
             Scene.Findings.Add(Violation.Missed, "download", $"status {response.StatusCode}");
     }
 
@@ -86,31 +86,46 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
         );
     }
 
-    private async Task UploadAsync(ChatModel room)
+    private async Task SendFileAsync(ChatModel room)
     {
         var user = Member(room);
-        var name = Dice.Marker();
-        var answer = await CallAsync(user, "attach", room, new() { ["name"] = name, ["bytes"] = name.Length });
-        if (answer is not { IsAccepted: true })
+        if (await UploadAsync(room, user) is not { } file)
             return;
-        using var content = new StringContent(name);
+        var fields = new JsonObject { ["text"] = Text(), ["files"] = new JsonArray(file.Id) };
+        if (Dice.Chance(60) && await UploadAsync(room, Dice.Chance(85) ? user : Member(room)) is { } small)
+            fields["thumbnails"] = new JsonArray(
+                new JsonObject
+                {
+                    ["file"] = file.Id,
+                    ["id"] = small.Id,
+                    ["width"] = 4,
+                    ["height"] = 3,
+                }
+            );
+        await CallAsync(Dice.Chance(90) ? user : Member(room), "say", room, fields);
+    }
+
+    private async Task<Upload?> UploadAsync(ChatModel room, string user)
+    {
+        var file = new Upload("", Dice.Marker(), user, IsPicture: Dice.Chance(75));
+        var answer = await CallAsync(
+            user,
+            "attach",
+            room,
+            new() { ["name"] = file.Name, ["bytes"] = file.Content.Length }
+        );
+        if (answer is not { IsAccepted: true })
+            return null;
+        using var content = new StringContent(file.Content);
         using var response = await Scene.Node.Http.PostAsync(
             new Uri(Scene.Node.Url, (string)answer.Body["url"]!),
             content
         );
-        var file = new Upload(
-            (string)JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["id"]!,
-            name,
-            user
-        );
+        var stored = JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!;
+        file = file with { Id = (string)stored["id"]! };
         room.Uploads.Add(file);
         room.Unsent.Add(file);
-        await CallAsync(
-            Dice.Chance(90) ? user : Member(room),
-            "say",
-            room,
-            new() { ["text"] = Text(), ["files"] = new JsonArray(file.Id) }
-        );
+        return file;
     }
 
     /// <summary>A URL must not outlast the right to the file.</summary>

@@ -17,6 +17,7 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
             new(3, () => SearchAsync(null, Dice.Of(Users))),
             new(5, () => CallAsync(Dice.Of(Users), "rooms")),
             new(2, RecountAsync),
+            new(3, () => OnAsync<ChatModel>(AboutMessagesAsync)),
             new(2, () => CallAsync(Dice.Of(Users), "mentions", fields: Page())),
             new(3, () =>
                 OnAsync<ChatModel>(room => CallAsync(Dice.Of(UsersOf(room)), Dice.Of("info", "pinnedMessages"), room))
@@ -82,6 +83,16 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
         return Scene.CallAsync(new Call(user, "search", room) { Fields = fields });
     }
 
+    private Task AboutMessagesAsync(ChatModel room)
+    {
+        var seqs = room.Log.Select(entry => entry.Reply).Where(root => root > 0).Append(1 + Dice.Below(room.Head + 2));
+        var fields = new JsonObject
+        {
+            ["seqs"] = new JsonArray([.. seqs.Distinct().TakeLast(10).Select(seq => (JsonNode)seq)]),
+        };
+        return CallAsync(Member(room), Dice.Of("threads", "threads", "threads", "answers"), room, fields);
+    }
+
     /// <summary>
     /// Lists right after the stored counts have caught up, so that later steps change what is stored.
     /// </summary>
@@ -91,6 +102,9 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
         var writer = new UncountedWriter(store.Address, store.WriteAsync);
         await writer.StepAsync(default);
         await writer.CleanUpAsync(default);
+        var replies = new ReplyWriter(store.Address, store.WriteAsync);
+        await replies.StepAsync(default);
+        await replies.CleanUpAsync(default);
         foreach (var user in Accounts)
             await CallAsync(user, "rooms");
     }

@@ -40,6 +40,7 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
 
     public static bool Carries(Call call) =>
         !call.Flag("streamed")
+        && call.Fields["thumbnails"] is null
         && (
             call.Room is ConferenceModel
                 ? call.Name is "join" or "leave" or "say" or "delete" or "do"

@@ -12,6 +12,9 @@ public sealed class LoginModel(SignInManager<IdentityUser> signIns) : AccountPag
     [BindProperty]
     public string? Email { get; set; }
 
+    public IActionResult OnGet(string? returnUrl) =>
+        User.Identity?.IsAuthenticated == true ? Return(returnUrl) : Page();
+
     public async Task<IActionResult> OnPostAsync(string? password, bool remember, string? returnUrl)
     {
         var user = await Users.FindByEmailAsync(Email ?? "");
@@ -20,6 +23,9 @@ public sealed class LoginModel(SignInManager<IdentityUser> signIns) : AccountPag
         if (user is null || !await CheckPasswordAsync(user, password, Wrong))
             return Page();
         await SignIns.SignInAsync(user, remember);
-        return LocalRedirect(Url.IsLocalUrl(returnUrl) && returnUrl.All(char.IsAscii) ? returnUrl : "~/");
+        return Return(returnUrl);
     }
+
+    private LocalRedirectResult Return(string? url) =>
+        LocalRedirect(Url.IsLocalUrl(url) && url.All(char.IsAscii) ? url : "~/");
 }

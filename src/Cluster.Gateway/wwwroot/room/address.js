@@ -1,4 +1,4 @@
-// Links to a room and to a message. They are in the fragment, which no server or proxy logs.
+// Links to a room and to a message. They are in the URL's fragment, which no server or proxy logs.
 
 import { addressOf, directRoom, privateRoom } from '../actor-cluster-client.js';
 
@@ -27,4 +27,22 @@ export function placeOf(fragment, me) {
   const key = id ? privateRoom(id) : users.length > 0 ? directRoom(users.find(user => user !== me) ?? me) : fields.get('room');
   const seq = Number(fields.get('message'));
   return key ? { key, seq: Number.isSafeInteger(seq) && seq > 0 ? seq : 0 } : null;
+}
+
+/**
+ * Makes the page's URL name a room. The entry of an open panel makes way for it.
+ * @param {string | null} key
+ * @param {string} me
+ * @param {boolean} replaces Whether Back skips the former room.
+ */
+export function showAddress(key, me, replaces = false) {
+  const address = location.pathname + location.search + (key ? fragmentOf(key, me) : '');
+  if (history.state?.isPanel || replaces) history.replaceState(null, '', address);
+  else if ((placeOf(location.hash, me)?.key ?? null) !== key) history.pushState(null, '', address);
+}
+
+/** @param {boolean} isOpen An open panel is an entry of the browser's history, so that Back closes it. */
+export function showPanelInHistory(isOpen) {
+  if (isOpen) history.pushState({ isPanel: true }, '');
+  else if (history.state?.isPanel) history.back();
 }

@@ -1,0 +1,87 @@
+// Draws the files of a message: pictures, and cards for all else.
+
+import { showDialog } from '../dialog.js';
+import { button, element, isolated } from '../dom.js';
+import { icon, iconButton } from '../icons.js';
+import { pictureOf, plainUrlOf } from './pictures.js';
+import { mediaTypeOf, playerOf } from './player.js';
+
+/** @import { RoomFile } from '../../actor-cluster-client.js' */
+/** @import { LineContext } from '../lines.js' */
+
+const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
+/** The bounds of a picture's box, in pixels. */
+const [WIDTH_MAX, HEIGHT_MAX, SIDE_MIN] = [320, 240, 64];
+
+/**
+ * A message is drawn again for each reaction. Its pictures and players stay.
+ * @param {RoomFile[]} files
+ * @param {LineContext} context
+ */
+export function attachmentsOf(files, context) {
+  const drawnOf = (/** @type {RoomFile} */ file) => (IMAGE_TYPES.includes(file.type) ? previewOf : cardOf)(file, context);
+  const node = context.drawnFiles.get(files) ?? element('div', { class: 'files' }, ...files.map(drawnOf));
+  context.drawnFiles.set(files, node);
+  return node;
+}
+
+/**
+ * The box depends only on what the message says, so nothing moves when a picture arrives, even if it has another size.
+ * @param {Pick<RoomFile, 'width' | 'height'>} file
+ */
+function boxOf({ width = 224, height = 144 }) {
+  const scale = Math.min(1, WIDTH_MAX / width, HEIGHT_MAX / height);
+  return [width, height].map(side => Math.max(SIDE_MIN, Math.round(side * scale) || 0));
+}
+
+/**
+ * @param {RoomFile} file
+ * @param {LineContext} context
+ */
+function previewOf(file, context) {
+  const { conversation, words } = context;
+  const { t } = words;
+  const framed = (/** @type {string} */ id) => element('span', { class: 'picture' },
+    pictureOf(conversation, id), element('span', { class: 'no-picture' }, t('The picture cannot be loaded.')));
+  const viewer = () => element('div', { class: 'viewer' }, framed(file.id),
+    button(`${t('Download')} (${sizeOf(file.bytes)})`, () => download(file, context), { class: 'plain' }));
+  const label = element('span', { class: 'unseen' }, isolated(file.name), ` (${sizeOf(file.bytes)})`);
+  const node = button(label, opener => showDialog(opener, file.name, words, viewer()), { part: 'file', class: 'file', title: file.name });
+  const [width, height] = boxOf(file);
+  Object.assign(node.style, { width: `${width}px`, aspectRatio: `${width} / ${height}` });
+  node.prepend(framed(file.thumbnail ?? file.id));
+  return node;
+}
+
+/**
+ * @param {RoomFile} file
+ * @param {LineContext} context
+ */
+function cardOf(file, context) {
+  const { conversation, words: { t } } = context;
+  const label = element('span', {}, isolated(file.name), ' ', element('span', { class: 'size' }, `(${sizeOf(file.bytes)})`));
+  const save = button(label, () => download(file, context), { part: 'file', class: 'save', title: t('Download') });
+  const card = element('div', { part: 'card', class: 'card' }, save);
+  save.append(icon('download'));
+  if (!mediaTypeOf(file.name)) save.prepend(icon('file'));
+  else {
+    card.prepend(iconButton('play', t('Play {name}', { name: file.name }), opener => {
+      const failed = () =>
+        player.replaceWith(element('span', { class: 'note' }, t('This browser cannot play the file. Download it instead.')));
+      const player = card.appendChild(playerOf(conversation, file, failed));
+      opener.replaceWith(element('span', { class: 'tool' }, icon('file')));
+      player.focus();
+    }));
+  }
+  return card;
+}
+
+/**
+ * @param {RoomFile} file
+ * @param {LineContext} context
+ */
+const download = ({ id, name }, { conversation }) => conversation.attempt(
+  plainUrlOf(conversation, id).then(href => element('a', { href, download: name, target: '_blank', rel: 'noopener' }).click()));
+
+/** @param {number} bytes */
+export const sizeOf = bytes => (bytes < 2 ** 20 ? `${Math.ceil(bytes / 2 ** 10)} KB` : `${(bytes / 2 ** 20).toFixed(1)} MB`);

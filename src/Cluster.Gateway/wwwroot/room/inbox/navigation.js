@@ -1,0 +1,130 @@
+// How the user of a list gets from room to room: by its toolbar, by a link, by an invitation and by a notification.
+
+import { addressOf } from '../../actor-cluster-client.js';
+import { createRoom } from '../../store/api/store.js';
+import { failureOf } from '../../store/failures.js';
+import { placeOf, showAddress } from '../address.js';
+import { ask } from '../dialog.js';
+import { partnersIn } from './entries.js';
+import { Notifications } from './notifications.js';
+import { Toolbar, notificationsButton } from './toolbar.js';
+
+/**
+ * @typedef {object} NavigationOptions
+ * @property {import('../../text/words.js').Words} words
+ * @property {boolean} hasMarkdown
+ * @property {boolean} hasToolbar
+ * @property {boolean} hasLinks
+ * @property {boolean} hasNotifications
+ * @property {() => string | null} selected
+ * @property {(room: string | null, seq?: number) => void} select Shows a room, which the user has agreed to be in.
+ */
+
+export class Navigation {
+  #store;
+  #panel;
+  #options;
+  #toolbar;
+  #notifications;
+  #closing = new AbortController();
+  #choices = 0;
+  /**
+   * The room that the URL names; undefined until the first list, before which a link cannot be followed.
+   * @type {string | null | undefined}
+   */
+  #addressed;
+  #isFollowing = false;
+
+  /**
+   * @param {import('../../store/store.js').Store} store
+   * @param {import('./panel.js').InboxPanel} panel
+   * @param {NavigationOptions} options
+   */
+  constructor(store, panel, options) {
+    const { words, hasMarkdown, hasToolbar, hasLinks, hasNotifications, selected } = this.#options = options;
+    const open = (/** @type {string} */ room, seq = 0) => this.open(room, seq);
+    this.#store = store;
+    this.#panel = panel;
+    this.#toolbar = hasToolbar ? new Toolbar(store, words, panel.list, {
+      open,
+      current: selected,
+      create: title => this.#attempt(() => options.select(createRoom(store, { title, sharedHistory: true }))),
+      failed: error => panel.notify(words.explain(failureOf(error))),
+      beginChoice: () => {
+        const turn = ++this.#choices;
+        return () => turn === this.#choices;
+      },
+    }) : null;
+    this.#notifications = hasNotifications ? new Notifications(store, { words, hasMarkdown, open }) : null;
+    if (this.#toolbar) panel.node.prepend(this.#toolbar.node);
+    if (hasNotifications) panel.list.node.after(notificationsButton(words));
+    if (hasLinks) addEventListener('hashchange', () => this.#addressed !== undefined && this.#follow(), this.#closing);
+  }
+
+  close() {
+    this.#closing.abort();
+    this.#toolbar?.close();
+    this.#store.watch(this, []);
+    this.#notifications?.update([]);
+  }
+
+  /** @param {import('../../actor-cluster-client.js').OwnRoom[]} entries The list as it is now. */
+  update(entries) {
+    const { hasToolbar, hasLinks, selected } = this.#options;
+    if (!this.#store.connection.list.isLoaded) return;
+    if (hasToolbar) this.#store.watch(this, partnersIn(entries));
+    this.#notifications?.update(entries);
+    if (!hasLinks || this.#isFollowing) return;
+    if (this.#addressed === undefined && placeOf(location.hash, this.#store.user)) this.#follow();
+    else if (this.#addressed !== selected()) {
+      const replaces = this.#addressed === undefined;
+      showAddress(this.#addressed = selected(), this.#store.user, replaces);
+    }
+  }
+
+  /**
+   * With a toolbar, the user may also decline an invitation.
+   * @param {string} room
+   * @param {number} seq
+   */
+  async open(room, seq = 0) {
+    const { words, hasToolbar, select } = this.#options;
+    const { t } = words;
+    const { invited } = this.#store.connection.list.entryOf(room);
+    this.#choices++;
+    this.#panel.notify('');
+    if (invited && hasToolbar) {
+      const question = t('You are invited to {name}.', { name: this.#panel.labelOf(this.#store, room) });
+      const answer = await ask(this.#panel.node, words, question, t('Join'), t('Decline'));
+      if (answer === 'no') this.#attempt(() => this.#store.actsIn(room).leave());
+      if (answer !== 'yes') return;
+    }
+    this.#toolbar?.finder.clear();
+    select(room, seq);
+  }
+
+  /** @param {() => unknown} act */
+  #attempt(act) {
+    try {
+      act();
+    } catch (error) {
+      this.#panel.notify(this.#options.words.explain(failureOf(error)));
+    }
+  }
+
+  /** A link alone makes nobody a member, so the user is asked. */
+  async #follow() {
+    const { words, select, selected } = this.#options;
+    const { user, connection: { list } } = this.#store;
+    const place = placeOf(location.hash, user);
+    const { kind, name } = addressOf(place?.key ?? '');
+    const mustAsk = place && kind === 'room' && !list.entryOf(place.key).isListed;
+    this.#isFollowing = true;
+    if (!place) select(null);
+    else if (!mustAsk || await ask(this.#panel.node, words, words.t('Join the room {name}?', { name }), words.t('Join')) === 'yes') {
+      await this.open(place.key, place.seq);
+    }
+    this.#isFollowing = false;
+    showAddress(this.#addressed = selected(), user, true);
+  }
+}

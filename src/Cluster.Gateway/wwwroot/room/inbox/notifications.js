@@ -1,0 +1,140 @@
+// Desktop notifications. A room has at most one, for as long as its message is unread. They depend on what is unread now, and not on how
+// the page has learned of it.
+
+import { addressOf } from '../../actor-cluster-client.js';
+import { labelOf, levelOf } from '../../store/membership.js';
+import { isUnread, lastSeqOf } from '../../store/read-position.js';
+import { isAttended } from '../dom.js';
+import { unformatted } from '../text.js';
+
+/** @import { Item, OwnRoom } from '../../actor-cluster-client.js' */
+/**
+ * @typedef {object} NotificationOptions
+ * @property {import('../../text/words.js').Words} words
+ * @property {boolean} hasMarkdown
+ * @property {(room: string, seq: number) => unknown} open
+ * @property {() => boolean} [isUndisturbed]
+ * @property {(message: Item, others: Item[]) => string | false | undefined} [describe] Returns another text, or false for no notification.
+ */
+/**
+ * @typedef {object} Told What a room had when it was last checked.
+ * @property {number} head
+ * @property {number} count
+ * @property {{notification: Notification, seq: number}} [shown]
+ * @property {number} [timer]
+ */
+
+/** By then another tab or device has reported what the user reads there. */
+const DELAY_MS = 3000;
+const MESSAGES_MAX = 20;
+
+export const permission = () => globalThis.Notification?.permission;
+
+/**
+ * How many of a room's unread messages the user wants to be notified of.
+ * @param {OwnRoom} entry
+ * @param {number} now
+ */
+export const wantedIn = (entry, now) => ({ all: entry.unread, mentions: entry.mentions ?? 0, none: 0 })[levelOf(entry, now)];
+
+export class Notifications {
+  #store;
+  #options;
+  /** Null until the first list, whose unread messages are no news. @type {Map<string, Told> | null} */
+  #told = null;
+
+  /**
+   * @param {import('../../store/store.js').Store} store
+   * @param {NotificationOptions} options
+   */
+  constructor(store, options) {
+    this.#store = store;
+    this.#options = options;
+  }
+
+  /** @param {OwnRoom[]} entries The list as it is now. */
+  update(entries) {
+    const former = this.#told;
+    this.#told = new Map(entries.map(entry => {
+      const { room, head } = entry;
+      const count = wantedIn(entry, Date.now());
+      const told = former?.get(room) ?? { head: former ? 0 : head, count: former ? 0 : count };
+      if (count === 0) hide(told);
+      if (count === 0 || permission() !== 'granted' || head < told.head) Object.assign(told, { head, count });
+      else if (head !== told.head || count !== told.count) told.timer ||= setTimeout(() => this.#check(room, told), DELAY_MS);
+      return [room, told];
+    }));
+    for (const [room, told] of former ?? []) if (!this.#told.has(room)) hide(told);
+  }
+
+  /**
+   * @param {string} room
+   * @param {Told} told
+   */
+  async #check(room, told) {
+    const { connection } = this.#store;
+    try {
+      await connection.catchUp(); // The user may have read, muted or blocked on another device meanwhile.
+      const entry = connection.list.entryOf(room);
+      const count = entry.isListed && !this.#options.isUndisturbed?.() ? wantedIn(entry, Date.now()) : 0;
+      const messages = count > 0 && (told.shown || !isAttended()) ? await this.#messagesOf(entry) : [];
+      // An edit can add a mention to an earlier message, and the server counts a reply only after it has arrived.
+      const isLate = (/** @type {Item} */ { edited, reply }) => (edited || reply) && count > told.count;
+      const news = messages.findLast(message => lastSeqOf(message) > told.head || isLate(message));
+      if (!messages.some(({ seq }) => seq === told.shown?.seq)) hide(told);
+      if (news && !isAttended()) await this.#show(entry, news, told);
+      Object.assign(told, { head: entry.head, count: wantedIn(entry, Date.now()), timer: 0 });
+      this.update(connection.list.entries);
+    } catch (error) {
+      told.timer = 0;
+      connection.warn('The messages for a notification could not be read.', error);
+    }
+  }
+
+  /** @param {OwnRoom} entry */
+  async #messagesOf(entry) {
+    const { connection: { client, list }, user } = this.#store;
+    const { room, head } = entry;
+    const messages = levelOf(entry, Date.now()) === 'all'
+      ? (await client.messagesBefore(room, head + 1, MESSAGES_MAX)).items
+      : (await client.mentions({ limit: 100 })).found.filter(found => found.room === room).map(({ item }) => item).reverse();
+    const position = list.all.get(room)?.position ?? Infinity;
+    return messages.filter(message => isUnread(message, position, user) && message.stream !== 'open' && lastSeqOf(message) <= head
+      && !list.isBlocked(message.user) && this.#options.describe?.(message, messages) !== false);
+  }
+
+  /**
+   * @param {OwnRoom} entry
+   * @param {Item} message
+   * @param {Told} told
+   */
+  async #show(entry, message, told) {
+    const { user, text, files, seq } = message;
+    const { words, hasMarkdown, describe, open } = this.#options;
+    const { t } = words;
+    const { profiles } = this.#store.connection;
+    const { room } = entry;
+    profiles.want(user);
+    await profiles.loaded();
+    const name = profiles.nameOf(user, words);
+    const title = addressOf(room).kind === 'direct' ? name : t('{name} in {room}', { name, room: labelOf(entry, profiles, words) });
+    const body = describe?.(message, []) || unformatted(text ?? '', hasMarkdown) || files?.[0]?.name;
+    const options = { body, tag: room, renotify: true };
+    try {
+      told.shown = { notification: new Notification(title, options), seq };
+      told.shown.notification.onclick = () => {
+        focus();
+        hide(told);
+        open(room, seq);
+      };
+    } catch (error) {
+      console.warn('This browser shows notifications only for installed pages.', error);
+    }
+  }
+}
+
+/** @param {Told} told */
+function hide(told) {
+  told.shown?.notification.close();
+  told.shown = undefined;
+}

@@ -1,0 +1,83 @@
+// Threads that stay out of the room, and the notices of their replies.
+
+import assert from 'node:assert/strict';
+import { until } from './sample-node.mjs';
+
+const textsInRoom = ({ page }) => page.locator('[part=messages]').first().locator('[part~=text]').allTextContents();
+
+async function say({ part }, text) {
+  await part('input').last().fill(text);
+  await part('input').last().press('Enter');
+}
+
+export const threadCases = {
+  async 'a thread shows its true number of replies, however long ago it began'({ room, bob, eve, open }) {
+    const { seq } = await bob.say(room, 'Lunch?');
+    const ann = await open('ann');
+    await Promise.all(Array.from({ length: 130 }, (_, index) => [bob, eve][index % 2].say(room, `Reply ${index}`, { reply: seq })));
+    await ann.part('replies', '130 replies').waitFor();
+    await ann.visit();
+    await ann.part('replies', '130 replies').waitFor();
+    assert.match(await ann.part('writers').textContent(), /^(bob\d+ and eve\d+|eve\d+ and bob\d+)$/);
+    assert.deepEqual(await textsInRoom(ann), ['Lunch?']);
+    await eve.delete(room, (await eve.say(room, 'Oops', { reply: seq })).seq);
+    await bob.say(room, 'Decided', { reply: seq, inRoom: true });
+    await ann.part('replies', '131 replies').waitFor();
+    assert.deepEqual(await textsInRoom(ann), ['Lunch?', 'Decided']);
+    await ann.part('count').first().waitFor({ state: 'hidden' });
+  },
+
+  async 'a reply concerns the author and those who have written in the thread'({ room, bob, eve, open }) {
+    const [ann, kim] = [await open('ann'), await open('kim')];
+    const { seq } = await bob.say(room, 'Which day?');
+    await ann.part('message', 'Which day?').hover();
+    await ann.page.getByRole('button', { name: 'Reply' }).click();
+    await say(ann, 'Monday');
+    await kim.part('replies', '1 reply').waitFor();
+    await ann.page.keyboard.press('Escape');
+    await eve.say(room, 'Tuesday', { reply: seq });
+    await ann.part('reply-line', 'Tuesday').waitFor();
+    await kim.part('replies', '2 replies').waitFor();
+    assert.equal(await kim.part('reply-line').count(), 0);
+    await until('Bob has both replies', async () => (await bob.mentions()).found.length === 2);
+    await ann.part('reply-line').getByRole('button').click();
+    await ann.part('in-room').click();
+    await say(ann, 'Tuesday it is');
+    await kim.part('message', 'Tuesday it is').waitFor();
+  },
+
+  async 'a thread outlasts its first message, and shows in the room without the option'({ room, bob, eve, open }) {
+    const [ann, kim] = [await open('ann'), await open('kim', '')];
+    const { seq } = await bob.say(room, 'Question');
+    await eve.say(room, 'Answer', { reply: seq });
+    await bob.delete(room, seq);
+    await kim.part('message', 'Answer').waitFor();
+    await ann.visit();
+    await ann.part('replies', '1 reply').click();
+    await ann.part('panel').getByText('Answer').waitFor();
+  },
+
+  async 'a notification is shown for an unread reply, and closed when that is deleted'({ room, bob, open }) {
+    const { page, part } = await open('ann');
+    await say({ part }, 'Anybody?');
+    await part('preview', 'Anybody?').waitFor();
+    const { seq } = (await bob.messagesBefore(room, 1000, 1)).items[0];
+    await page.evaluate(() => {
+      document.hasFocus = () => false;
+      globalThis.shown = new Set();
+      globalThis.Notification = class {
+        static permission = 'granted';
+
+        constructor(title, { body }) { globalThis.shown.add(this.body = body); }
+
+        close() { globalThis.shown.delete(this.body); }
+      };
+      document.getElementById('chat').removeAttribute('room');
+    });
+    await bob.say(room, 'Not for Ann');
+    const reply = await bob.say(room, '**Me**', { reply: seq });
+    await page.waitForFunction('[...shown].join() === "Me"');
+    await bob.delete(room, reply.seq);
+    await page.waitForFunction('shown.size === 0');
+  },
+};
