@@ -124,7 +124,7 @@ export const fileCases = {
 
   async 'a sound plays, and goes on through a reaction'({ room, bob, open }) {
     const ann = await open('ann');
-    const head = Buffer.from('52494646ffffff7f57415645666d7420100000000100010040 1f0000401f000001000800 6461746100710200'.replaceAll(' ', ''), 'hex');
+    const head = Buffer.from('52494646ffffff7f57415645666d74201000000001000100401f0000401f0000010008006461746100710200', 'hex');
     await send(ann, { 'note.wav': Buffer.concat([head, Buffer.alloc(160_000, 128)]) });
     await ann.page.getByRole('button', { name: 'Play note.wav' }).click();
     await bob.react(room, (await bob.messagesBefore(room, 1000, 1)).items[0].seq, '👍');

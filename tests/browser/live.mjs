@@ -28,7 +28,7 @@ async function inFreshRoom(play) {
     await page.evaluate(async html => {
       await Promise.all([import('/actor-cluster-room.js'), import('/actor-cluster-room-list.js')]);
       document.body.style = 'display: flex; flex-direction: row; height: 100vh; margin: 0';
-      document.body.innerHTML = html;
+      document.body.replaceChildren(document.createRange().createContextualFragment(html));
     }, `<actor-cluster-room-list for="chat" user="${user}" markdown toolbar notifications style="width: 250px"></actor-cluster-room-list>
       <actor-cluster-room id="chat" room="${room}" user="${user}" ${attributes} style="flex: 1; height: auto"></actor-cluster-room>`);
     await page.locator('[part~=message], [part~=event]').first().waitFor();

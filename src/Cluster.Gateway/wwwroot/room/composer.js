@@ -59,8 +59,8 @@ export class Composer {
     this.#options = options;
     this.#input = element('textarea', { id, part: 'input', rows: '1', dir: 'auto', placeholder, 'aria-label': label });
     this.#attach = iconButton('paperclip', t('Attach files'), () => this.#picker.click(), { part: 'attach' });
-    this.#emoji = iconButton('face-slightly-smiling', t('Choose an emoji'), node => chooseEmoji(node, options.words, emoji => typeInto(this.#input, emoji)),
-      { part: 'emoji' });
+    this.#emoji = iconButton('face-slightly-smiling', t('Choose an emoji'),
+      node => chooseEmoji(node, options.words, emoji => typeInto(this.#input, emoji)), { part: 'emoji' });
     this.#send.append(icon('send-horizontal'), icon('check'));
     this.#chips = new Chips(options, fields => {
       this.#change(fields);
