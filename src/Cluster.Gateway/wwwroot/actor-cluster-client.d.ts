@@ -323,7 +323,8 @@ export class ClusterClient {
     room: Room,
     text: string,
     options?: MessageContent & Targeted & {
-      reply?: number; answers?: number; inRoom?: boolean; files?: readonly Pick<RoomFile, 'id' | 'thumbnail' | 'width' | 'height'>[];
+      reply?: number; answers?: number; inRoom?: boolean;
+      files?: readonly { id: string; thumbnail?: string; width?: number; height?: number }[];
       outboxKey?: string; seenSeq?: number; seenAt?: number;
     },
   ): Promise<Sequenced>;
