@@ -92,7 +92,7 @@ export const inboxCases = {
     for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
     assert.equal(await part('input').inputValue(), '🥳');
     await part('message').hover();
-    for (const name of ['More', 'Choose an emoji', '🚀']) await page.getByRole('button', { name }).click();
+    for (const name of ['More', 'Choose an emoji', '🚀']) await page.getByRole('button', { name }).first().click();
     await part('reaction', '🚀 1').waitFor();
   },
 

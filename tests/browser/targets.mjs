@@ -110,12 +110,12 @@ async function gzippedKilobytesOf(...modules) {
     configFile: false,
     logLevel: 'silent',
     plugins: [{ name: 'entry', resolveId: id => (id === entry ? id : null), load: id => (id === entry ? code : null) }],
-    build: { write: false, rolldownOptions: { input: entry, preserveEntrySignatures: 'strict' } },
+    build: { write: false, rolldownOptions: { input: entry, preserveEntrySignatures: 'allow-extension' } },
   });
   const entryChunk = output.find(({ isEntry }) => isEntry);
   const loaded = output.filter(chunk => chunk === entryChunk || entryChunk.imports.includes(chunk.fileName));
   assert.deepEqual(output.flatMap(({ moduleIds }) => moduleIds).filter(id => id.includes('node_modules')), []);
-  return Math.round(gzipSync(loaded.map(chunk => chunk.code).join('')).length / 1000);
+  return Math.round(loaded.reduce((bytes, chunk) => bytes + gzipSync(chunk.code).length, 0) / 1000);
 }
 
 try {

@@ -37,7 +37,7 @@ const scenarios = {
 
     await sees(ann, 'still there?');
     assert.equal(await bob.locator('[part~=stop]').count(), 0);
-    await ann.locator('[part~=stop]').dispatchEvent('pointerdown', { button: 0 });
+    await ann.locator('[part~=stop]').click();
     await sees(bob, '<b>So far</b> (stopped)');
     assert.equal(await client(ann, own => own.node), 'two');
     assert.equal(await ann.locator('[part~=message]').count(), 3);

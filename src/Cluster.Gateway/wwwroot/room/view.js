@@ -5,7 +5,6 @@ import { failureOf } from '../store/failures.js';
 import { listenTo } from '../store/signal.js';
 import { emojiSignal } from '../text/emoji.js';
 import { showPanelInHistory } from './address.js';
-import { Details } from './details/details.js';
 import { element, frameAttributesOf, isTouchScreen, isolated, outerWindow } from './dom.js';
 import { RoomHeader } from './header.js';
 import { UnsentBar } from './outgoing.js';
@@ -52,8 +51,10 @@ export class View {
   #room;
   #side;
   #header;
-  /** @type {Details | null} */
+  /** @type {import('./details/details.js').Details | null} */
   #details = null;
+  /** Only a view that has a header loads it. @type {typeof import('./details/details.js').Details | undefined} */
+  #Details;
   #banner;
   #unsent = new UnsentBar();
   #listening = new AbortController();
@@ -78,6 +79,12 @@ export class View {
     this.#options = options;
     this.#room = new RoomPane(paneOptions, () => this.#openPanel(PINS));
     this.#header = options.header && new RoomHeader(words, () => (this.#panel === DETAILS ? this.closePanel() : this.#openPanel(DETAILS)));
+    if (options.header) {
+      import('./details/details.js').then(({ Details }) => {
+        this.#Details = Details;
+        this.update();
+      }, error => this.#report(failureOf(error)));
+    }
     this.#side = new SidePane(paneOptions, () => this.closePanel());
     this.#banner = new StatusBanner(words, reopen);
     this.#frame = element('section', { ...frameAttributesOf(words), 'aria-label': words.t('Chat') },
@@ -288,8 +295,8 @@ export class View {
     if (this.#panel !== DETAILS) {
       this.#details?.closed();
       this.#details = null;
-    } else if (header) this.#details ??= new Details(context, { ...header, close: () => this.closePanel() });
-    const shown = this.#details ?? (this.hasPanel ? this.#side : null);
+    } else if (header && this.#Details) this.#details ??= new this.#Details(context, { ...header, close: () => this.closePanel() });
+    const shown = excerpt && this.hasPanel ? this.#side : this.#details;
     if (shown !== this.#side && this.#side.node.parentNode) this.#side.closed();
     if (shown && !shown.node.parentNode) this.#room.node.after(shown.node);
     this.#frame.classList.toggle('covered', this.#isCovered);

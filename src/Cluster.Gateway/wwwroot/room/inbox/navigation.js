@@ -6,8 +6,7 @@ import { failureOf } from '../../store/failures.js';
 import { placeOf, showAddress } from '../address.js';
 import { ask } from '../dialog.js';
 import { partnersIn } from './entries.js';
-import { Notifications } from './notifications.js';
-import { Toolbar, notificationsButton } from './toolbar.js';
+import { Notifications, notificationsButton } from './notifications.js';
 
 /**
  * @typedef {object} NavigationOptions
@@ -24,6 +23,7 @@ export class Navigation {
   #store;
   #panel;
   #options;
+  /** @type {import('./toolbar.js').Toolbar | undefined} */
   #toolbar;
   #notifications;
   #closing = new AbortController();
@@ -41,22 +41,12 @@ export class Navigation {
    * @param {NavigationOptions} options
    */
   constructor(store, panel, options) {
-    const { words, hasMarkdown, hasToolbar, hasLinks, hasNotifications, selected } = this.#options = options;
+    const { words, hasMarkdown, hasToolbar, hasLinks, hasNotifications } = this.#options = options;
     const open = (/** @type {string} */ room, seq = 0) => this.open(room, seq);
     this.#store = store;
     this.#panel = panel;
-    this.#toolbar = hasToolbar ? new Toolbar(store, words, panel.list, {
-      open,
-      current: selected,
-      create: title => this.#attempt(() => options.select(createRoom(store, { title, sharedHistory: true }))),
-      failed: error => panel.notify(words.explain(failureOf(error))),
-      beginChoice: () => {
-        const turn = ++this.#choices;
-        return () => turn === this.#choices;
-      },
-    }) : null;
     this.#notifications = hasNotifications ? new Notifications(store, { words, hasMarkdown, open }) : null;
-    if (this.#toolbar) panel.node.prepend(this.#toolbar.node);
+    if (hasToolbar) this.#addToolbar().catch(error => this.#report(error));
     if (hasNotifications) panel.list.node.after(notificationsButton(words));
     if (hasLinks) addEventListener('hashchange', () => this.#addressed !== undefined && this.#follow(), this.#closing);
   }
@@ -103,12 +93,33 @@ export class Navigation {
     select(room, seq);
   }
 
+  /** Only a page that has a toolbar loads its code. */
+  async #addToolbar() {
+    const { Toolbar } = await import('./toolbar.js');
+    const { words, selected, select } = this.#options;
+    if (this.#closing.signal.aborted) return;
+    this.#toolbar = new Toolbar(this.#store, words, this.#panel.list, {
+      open: (room, seq) => this.open(room, seq),
+      current: selected,
+      create: title => this.#attempt(() => select(createRoom(this.#store, { title, sharedHistory: true }))),
+      failed: error => this.#report(error),
+      beginChoice: () => {
+        const turn = ++this.#choices;
+        return () => turn === this.#choices;
+      },
+    });
+    this.#panel.node.prepend(this.#toolbar.node);
+  }
+
+  /** @param {unknown} error */
+  #report(error) { this.#panel.notify(this.#options.words.explain(failureOf(error))); }
+
   /** @param {() => unknown} act */
   #attempt(act) {
     try {
       act();
     } catch (error) {
-      this.#panel.notify(this.#options.words.explain(failureOf(error)));
+      this.#report(error);
     }
   }
 

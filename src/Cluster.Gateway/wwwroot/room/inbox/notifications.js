@@ -4,7 +4,8 @@
 import { addressOf } from '../../actor-cluster-client.js';
 import { labelOf, levelOf } from '../../store/membership.js';
 import { isUnread, lastSeqOf } from '../../store/read-position.js';
-import { isAttended } from '../dom.js';
+import { button, isAttended } from '../dom.js';
+import { icon } from '../icons.js';
 import { unformatted } from '../text.js';
 
 /** @import { Item, OwnRoom } from '../../actor-cluster-client.js' */
@@ -137,4 +138,16 @@ export class Notifications {
 function hide(told) {
   told.shown?.notification.close();
   told.shown = undefined;
+}
+
+/**
+ * Returns a button that is shown until the user has allowed or refused notifications.
+ * @param {import('../../text/words.js').Words} words
+ */
+export function notificationsButton({ t }) {
+  const draw = () => { node.hidden = permission() !== 'default'; };
+  const node = button(icon('bell'), () => Notification.requestPermission().then(draw), { part: 'button allow', class: 'way allow' });
+  node.append(t('Notify me of messages'));
+  draw();
+  return node;
 }

@@ -1,9 +1,7 @@
-// What a list can have above its rooms: the finder, the search, and the button that allows notifications.
+// What a list can have above its rooms: the finder and the search.
 
-import { button, element } from '../dom.js';
-import { icon } from '../icons.js';
+import { element } from '../dom.js';
 import { Finder } from './finder.js';
-import { permission } from './notifications.js';
 import { Search } from './search.js';
 
 /**
@@ -34,16 +32,4 @@ export class Toolbar {
     store.listeners.add(this.search.events);
     this.close = () => store.listeners.delete(this.search.events);
   }
-}
-
-/**
- * Returns a button that is shown until the user has allowed or refused notifications.
- * @param {import('../../text/words.js').Words} words
- */
-export function notificationsButton({ t }) {
-  const draw = () => { node.hidden = permission() !== 'default'; };
-  const node = button(icon('bell'), () => Notification.requestPermission().then(draw), { part: 'button allow', class: 'way allow' });
-  node.append(t('Notify me of messages'));
-  draw();
-  return node;
 }
