@@ -32,4 +32,18 @@ internal static class Burst
 
         return burst;
     }
+
+    /// <summary>Returns the burst that each message belongs to, by its sequence number.</summary>
+    public static Dictionary<long, List<RoomEntry>> OfEach(IReadOnlyList<RoomEntry> messages, TimeSpan within)
+    {
+        Dictionary<long, List<RoomEntry>> bursts = [];
+        foreach (var first in messages.Where(message => !bursts.ContainsKey(message.Seq)))
+        {
+            var burst = within > TimeSpan.Zero ? From(first, messages, within) : [first];
+            foreach (var part in burst)
+                bursts.TryAdd(part.Seq, burst);
+        }
+
+        return bursts;
+    }
 }

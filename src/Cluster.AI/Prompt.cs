@@ -35,6 +35,7 @@ internal static class Prompt
     )
     {
         var all = Fit(messages, assistant);
+        var bursts = Burst.OfEach(messages, assistant.Options.MergeWithin);
         var sound = all.FindAll(message => message.Seq == all[^1].Seq || NoteFor(message) != Failed);
         var newest = sound[^((sound.Count + 3) / 4)..];
         var referred = sound.FindAll(message => RefersTo(all[^1], message));
@@ -54,7 +55,13 @@ internal static class Prompt
         );
 
         // A question whose answer the model does not see needs a note, or the model would repeat its tools.
-        string? NoteFor(RoomEntry question) =>
+        // All parts of an earlier question share its fate.
+        string? NoteFor(RoomEntry part) =>
+            bursts[part.Seq] is var burst && burst.Contains(messages[^1])
+                ? OwnNoteFor(part)
+                : OwnNoteFor(part) ?? burst.Select(OwnNoteFor).FirstOrDefault(note => note is not null);
+
+        string? OwnNoteFor(RoomEntry question) =>
             messages.Where(message => assistant.Answers(question, message)).MinBy(message => message.IsOff) switch
             {
                 null when answeredElsewhere.TryGetValue(question.Seq, out var job) => job

@@ -120,10 +120,23 @@ internal sealed class QuestionContext(
                 ) || await JobOfAsync(root).ConfigureAwait(false) is not null
             )
         )
+        {
+            var firstReply = messages.Where(message => message.Of == root.Seq).Append(question).Min(reply => reply.Seq);
             messages.AddRange(await NewestBeforeAsync(root.Seq, reader).ConfigureAwait(false));
+            messages.AddRange(await FollowUpsAsync(root, firstReply, reader).ConfigureAwait(false));
+        }
+
         if (question.Of == 0 || RoomName.KindOf(room) == RoomKind.Direct)
             messages.AddRange(await NewestBeforeAsync(question.Seq, reader).ConfigureAwait(false));
         return messages;
+    }
+
+    /// <summary>The further parts of a merged question are in the room, and not in its thread.</summary>
+    private async Task<IEnumerable<RoomEntry>> FollowUpsAsync(RoomEntry question, long before, string reader)
+    {
+        var within = assistant.Options.MergeWithin;
+        var newest = within > TimeSpan.Zero ? await NewestBeforeAsync(before, reader).ConfigureAwait(false) : [];
+        return Burst.From(question, newest.OrderBy(message => message.Seq), within).Skip(1);
     }
 
     /// <summary>Deleted messages do not count against the limit.</summary>

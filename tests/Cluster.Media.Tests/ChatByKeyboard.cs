@@ -24,6 +24,8 @@ internal static class ChatByKeyboard
         await Expect(page.Locator("#room-name")).ToBeFocusedAsync();
         await keys.TypeAsync("by keys");
         await keys.PressAsync("Enter");
+        await Expect(page.Locator("#ways [value=room]")).ToBeFocusedAsync(); // A typing error makes no room.
+        await keys.PressAsync("Enter");
         await Expect(page.Locator("#text")).ToBeFocusedAsync();
         await keys.TypeAsync("first");
         await keys.PressAsync("Enter");

@@ -1,6 +1,7 @@
 // Threads that stay out of the room, and the notices of their replies.
 
 import assert from 'node:assert/strict';
+import { privateRoom } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-client.js';
 import { until } from './sample-node.mjs';
 
 const textsInRoom = ({ page }) => page.locator('[part=messages]').first().locator('[part~=text]').allTextContents();
@@ -46,6 +47,23 @@ export const threadCases = {
     await kim.part('message', 'Tuesday it is').waitFor();
   },
 
+  async 'an unread reply far below its thread has a line until it is read'({ room, bob, open }) {
+    const ann = await open('ann');
+    const { seq } = await bob.say(room, 'Old question');
+    for (let index = 0; index < 8; index++) await bob.say(room, `Other ${index}`);
+    await ann.part('message', 'Other 7').waitFor();
+    await ann.part('input').pressSequentially('Read\n');
+    await until('Ann has read all', async () => (await ann.page.evaluate('chat.client.rooms()')).rooms[0].read >= seq + 8);
+    await ann.page.goto('about:blank');
+    for (const text of ['Late', 'Later']) await bob.say(room, text, { reply: seq });
+    await ann.visit();
+    await ann.part('reply-line', 'Late').waitFor();
+    await until('Ann has read the replies', async () => (await ann.page.evaluate('chat.client.rooms()')).rooms[0].unread === 0);
+    await ann.visit();
+    await ann.part('replies', '2 replies').waitFor();
+    assert.equal(await ann.part('reply-line').count(), 0);
+  },
+
   async 'a thread outlasts its first message, and shows in the room without the option'({ room, bob, eve, open }) {
     const [ann, kim] = [await open('ann'), await open('kim', '')];
     const { seq } = await bob.say(room, 'Question');
@@ -57,7 +75,7 @@ export const threadCases = {
     await ann.part('panel').getByText('Answer').waitFor();
   },
 
-  async 'a notification is shown for an unread reply, and closed when that is deleted'({ room, bob, open }) {
+  async 'a notification is shown for an unread reply, and closed when that is deleted, and for an invitation'({ room, bob, open }) {
     const { page, part } = await open('ann');
     await say({ part }, 'Anybody?');
     await part('preview', 'Anybody?').waitFor();
@@ -79,5 +97,8 @@ export const threadCases = {
     await page.waitForFunction('[...shown].join() === "Me"');
     await bob.delete(room, reply.seq);
     await page.waitForFunction('shown.size === 0');
+    await bob.create(privateRoom(room), { title: 'Plans' });
+    await bob.do(privateRoom(room), 'invite', { whom: await page.evaluate('chat.getAttribute("user")') });
+    await page.waitForFunction('/^bob.* has invited you to Plans/.test([...shown].join())');
   },
 };

@@ -61,7 +61,7 @@ async function chat(ann, bob) {
   await ann.locator('[part~=details-button]').click();
   await press(ann, 'Leave the room');
   await listed(ann, 'sales').waitFor({ state: 'detached' });
-  await ann.getByLabel('Name of a room').fill('BOB');
+  await ann.getByLabel('Name of a room').fill('BÖB');
   await ann.locator('[part~=finder] li').waitFor();
   await inspect(ann, 'finder');
   await ann.locator('[part~=finder] li button').click();
@@ -99,6 +99,9 @@ async function privateRoom(ann, bob) {
   await linked.getByRole('searchbox').press('Enter');
   await sees(linked, 'Thursday', 'search');
   await inspect(linked, 'search');
+  await linked.goto(`${url}/#private=none-such`);
+  await sees(linked, 'invit', 'error');
+  assert.equal(await linked.locator('[part~=unsent]:visible').count(), 0);
   await linked.close();
 
   await press(ann, 'Delete the room');
@@ -116,7 +119,10 @@ async function visitTenRooms(page) {
   let sockets = 0;
   page.on('websocket', () => sockets++);
   await page.reload();
-  await client(await connected(page), own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`))));
+  await connected(page);
+  const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join('\n').match(/.*\.js$/gm));
+  assert.deepEqual(scripts.filter(name => !/\.\w{10}\.js$/.test(name)), []); // A published server lets browsers keep these.
+  await client(page, own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`))));
   for (let index = 0; index < 10; index++) {
     await listed(page, `room-${index}`).click();
     await shows(page, `room-${index}`);

@@ -132,6 +132,11 @@ internal static class CommandBindings
             (room, frame) => new AnswersRequest(room!, frame.Fields.Seqs),
             (json, answers, _) => ThreadFrames.WriteAnswers(json, answers)
         ),
+        [CommandNames.Inviter] = new UnorderedBinding<string>(
+            AddressRequirement.ChatRoom,
+            (room, _) => new InviterRequest(room!),
+            (json, inviter, _) => json.WriteString("inviter", inviter)
+        ),
         [CommandNames.Mentions] = new UnorderedBinding<MessagePage>(
             AddressRequirement.None,
             (_, frame) => new MentionsRequest(frame.Limit, frame.Fields.Before),

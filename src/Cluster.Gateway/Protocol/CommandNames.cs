@@ -203,6 +203,11 @@ internal static class CommandNames
     /// </returns>
     public const string Answers = "answers";
 
+    /// <summary>Query: who has sent the user's open invitation to a room.</summary>
+    /// <value>A chat room.</value>
+    /// <returns><c>inviter</c>, which is empty if there is no invitation, or if its item has expired.</returns>
+    public const string Inviter = "inviter";
+
     /// <summary>Query: the read and unread messages that mention the user, newest first.</summary>
     /// <value><c>limit</c> (1 to 100); optional <c>before</c>.</value>
     /// <returns><c>found</c> and <c>before</c>, as for <c>search</c>.</returns>

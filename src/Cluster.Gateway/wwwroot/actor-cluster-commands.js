@@ -269,6 +269,7 @@ export function answerOf({ kind, room }, frame) {
     };
     case 'directory': return { rooms: frame.listed ?? [], behind: frame.behind ?? '' };
     case 'receipts': return { receipts: frame.receipts ?? [] };
+    case 'inviter': return { inviter: frame.inviter ?? '' };
     case 'threads': return { threads: frame.threads };
     case 'answers': return { answers: frame.answers ?? [] };
     case 'blocked': return { users: frame.blocked ?? [] };

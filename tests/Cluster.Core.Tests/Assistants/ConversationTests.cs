@@ -56,6 +56,42 @@ public sealed class ConversationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task The_thread_of_a_merged_question_has_all_its_parts()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync("Lima", "stop"));
+        await using var net = NewNet(model, options => options.MergeWithin = TimeSpan.FromSeconds(3));
+        var rooms = await JoinAsync(net);
+        var root = (await rooms.SayAsync("shop", "u-1", "@helper a question")).Seq;
+        await rooms.SayAsync("shop", "u-1", "the capital of Peru?");
+        await AnswerToAsync(rooms, "shop", root);
+
+        var next = await rooms.SendAsync("shop", "u-1", new("@helper its size?") { ReplyTo = root });
+        await AnswerToAsync(rooms, "shop", next.Seq);
+
+        Assert.Equal(
+            [
+                "user: u-1: @helper a question\n\nu-1: the capital of Peru?",
+                "assistant: Lima",
+                "user: u-1: @helper its size?",
+            ],
+            model.Prompts.Last()
+        );
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void All_parts_of_a_question_that_is_being_answered_are_marked(long withJob)
+    {
+        var assistant = new Assistant("helper", new() { MergeWithin = TimeSpan.FromSeconds(2) });
+        Dictionary<long, JobState> running = new() { [withJob] = JobState.Running };
+
+        var prompt = Prompt.BuildWithFallbacks(assistant, [Said(1, 0), Said(2, 1), Said(3, 9)], running, null).Peek();
+
+        Assert.Equal(2, prompt.Count(turn => turn.Text.Contains("separate answer", StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public void A_burst_ends_at_a_pause_and_keeps_to_its_user_and_thread()
     {
         RoomEntry[] messages =
@@ -73,9 +109,6 @@ public sealed class ConversationTests(ITestOutputHelper output)
 
         Assert.Equal([1, 4, 5], Burst.From(messages[0], messages, TimeSpan.FromSeconds(2)).Select(one => one.Seq));
         Assert.Single(Burst.From(messages[0], [Said(2, 0)], TimeSpan.Zero));
-
-        static RoomEntry Said(long seq, int second, string user = "ann") =>
-            new(seq, DateTimeOffset.UnixEpoch.AddSeconds(second), RoomEntryKind.Said, user, "text");
     }
 
     [Fact]
@@ -121,6 +154,9 @@ public sealed class ConversationTests(ITestOutputHelper output)
                 )
             ).Value;
     }
+
+    private static RoomEntry Said(long seq, int second, string user = "ann") =>
+        new(seq, DateTimeOffset.UnixEpoch.AddSeconds(second), RoomEntryKind.Said, user, "text");
 
     private static async Task<IChatRooms> JoinAsync(TestNet net)
     {

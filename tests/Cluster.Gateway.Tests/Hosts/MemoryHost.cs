@@ -194,6 +194,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
         Task.FromResult<IReadOnlyList<string>?>([]);
 
+    public Task<IReadOnlyList<string>?> InvitersAsync(string user, string room) =>
+        Task.FromResult<IReadOnlyList<string>?>([]);
+
     public Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer) =>
         Task.FromResult(true);
 

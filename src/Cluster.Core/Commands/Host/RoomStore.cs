@@ -82,6 +82,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
         ReadAsync(() => journal.Lists.BlockedInvitations.FindAsync(user, room));
 
+    public Task<IReadOnlyList<string>?> InvitersAsync(string user, string room) =>
+        ReadAsync(() => journal.Lists.BlockedInvitations.SendersAsync(user, room));
+
     public async Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer)
     {
         using var turn = _hideOrder.Enter((command.User, room));

@@ -25,6 +25,7 @@ internal sealed class BlockedInvitations
     private readonly StoreAddress _store;
     private readonly StoreReader _reader;
     private readonly string _invitationsSql;
+    private readonly string _ifBlockingSql;
     private readonly string _blockedSql;
 
     public BlockedInvitations(StoreAddress store, StoreReader reader)
@@ -49,8 +50,8 @@ internal sealed class BlockedInvitations
                             SELECT max(sequence_number) - {SearchedMax} FROM {journal} WHERE persistence_id = m.room)
                     ORDER BY sequence_number DESC LIMIT 1) END
             WHERE m.user_name = @user AND m.since = 0 AND @room IN ('', m.room)
-                AND EXISTS (SELECT 1 FROM {blocks} WHERE user_name = @user)
             """;
+        _ifBlockingSql = $"{_invitationsSql} AND EXISTS (SELECT 1 FROM {blocks} WHERE user_name = @user)";
         _blockedSql =
             $"SELECT blocked FROM {blocks} WHERE user_name = @user AND {store.Sql.Among("blocked", "senders")}";
     }
@@ -62,19 +63,7 @@ internal sealed class BlockedInvitations
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<List<string>> FindAsync(string user, string? room = null)
     {
-        // The length-prefixed name without a field tag, as it appears in any string field of a serialized event.
-        var field = new StringValue { Value = user }.ToByteArray()[1..];
-        var invitations = await _reader
-            .ReadAsync(
-                new StoreStatement(
-                    _invitationsSql,
-                    ("user", user),
-                    ("field", field),
-                    ("room", room is null ? "" : RoomJournal.IdOf(room))
-                ),
-                row => (Id: row.GetString(0), Sender: SenderOf(row, user), HasBlockedMember: row.GetBoolean(3))
-            )
-            .ConfigureAwait(false);
+        var invitations = await ReadAsync(_ifBlockingSql, user, room).ConfigureAwait(false);
         if (invitations.Count == 0)
             return [];
 
@@ -90,6 +79,34 @@ internal sealed class BlockedInvitations
                 )
                 .Select(invitation => invitation.Id),
         ];
+    }
+
+    /// <summary>Returns the sender of a user's invitation to a room, if there is one and it is known.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<string>> SendersAsync(string user, string room) =>
+        [
+            .. (await ReadAsync(_invitationsSql, user, room).ConfigureAwait(false))
+                .Select(one => one.Sender)
+                .OfType<string>(),
+        ];
+
+    private Task<List<(string Id, string? Sender, bool HasBlockedMember)>> ReadAsync(
+        string sql,
+        string user,
+        string? room
+    )
+    {
+        // The length-prefixed name without a field tag, as it appears in any string field of a serialized event.
+        var field = new StringValue { Value = user }.ToByteArray()[1..];
+        return _reader.ReadAsync(
+            new StoreStatement(
+                sql,
+                ("user", user),
+                ("field", field),
+                ("room", room is null ? "" : RoomJournal.IdOf(room))
+            ),
+            row => (row.GetString(0), SenderOf(row, user), row.GetBoolean(3))
+        );
     }
 
     /// <summary>

@@ -72,6 +72,9 @@ internal interface IRoomStore
     /// </summary>
     Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room);
 
+    /// <inheritdoc cref="BlockedInvitations.SendersAsync" />
+    Task<IReadOnlyList<string>?> InvitersAsync(string user, string room);
+
     /// <summary>
     /// Waits for the reply to a leave or join of a conversation. After a leave it hides the conversation from the
     /// user's list, and after a join it shows the conversation again. Calls take effect in the order in which they were

@@ -73,8 +73,9 @@ export class RoomPane {
     const { pager, timeline, items, state, me, room, connection } = conversation;
     const threads = timeline ? conversation.replies.of(timeline, items, keepsThreadsApart) : new Map();
     const mentionsMe = (/** @type {Item} */ item) => connection.mentions.has(room, item);
-    const { lines, undecidedFrom } =
-      arrange(items, { threads: keepsThreadsApart ? threads : null, me, mentionsMe, collapsesComings: !hooks.renderRow });
+    const { lines, undecidedFrom } = arrange(items, {
+      threads: keepsThreadsApart ? threads : null, me, mentionsMe, collapsesComings: !hooks.renderRow, seenTo: conversation.replies.seenTo,
+    });
     const shown = lines.map(({ item }) => item);
     const outgoing =
       conversation.outgoing.filter(({ draft, rejection }) => !keepsThreadsApart || !draft.reply || draft.inRoom || rejection);

@@ -3,6 +3,7 @@
 import { isOpaque } from '../store/profiles.js';
 import { codeIn } from '../text/code.js';
 import { findEmoji, loadEmoji, withEmoji } from '../text/emoji.js';
+import { folded } from '../text/mentions.js';
 import { Completion } from './completion.js';
 import { isolated, typeInto } from './dom.js';
 
@@ -60,10 +61,12 @@ export function completeText(input, findPeople, words) {
 export function completePerson(input, client, words) {
   /** @type {UserProfile | undefined} */
   let chosen;
-  const userOf = () => (chosen?.displayName === input.value ? chosen.user : input.value.trim());
+  const userOf = () => (chosen && folded(chosen.displayName) === folded(input.value.trim()) ? chosen.user : input.value.trim());
   new Completion(input, async () => {
     const text = input.value.trim().replace(/^@/, '');
-    return (text ? (await client().searchUsers(text)).profiles : []).map((person, _, all) => ({
+    const found = text ? (await client().searchUsers(text)).profiles : [];
+    if (found.length === 1 && folded(found[0].displayName) === folded(text)) [chosen] = found;
+    return found.map((person, _, all) => ({
       content: labelOf(person, !isOpaque(person.user) || !isUnique(person, all)),
       take: () => { input.value = (chosen = person).displayName; },
       isTyped: person.user === userOf(),

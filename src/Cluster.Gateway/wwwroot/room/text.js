@@ -40,7 +40,8 @@ export const unformatted = (text, hasMarkdown) => (hasMarkdown ? withEmoji(plain
  */
 export function excerptOf({ text, files = [] }, hasMarkdown) {
   const whole = unformatted(text ?? '', hasMarkdown) || files.map(file => file.name).join(', ');
-  return [...whole.slice(0, 2 * EXCERPT_MAX)].slice(0, EXCERPT_MAX).join('');
+  const start = [...whole.slice(0, 2 * EXCERPT_MAX)].slice(0, EXCERPT_MAX).join('');
+  return start === whole ? whole : `${start.trimEnd()}…`;
 }
 
 /**

@@ -5,7 +5,7 @@
 /**
  * @typedef {object} Arranged
  * @property {Item} item The last of the line's items.
- * @property {'whole' | 'replies' | 'comings'} form In full; replies that concern the user, in short; or joins and leaves.
+ * @property {'whole' | 'replies' | 'comings'} form In full; replies in short; or joins and leaves.
  * @property {Item[]} items
  */
 /**
@@ -14,7 +14,11 @@
  * @property {string} me
  * @property {(item: Item) => boolean} mentionsMe
  * @property {boolean} collapsesComings
+ * @property {number} seenTo The read position with which the room was opened.
  */
+
+/** A thread's own mark is in sight if no more lines than these follow its first message. */
+const NEAR = 5;
 
 /** @param {Item} item An assistant answers where it was asked. */
 export const isAnswerInRoom = ({ stream, reply, answers }) => Boolean(stream && reply && answers === reply);
@@ -29,9 +33,16 @@ export function arrange(items, rules) {
   const lines = [];
   /** @type {Set<number>} */
   const hidden = new Set();
+  /** The threads that have a short line. @type {Set<number>} */
+  const announced = new Set();
   let undecidedFrom = Infinity;
   for (const item of items) {
-    const form = formOf(item, rules, hidden);
+    let form = formOf(item, rules, hidden);
+    const { seq, reply = 0 } = item;
+    // The room's unread count includes this reply, so the user must be able to find it.
+    const isNews = form === 'hidden' && seq > rules.seenTo && reply <= rules.seenTo && !item.deleted && item.user !== rules.me;
+    if (isNews && !announced.has(reply) && !lines.slice(-NEAR).some(line => line.item.seq === reply)) form = 'replies';
+    if (form === 'replies') announced.add(reply);
     const last = lines.at(-1);
     if (form !== 'whole') hidden.add(item.seq);
     if (form === 'undecided') undecidedFrom = Math.min(undecidedFrom, item.seq);
@@ -48,6 +59,7 @@ export function arrange(items, rules) {
  * @param {Item} item
  * @param {Rules} rules
  * @param {Set<number>} hidden
+ * @returns {Arranged['form'] | 'hidden' | 'undecided'}
  */
 function formOf(item, { threads, me, mentionsMe, collapsesComings }, hidden) {
   const { kind, seq, user, reply } = item;

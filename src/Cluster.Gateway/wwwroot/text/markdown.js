@@ -16,7 +16,7 @@ const DEPTH_MAX = 6;
 const QUOTE_START = /^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N})/u;
 /** After a single hash, a small letter or a sign rather begins a comment. */
 const HEADING = /^(?:#{2,6} +|# +(?=[\p{Lu}\p{Lo}\p{Extended_Pictographic}*]|\d+\. ))/u;
-const RULE = /^(?:-{3,80}|\*{3,80}|_{3,80})\r?$/;
+const RULE = /^(?:-{3,80}|\*{3,80}|_{3,80}|\* \* \*)\r?$/;
 /** All empty lines are this one, so that thousands of them keep no garbage collector busy. @type {Line} */
 const EMPTY = [];
 const ITEM = /^[ \t]{0,24}([-*+•]|\d{1,3}[.)]) {1,4}(?! )/;

@@ -52,7 +52,7 @@ function cellsOf(line) {
 
 /** @param {Line} cell */
 const trimmed = cell => cell.flatMap((node, index) => {
-  if (node.type !== 'text') return [node];
+  if (node.type !== 'text') return [node.type === 'code' ? { ...node, text: node.text.replaceAll('\\|', '|') } : node];
   const started = index === 0 ? node.text.trimStart() : node.text;
   const text = (index === cell.length - 1 ? started.trimEnd() : started).replaceAll('\\|', '|').replace(/<br ?\/?>/g, '\n');
   return text ? [{ ...node, text }] : [];

@@ -27,13 +27,16 @@ public sealed class AccountRules : IdentityErrorDescriber, ILookupNormalizer
     public static string Clean(string? typed) =>
         Keep(typed ?? "", rune => IsVisible(rune) || rune.Value is 0x200C or 0x200D or 0xFE0F, NormalizationForm.FormC);
 
-    /// <summary>Returns the form in which names are compared: without case, width and invisible characters.</summary>
+    /// <summary>Returns the form in which names are compared: without case, accents, width and invisible characters.</summary>
     [return: NotNullIfNotNull(nameof(name))]
     public string? NormalizeName(string? name) =>
-        name is null ? null : Keep(name, IsVisible, NormalizationForm.FormKC).ToUpperInvariant();
+        name is null
+            ? null
+            : Keep(NormalizeEmail(name).Normalize(NormalizationForm.FormD), IsNoAccent, NormalizationForm.FormC);
 
     [return: NotNullIfNotNull(nameof(email))]
-    public string? NormalizeEmail(string? email) => NormalizeName(email);
+    public string? NormalizeEmail(string? email) =>
+        email is null ? null : Keep(email, IsVisible, NormalizationForm.FormKC).ToUpperInvariant();
 
     public override IdentityError InvalidUserName(string? userName) =>
         new()
@@ -64,6 +67,8 @@ public sealed class AccountRules : IdentityErrorDescriber, ILookupNormalizer
         var kept = string.Concat(text.EnumerateRunes().Where(isKept)).Normalize(form);
         return string.Join(' ', kept.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
     }
+
+    private static bool IsNoAccent(Rune rune) => rune.Value is < 0x300 or > 0x36F;
 
     private static bool IsVisible(Rune rune) =>
         Rune.IsWhiteSpace(rune)

@@ -1,4 +1,5 @@
 using System.ClientModel;
+using System.ClientModel.Primitives;
 using ActorCluster.AI;
 using ActorCluster.Users;
 using Akka.Hosting;
@@ -23,7 +24,11 @@ public static class Assistant
         var client = new OpenAI.Chat.ChatClient(
             settings["Assistant:Model"],
             new ApiKeyCredential(settings["Assistant:Key"] is { Length: > 0 } key ? key : "none"),
-            new() { Endpoint = settings["Assistant:Url"] is { Length: > 0 } url ? new Uri(url) : null }
+            new()
+            {
+                Endpoint = settings["Assistant:Url"] is { Length: > 0 } url ? new Uri(url) : null,
+                RetryPolicy = new ClientRetryPolicy(maxRetries: 0), // The assistant retries by itself.
+            }
         ).AsIChatClient();
         return akka.WithAssistant(Profile.Id, options =>
         {

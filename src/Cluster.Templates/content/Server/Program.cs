@@ -51,7 +51,7 @@ return await ClusterHost.RunAsync(args, args =>
         }
     );
     app.MapStaticAssets().ShortCircuit().AllowAnonymous();
-    app.MapRazorPages();
+    app.MapRazorPages().WithStaticAssets(); // Scripts get fingerprints, so browsers need not ask for them again.
     app.MapClusterGateway("/ws");
     app.MapClusterApi();
     app.MapClusterCentre("operators"); // The page /cluster, and the routes of the command-line tool.

@@ -43,7 +43,8 @@ function previewOf(file, context) {
   const { t } = words;
   const framed = (/** @type {string} */ id) => element('span', { class: 'picture' },
     pictureOf(conversation, id), element('span', { class: 'no-picture' }, t('The picture cannot be loaded.')));
-  const viewer = () => element('div', { class: 'viewer' }, framed(file.id),
+  const viewer = () => element('div', { class: 'viewer' },
+    button(framed(file.id), zoom => { zoom.ariaPressed = `${zoom.ariaPressed !== 'true'}`; }, { class: 'zoom', 'aria-label': t('Zoom') }),
     button(`${t('Download')} (${sizeOf(file.bytes)})`, () => download(file, context), { class: 'plain' }));
   const label = element('span', { class: 'unseen' }, isolated(file.name), ` (${sizeOf(file.bytes)})`);
   const node = button(label, opener => showDialog(opener, file.name, words, viewer()), { part: 'file', class: 'file', title: file.name });

@@ -54,6 +54,8 @@ function previewOf({ user, text, files, deleted, stream, at }, { store, words, h
   const { t, formats } = words;
   const time = (new Date(at).toDateString() === new Date().toDateString() ? formats.time : formats.date).format(at);
   if (deleted) return { time, preview: t('This message was deleted.') };
-  const content = unformatted(text, hasMarkdown) || files[0]?.name || (stream === 'open' ? t('(writing…)') : t('Message'));
+  /** @type {Record<string, string>} */
+  const unfinished = { open: t('(writing…)'), stopped: t('(stopped)'), interrupted: t('(interrupted)') };
+  const content = unformatted(text, hasMarkdown) || files[0]?.name || unfinished[stream ?? ''] || t('Message');
   return { time, author: user === store.user ? t('You') : store.connection.profiles.nameOf(user, words), preview: content };
 }

@@ -186,7 +186,7 @@ export class Finder {
    */
   #suggestion(key, label, note) {
     const emblem = new Emblem();
-    const choice = button(emblem.node, () => this.#open(key), { class: 'way' });
+    const choice = button(emblem.node, () => this.#open(key), { class: 'way', value: label });
     emblem.draw(key, label, this.#store.connection.profiles);
     choice.append(isolated(label), ' ', isolated(note, { class: 'aside' }));
     return element('li', {}, choice);
@@ -199,7 +199,7 @@ export class Finder {
   }
 
   /**
-   * The Enter key creates a room only if nothing else has such a name.
+   * The Enter key opens only what has exactly that name. A misspelled person would otherwise become a public room.
    * @param {string} text
    */
   async #enter(text) {
@@ -209,8 +209,9 @@ export class Finder {
     const holds = this.#listener.beginChoice();
     await this.#suggest(text);
     if (text !== this.#text || !holds()) return undefined;
-    const first = this.#suggested.querySelector('button');
-    return first ? first.focus() : this.#take('room', text);
+    const choices = [...this.#suggested.querySelectorAll('button')];
+    const exact = choices.filter(choice => folded(choice.value) === folded(text));
+    return exact.length === 1 ? exact[0].click() : (choices[0] ?? this.#buttons.room).focus();
   }
 
   /**

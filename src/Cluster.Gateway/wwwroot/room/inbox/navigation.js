@@ -5,7 +5,9 @@ import { createRoom } from '../../store/api/store.js';
 import { failureOf } from '../../store/failures.js';
 import { placeOf, showAddress } from '../address.js';
 import { ask } from '../dialog.js';
+import { element } from '../dom.js';
 import { partnersIn } from './entries.js';
+import { invitationTo } from './invitation.js';
 import { Notifications, notificationsButton } from './notifications.js';
 
 /**
@@ -81,10 +83,11 @@ export class Navigation {
     const { words, hasToolbar, select } = this.#options;
     const { t } = words;
     const { invited } = this.#store.connection.list.entryOf(room);
-    this.#choices++;
+    const turn = ++this.#choices;
     this.#panel.notify('');
     if (invited && hasToolbar) {
-      const question = t('You are invited to {name}.', { name: this.#panel.labelOf(this.#store, room) });
+      const question = await invitationTo(this.#store, room, words);
+      if (turn !== this.#choices) return;
       const answer = await ask(this.#panel.node, words, question, t('Join'), t('Decline'));
       if (answer === 'no') this.#attempt(() => this.#store.actsIn(room).leave());
       if (answer !== 'yes') return;
@@ -95,6 +98,8 @@ export class Navigation {
 
   /** Only a page that has a toolbar loads its code. */
   async #addToolbar() {
+    const place = element('div', { class: 'toolbar' });
+    this.#panel.node.prepend(place);
     const { Toolbar } = await import('./toolbar.js');
     const { words, selected, select } = this.#options;
     if (this.#closing.signal.aborted) return;
@@ -108,7 +113,7 @@ export class Navigation {
         return () => turn === this.#choices;
       },
     });
-    this.#panel.node.prepend(this.#toolbar.node);
+    place.replaceWith(this.#toolbar.node);
   }
 
   /** @param {unknown} error */
@@ -129,9 +134,11 @@ export class Navigation {
     const { user, connection: { list } } = this.#store;
     const place = placeOf(location.hash, user);
     const { kind, name } = addressOf(place?.key ?? '');
-    const mustAsk = place && kind === 'room' && !list.entryOf(place.key).isListed;
+    const isOutside = place && !list.entryOf(place.key).isListed;
+    const mustAsk = isOutside && kind === 'room';
     this.#isFollowing = true;
     if (!place) select(null);
+    else if (isOutside && kind === 'private') this.#panel.notify(words.t('You need an invitation to this private room.'));
     else if (!mustAsk || await ask(this.#panel.node, words, words.t('Join the room {name}?', { name }), words.t('Join')) === 'yes') {
       await this.open(place.key, place.seq);
     }

@@ -7,6 +7,7 @@ import { isUnread, lastSeqOf } from '../../store/read-position.js';
 import { button, isAttended } from '../dom.js';
 import { icon } from '../icons.js';
 import { unformatted } from '../text.js';
+import { invitationTo } from './invitation.js';
 
 /** @import { Item, OwnRoom } from '../../actor-cluster-client.js' */
 /**
@@ -60,7 +61,8 @@ export class Notifications {
       const { room, head } = entry;
       const count = wantedIn(entry, Date.now());
       const told = former?.get(room) ?? { head: former ? 0 : head, count: former ? 0 : count };
-      if (count === 0) hide(told);
+      if (entry.invited && former && !former.has(room)) this.#tellOfInvitation(entry, told);
+      if (count === 0 && !entry.invited) hide(told);
       if (count === 0 || permission() !== 'granted' || head < told.head) Object.assign(told, { head, count });
       else if (head !== told.head || count !== told.count) told.timer ||= setTimeout(() => this.#check(room, told), DELAY_MS);
       return [room, told];
@@ -92,6 +94,17 @@ export class Notifications {
     }
   }
 
+  /**
+   * @param {OwnRoom} entry
+   * @param {Told} told
+   */
+  async #tellOfInvitation(entry, told) {
+    const { words, isUndisturbed } = this.#options;
+    if (permission() !== 'granted' || isAttended() || isUndisturbed?.()) return;
+    const name = labelOf(entry, this.#store.connection.profiles, words);
+    this.#raise(entry.room, 0, told, name, await invitationTo(this.#store, entry.room, words));
+  }
+
   /** @param {OwnRoom} entry */
   async #messagesOf(entry) {
     const { connection: { client, list }, user } = this.#store;
@@ -111,7 +124,7 @@ export class Notifications {
    */
   async #show(entry, message, told) {
     const { user, text, files, seq } = message;
-    const { words, hasMarkdown, describe, open } = this.#options;
+    const { words, hasMarkdown, describe } = this.#options;
     const { t } = words;
     const { profiles } = this.#store.connection;
     const { room } = entry;
@@ -120,13 +133,24 @@ export class Notifications {
     const name = profiles.nameOf(user, words);
     const title = addressOf(room).kind === 'direct' ? name : t('{name} in {room}', { name, room: labelOf(entry, profiles, words) });
     const body = describe?.(message, []) || unformatted(text ?? '', hasMarkdown) || files?.[0]?.name;
+    this.#raise(room, seq, told, title, body);
+  }
+
+  /**
+   * @param {string} room
+   * @param {number} seq
+   * @param {Told} told
+   * @param {string} title
+   * @param {string} [body]
+   */
+  #raise(room, seq, told, title, body) {
     const options = { body, tag: room, renotify: true };
     try {
       told.shown = { notification: new Notification(title, options), seq };
       told.shown.notification.onclick = () => {
         focus();
         hide(told);
-        open(room, seq);
+        this.#options.open(room, seq);
       };
     } catch (error) {
       console.warn('This browser shows notifications only for installed pages.', error);

@@ -33,6 +33,7 @@ export const LIST_CSS = `
 #ways p, #found-facts { margin: var(--_half) var(--_gap); }
 #ways p:empty, #found-facts:empty { margin: 0; }
 #suggested, #found { margin: 0; padding: 0; list-style: none; }
+.toolbar:empty { height: calc(var(--_control) * 2 + var(--_gap) * 2.25); }
 .way {
   display: flex; align-items: center; gap: var(--_gap); width: 100%; min-height: var(--_control);
   text-align: start; overflow-wrap: anywhere;

@@ -51,8 +51,8 @@ progress { width: 6em; accent-color: var(--_accent); }
 .level2 { font-size: 1.18em; }
 .level3 { font-size: 1.08em; }
 .table { overflow-x: auto; }
-.table table { border-collapse: collapse; font-size: .93em; overflow-wrap: normal; }
-.table :is(th, td) { padding: .3em .6em; text-align: start; vertical-align: top; border: 1px solid #8886; }
+.table table { width: max-content; border-collapse: collapse; font-size: .93em; overflow-wrap: normal; }
+.table :is(th, td) { max-width: 16em; padding: .3em .6em; text-align: start; vertical-align: top; border: 1px solid #8886; }
 .table :is(th, td).center { text-align: center; }
 .table :is(th, td).end { text-align: end; }
 .table th, .text :not(pre) > code, .text > code, .text pre { background: #8882; }
@@ -106,7 +106,11 @@ progress { width: 6em; accent-color: var(--_accent); }
 .local { flex: none; width: 2.6em; height: 2.6em; margin: 2px 0; object-fit: cover; border-radius: 4px; }
 .viewer { display: grid; justify-items: center; gap: var(--_gap); padding: var(--_gap); }
 .viewer .picture { display: grid; place-items: center; min-width: 12em; min-height: 8em; }
-.viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 11em); }
+.viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 11em); background: #fff; }
+.viewer .zoom { max-width: 100%; max-height: calc(100dvh - 11em); padding: 0; overflow: auto; border-radius: 0; cursor: zoom-in; }
+.viewer .zoom[aria-pressed=true] { cursor: zoom-out; }
+.viewer .zoom[aria-pressed=true] .picture { width: max-content; }
+.viewer .zoom[aria-pressed=true] img { max-width: max(90vw, 1200px); max-height: none; }
 
 .reactions { display: flex; flex-wrap: wrap; gap: .25em; }
 .reactions button { margin-top: .2em; padding: .1em .5em; font-size: var(--_small); border: var(--_line); border-radius: 1em; }

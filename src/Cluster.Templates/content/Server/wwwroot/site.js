@@ -10,6 +10,9 @@ document.getElementById('log-out')?.addEventListener('submit', event => {
   else event.preventDefault();
 });
 
+// A link to a room outlasts the way through the registration.
+for (const link of document.querySelectorAll('a[data-keeps-room]')) Object(link).hash = location.hash;
+
 for (const form of document.querySelectorAll('form[method=post]')) {
   let submittedAt = -Infinity;
   form.addEventListener('submit', event => {

@@ -18,6 +18,7 @@ internal static class Observed
             "search" or "mentions" or "pinnedMessages" => Each(body, "found", found =>
                 Item(labelOf(found), found["item"]!)
             ),
+            "inviter" => $"{body["inviter"]}" is { Length: > 0 } inviter ? [$"invited by {inviter}"] : [],
             "threads" => Each(body, "threads", Thread),
             "answers" => Each(body, "answers", answer => [$"#{answer["seq"]} awaits {answer["user"]}"]),
             "info" when body["admin"] is not null => Info(label, body).Append($"{label} is administered"),

@@ -29,6 +29,7 @@ internal sealed class Queries(World world, Call call)
             "pinnedMessages" => FirstReadable is { } first
                 ? Items(Room, first, ((ChatModel)Room).Pinned.Contains)
                 : "NotInRoom",
+            "inviter" => new Facts().Allow(Room.Invited.TryGetValue(User, out var by) ? [$"invited by {by}"] : []),
             "threads" => FirstReadable is { } first ? Threads(first) : "NotInRoom",
             "answers" => FirstReadable is null ? "NotInRoom" : new Facts(), // The model's bots are no assistants.
             "info" when MayDescribe && call.IsAdmin => Info((ChatModel)Room, withData: true)

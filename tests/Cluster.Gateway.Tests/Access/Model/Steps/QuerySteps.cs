@@ -18,6 +18,7 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
             new(5, () => CallAsync(Dice.Of(Users), "rooms")),
             new(2, RecountAsync),
             new(3, () => OnAsync<ChatModel>(AboutMessagesAsync)),
+            new(1, () => OnAsync<ChatModel>(room => CallAsync(Dice.Of(Users), "inviter", room))),
             new(2, () => CallAsync(Dice.Of(Users), "mentions", fields: Page())),
             new(3, () =>
                 OnAsync<ChatModel>(room => CallAsync(Dice.Of(UsersOf(room)), Dice.Of("info", "pinnedMessages"), room))
