@@ -30,6 +30,17 @@ export const textCases = {
     assert.equal(await page.evaluate(() => `${getSelection()}`.trim()), 'Plans');
   },
 
+  async 'a wide table scrolls, and keeps its columns readable'({ gateway, open, page }) {
+    const row = (...cells) => `|${cells.join('|')}|\n`;
+    const prose = 'A sentence of about a dozen words, which explains the row.';
+    gateway.store({ text: row(...'abcdef') + row(...'------') + row(prose, ...Array(5).fill('2027-02-01')) });
+    await page.setViewportSize({ width: 390, height: 600 });
+    await open(ROOM);
+    await page.getByText('Bob Builder').waitFor();
+    assert.ok(await page.getByRole('cell').first().evaluate(cell => cell.offsetHeight > 0 && cell.offsetHeight < 70));
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  },
+
   async 'all emoji are loaded when first needed, by a search or a code'({ gateway, open, part, page, say }) {
     const loads = [];
     page.on('request', request => request.url().includes('vendor/emoji') && loads.push(request.url()));

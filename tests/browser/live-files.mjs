@@ -1,6 +1,7 @@
 // Pictures, their thumbnails, and the other files of messages.
 
 import assert from 'node:assert/strict';
+import { until } from './sample-node.mjs';
 
 /** A JPEG with details of every size, as a photo has them. */
 const photoOf = async (page, width, height) => Buffer.from(await page.evaluate(async size => {
@@ -109,6 +110,20 @@ export const fileCases = {
       await loaded(ann.part('file').nth(index));
       assert.deepEqual(await shapeOf(ann.part('file').nth(index)), shape);
     }
+  },
+
+  async 'a tall picture can be zoomed'({ open }) {
+    const ann = await open('ann');
+    await send(ann, { 'page.jpg': await photoOf(ann.page, 800, 5000) });
+    await ann.part('file').click();
+    const zoom = ann.page.getByRole('button', { name: 'Zoom' });
+    await loaded(zoom);
+    assert.ok((await shapeOf(zoom.locator('img')))[1] < 700);
+    await zoom.click();
+    await zoom.hover();
+    await ann.page.mouse.wheel(0, 1000);
+    await until('the picture has scrolled', async () => (await zoom.locator('img').boundingBox()).y < -500);
+    assert.deepEqual(await shapeOf(zoom.locator('img')), [800, 5000]);
   },
 
   async 'a cacheable URL needs the token of its own file'({ room, bob }) {

@@ -88,6 +88,7 @@ await runCases({
     for (const [text, expected] of [
       ['# Plan\n\na\n### **b**\n---', '<heading 1:Plan>a\n<heading 3:<strong:b>><rule:--->'],
       ['#general\n# comment\n#'],
+      ['* * *\n|`a\\|b`|\n|-|', '<rule:* * *><table:<row:<cell:<code:a|b>>>>'],
       ['3. a\n  - b\n\t\t* c\n\n17. d\ne', '<list:<item 3.:a\n<list:<item -:b\n<list:<item *:c>>>>><item 17.:d>>e'],
       ['1. run\n   ```sh\n   ls\n   ```\n2. go', '<list:<item 1.:run\n<block sh:ls>><item 2.:go>>'],
       ['a | b\r\n:-: | -:\r\n`c|d` | e\\|f', '<table:<row:<cell center:a><cell end:b>><row:<cell center:<code:c|d>><cell end:e|f>>>'],
