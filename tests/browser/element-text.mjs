@@ -1,6 +1,7 @@
 // Formatted texts, emoji, an assistant's states, and the lines that the room merges.
 
 import assert from 'node:assert/strict';
+import { ORIGIN } from './gateway.mjs';
 
 const ROOM = '<actor-cluster-room room="lobby" markdown threads style="height: 560px"></actor-cluster-room>';
 
@@ -39,6 +40,16 @@ export const textCases = {
     await page.getByText('Bob Builder').waitFor();
     assert.ok(await page.getByRole('cell').first().evaluate(cell => cell.offsetHeight > 0 && cell.offsetHeight < 70));
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  },
+
+  async 'the actions of a tall message stay in sight, and a link to a room opens in place'({ gateway, open, part, page }) {
+    gateway.store({ text: `${'line\n'.repeat(60)}${ORIGIN}/#room=other https://example.org` });
+    await open(ROOM.replace('threads', 'links'));
+    await page.getByText('Bob Builder').waitFor();
+    await page.getByRole('link').first().hover();
+    const { y } = await part('actions').boundingBox();
+    assert.ok(y >= 0 && y < 500, `${y}`);
+    assert.deepEqual(await page.getByRole('link').evaluateAll(links => links.map(({ target }) => target)), ['_self', '_blank']);
   },
 
   async 'all emoji are loaded when first needed, by a search or a code'({ gateway, open, part, page, say }) {

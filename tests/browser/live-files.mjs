@@ -112,8 +112,8 @@ export const fileCases = {
     }
   },
 
-  async 'a tall picture can be zoomed'({ open }) {
-    const ann = await open('ann');
+  async 'a tall picture can be zoomed, and Back closes it'({ open }) {
+    const ann = await open('ann', 'links');
     await send(ann, { 'page.jpg': await photoOf(ann.page, 800, 5000) });
     await ann.part('file').click();
     const zoom = ann.page.getByRole('button', { name: 'Zoom' });
@@ -124,6 +124,9 @@ export const fileCases = {
     await ann.page.mouse.wheel(0, 1000);
     await until('the picture has scrolled', async () => (await zoom.locator('img').boundingBox()).y < -500);
     assert.deepEqual(await shapeOf(zoom.locator('img')), [800, 5000]);
+    await ann.page.goBack();
+    await zoom.waitFor({ state: 'detached' });
+    assert.equal(await ann.part('file').count(), 1);
   },
 
   async 'a cacheable URL needs the token of its own file'({ room, bob }) {

@@ -47,17 +47,15 @@ export const threadCases = {
     await kim.part('message', 'Tuesday it is').waitFor();
   },
 
-  async 'an unread reply far below its thread has a line until it is read'({ room, bob, open }) {
+  async 'a new reply far below its thread has a line until a reload'({ room, bob, open }) {
     const ann = await open('ann');
     const { seq } = await bob.say(room, 'Old question');
     for (let index = 0; index < 8; index++) await bob.say(room, `Other ${index}`);
     await ann.part('message', 'Other 7').waitFor();
     await ann.part('input').pressSequentially('Read\n');
     await until('Ann has read all', async () => (await ann.page.evaluate('chat.client.rooms()')).rooms[0].read >= seq + 8);
-    await ann.page.goto('about:blank');
     for (const text of ['Late', 'Later']) await bob.say(room, text, { reply: seq });
-    await ann.visit();
-    await ann.part('reply-line', 'Late').waitFor();
+    await ann.part('reply-line', 'Later').waitFor();
     await until('Ann has read the replies', async () => (await ann.page.evaluate('chat.client.rooms()')).rooms[0].unread === 0);
     await ann.visit();
     await ann.part('replies', '2 replies').waitFor();

@@ -35,6 +35,7 @@ cases() { # script, arguments
   cases membership.mjs
   cases recount.mjs
   cases news.mjs
+  cases arrangement.mjs
   cases package.mjs "$work"
   cases store.mjs
   cases store-model.mjs

@@ -80,8 +80,7 @@ async function privateRoom(ann, bob) {
   await submit(ann, 'New private room Launch', { 'Name of a room': 'Launch' });
   await shows(ann, 'Launch');
   await press(ann, 'Invite somebody');
-  await ann.getByLabel('Invite somebody').fill('Bob');
-  await ann.getByRole('button', { name: 'Invite', exact: true }).click();
+  await ann.keyboard.type('Bob\n');
   await listed(bob, 'Launch').click();
   await press(bob, 'Join');
   await say(ann, 'Which day suits you?');

@@ -67,10 +67,12 @@ async function shrink(file, ownBytesMax) {
 async function encode(picture, scale, quality) {
   const canvas = new OffscreenCanvas(Math.round(picture.width * scale) || 1, Math.round(picture.height * scale) || 1);
   const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
-  context.fillStyle = '#fff'; // JPEG has no transparency.
-  context.fillRect(0, 0, canvas.width, canvas.height);
   context.imageSmoothingQuality = 'high';
   context.drawImage(picture, 0, 0, canvas.width, canvas.height);
   const webp = await canvas.convertToBlob({ type: 'image/webp', quality });
-  return webp.type === 'image/webp' ? webp : canvas.convertToBlob({ type: 'image/jpeg', quality }); // Safari writes no WebP.
+  if (webp.type === 'image/webp') return webp;
+  // Safari writes no WebP, and JPEG has no transparency.
+  Object.assign(context, { globalCompositeOperation: 'destination-over', fillStyle: '#b4b4b4' });
+  context.fillRect(0, 0, canvas.width, canvas.height);
+  return canvas.convertToBlob({ type: 'image/jpeg', quality });
 }

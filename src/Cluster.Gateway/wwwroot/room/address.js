@@ -46,3 +46,13 @@ export function showPanelInHistory(isOpen) {
   if (isOpen) history.pushState({ isPanel: true }, '');
   else if (history.state?.isPanel) history.back();
 }
+
+/** @param {HTMLDialogElement} dialog It becomes an entry of the browser's history. */
+export function closeByBack(dialog) {
+  history.pushState({ ...history.state, isDialog: true }, '');
+  addEventListener('popstate', () => dialog.close(), { once: true });
+  dialog.addEventListener('close', () => history.state?.isDialog && history.back());
+}
+
+/** @param {string} href Returns whether it is a link to a room of this page. */
+export const isOwnLink = href => href.startsWith(`${location.href.split('#')[0]}#`);

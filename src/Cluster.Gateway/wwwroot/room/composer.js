@@ -173,6 +173,7 @@ export class Composer {
     this.#input.ariaInvalid = `${count > limit}`;
     this.#attach.hidden = conversation?.isChatRoom === false;
     this.#attach.disabled = isDisabled;
+    this.#inRoom.parentElement?.toggleAttribute('hidden', conversation?.kind === 'direct');
     this.#emoji.disabled = this.#input.readOnly;
     this.#send.disabled = isDisabled || count > limit;
     this.#send.classList.toggle('saves', Boolean(edit));

@@ -73,7 +73,7 @@ export function messageLine(item, { continues, isPinned, isMention, isUnsaved, i
     missingAnswer && element('div', { part: 'answer', class: 'receipt' }, missingAnswer),
     readers && element('div', { part: 'receipt', class: 'receipt' }, t('Seen by {name}', { name: readers })),
     place === 'pins' && button(t('Show in the room'), () => context.reveal(item.seq), { class: 'replies' }),
-    !item.deleted && actionsOf(item, context));
+    !item.deleted && element('div', { class: 'rail' }, actionsOf(item, context)));
   line.classList.toggle('continues', continues);
   line.classList.toggle('mention', isMention);
   line.classList.toggle('streamed', Boolean(item.stream));

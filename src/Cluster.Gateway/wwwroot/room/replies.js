@@ -53,7 +53,7 @@ export function repliesOf(root, { label, writers, names, hasNews, hasDraft }, { 
  * @param {Item[]} replies Of one thread, in order.
  * @param {LineContext} context
  */
-export function repliesLine(replies, { nameOf, openThread, hasMarkdown, words: { tNodes, listOf } }) {
+export function repliesLine(replies, { conversation: { connection, room }, nameOf, openThread, hasMarkdown, words: { tNodes, listOf } }) {
   const last = replies[replies.length - 1];
   const names = isolated(listOf([...new Set(replies.map(({ user }) => user))], nameOf), { class: 'author' });
   const count = replies.length;
@@ -63,5 +63,6 @@ export function repliesLine(replies, { nameOf, openThread, hasMarkdown, words: {
     ': ', isolated(excerptOf(last, hasMarkdown)));
   const open = button(icon('message-square'), () => openThread(last.reply ?? 0, count > 1 ? replies[0].seq : 0), { 'data-key': 'reply' });
   open.append(label);
+  open.classList.toggle('names-me', connection.mentions.has(room, last));
   return element('li', { part: 'reply-line', class: 'reply-line', tabindex: '-1', 'data-seq': `${last.seq}` }, open);
 }

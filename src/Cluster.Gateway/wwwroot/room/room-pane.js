@@ -75,6 +75,7 @@ export class RoomPane {
     const mentionsMe = (/** @type {Item} */ item) => connection.mentions.has(room, item);
     const { lines, undecidedFrom } = arrange(items, {
       threads: keepsThreadsApart ? threads : null, me, mentionsMe, collapsesComings: !hooks.renderRow, seenTo: conversation.replies.seenTo,
+      isDirect: conversation.kind === 'direct',
     });
     const shown = lines.map(({ item }) => item);
     const outgoing =

@@ -1,5 +1,6 @@
 // Draws the text of a message, with its links, its mentions and, if wanted, its Markdown.
 
+import { isOwnLink } from './address.js';
 import { element, isolated } from './dom.js';
 import { withEmoji } from '../text/emoji.js';
 import { urlsIn } from '../text/links.js';
@@ -97,7 +98,10 @@ function drawn(node, context) {
     case 'code': return element('code', {}, node.text);
     case 'rule': return element('hr');
     case 'block': return element('pre', { dir: 'ltr', 'data-language': node.language }, element('code', {}, node.text));
-    case 'link': return element('a', { href: node.href, title: node.href, target: '_blank', rel: 'noopener noreferrer' }, node.text);
+    case 'link': {
+      const target = context.link && isOwnLink(node.href) ? '_self' : '_blank';
+      return element('a', { href: node.href, title: node.href, target, rel: 'noopener noreferrer' }, node.text);
+    }
     case 'heading': return filled(element('strong', { class: `heading level${node.level}` }), node.children, context);
     case 'list': return listOf(node, context);
     case 'table': return element('div', { class: 'table', tabindex: '0' }, filled(element('table'), node.children, context));

@@ -14,16 +14,18 @@
  * @property {string} me
  * @property {(item: Item) => boolean} mentionsMe
  * @property {boolean} collapsesComings
- * @property {number} seenTo The read position with which the room was opened.
+ * @property {boolean} isDirect Every reply in a direct conversation is meant for the other user.
+ * @property {number} seenTo The read position with which the page has first opened the room.
  */
 
-/** A thread's own mark is in sight if no more lines than these follow its first message. */
-const NEAR = 5;
+/** A thread's own mark is in sight while fewer whole lines than these follow its first message. */
+export const NEAR = 3;
 
 /** @param {Item} item An assistant answers where it was asked. */
 export const isAnswerInRoom = ({ stream, reply, answers }) => Boolean(stream && reply && answers === reply);
 
 /**
+ * The read position passes hidden replies, so the room must lead to each new one: by a line, or by the mark of a thread that is near.
  * `undecidedFrom` is the first reply of which it is not known yet whether it concerns the user; Infinity for none.
  * @param {Item[]} items
  * @param {Rules} rules
@@ -33,26 +35,39 @@ export function arrange(items, rules) {
   const lines = [];
   /** @type {Set<number>} */
   const hidden = new Set();
-  /** The threads that have a short line. @type {Set<number>} */
-  const announced = new Set();
+  /** @type {number[]} */
+  const wholes = [];
+  /** The one line of each far thread that does not concern the user. It moves down to the newest reply. @type {Map<number, Arranged>} */
+  const far = new Map();
   let undecidedFrom = Infinity;
   for (const item of items) {
-    let form = formOf(item, rules, hidden);
     const { seq, reply = 0 } = item;
-    // The room's unread count includes this reply, so the user must be able to find it.
-    const isNews = form === 'hidden' && seq > rules.seenTo && reply <= rules.seenTo && !item.deleted && item.user !== rules.me;
-    if (isNews && !announced.has(reply) && !lines.slice(-NEAR).some(line => line.item.seq === reply)) form = 'replies';
-    if (form === 'replies') announced.add(reply);
+    const form = formOf(item, rules, hidden);
     const last = lines.at(-1);
-    if (form !== 'whole') hidden.add(item.seq);
-    if (form === 'undecided') undecidedFrom = Math.min(undecidedFrom, item.seq);
-    if (form === 'hidden' || form === 'undecided') continue;
-    if (form !== 'whole' && last?.form === form && last.item.reply === item.reply && isSameDay(last.item, item)) {
-      last.items.push(last.item = item);
-    } else lines.push({ item, form, items: [item] });
+    if (form === 'whole') wholes.push(seq);
+    else hidden.add(seq);
+    if (form === 'undecided') undecidedFrom = Math.min(undecidedFrom, seq);
+    else if (form === 'hidden') {
+      if (seq <= rules.seenTo || item.deleted || item.user === rules.me || wholes.slice(-NEAR).includes(reply)) continue;
+      const line = far.get(reply) ?? { item, form: 'replies', items: [] };
+      if (far.has(reply)) lines.splice(lines.lastIndexOf(line), 1);
+      line.items.push(line.item = item);
+      far.set(reply, line);
+      lines.push(line);
+    } else if (last?.form === form && mayShareLine(last, item, rules)) last.items.push(last.item = item);
+    else lines.push({ item, form, items: [item] });
   }
   return { lines, undecidedFrom };
 }
+
+/**
+ * A line shows only its last reply's text, so one that names the user stands alone.
+ * @param {Arranged} line
+ * @param {Item} next
+ * @param {Rules} rules
+ */
+const mayShareLine = ({ form, item }, next, { mentionsMe }) =>
+  form !== 'whole' && item.reply === next.reply && isSameDay(item, next) && !mentionsMe(item) && !mentionsMe(next);
 
 /**
  * A reply leaves the room only if its thread can be opened from there.
@@ -61,11 +76,11 @@ export function arrange(items, rules) {
  * @param {Set<number>} hidden
  * @returns {Arranged['form'] | 'hidden' | 'undecided'}
  */
-function formOf(item, { threads, me, mentionsMe, collapsesComings }, hidden) {
+function formOf(item, { threads, me, mentionsMe, collapsesComings, isDirect }, hidden) {
   const { kind, seq, user, reply } = item;
   if (kind === 'joined' || kind === 'left') return collapsesComings ? 'comings' : 'whole';
   const thread = reply ? threads?.get(reply) : null;
-  if (!threads || !reply || thread === null || hidden.has(reply) || item.inRoom || isAnswerInRoom(item)) return 'whole';
+  if (!threads || isDirect || !reply || thread === null || hidden.has(reply) || item.inRoom || isAnswerInRoom(item)) return 'whole';
   if (item.deleted || user === me) return 'hidden';
   if (mentionsMe(item) || thread?.user === me || (thread?.firstOwn ?? Infinity) < seq) return 'replies';
   return thread ? 'hidden' : 'undecided';

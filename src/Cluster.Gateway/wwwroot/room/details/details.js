@@ -78,7 +78,11 @@ export class Details {
     this.#members.show(conversation);
   }
 
-  focus() { this.#title.focus(); }
+  /** In a room of one, its button has offered to invite somebody. */
+  focus() {
+    const { invite } = this.#parts;
+    (this.#context.conversation.membership.members === 1 && !invite.hidden ? invite.querySelector('input') : this.#title)?.focus();
+  }
 
   closed() {
     this.#members.show(null);

@@ -1,5 +1,6 @@
 // Draws the files of a message: pictures, and cards for all else.
 
+import { closeByBack } from '../address.js';
 import { showDialog } from '../dialog.js';
 import { button, element, isolated } from '../dom.js';
 import { icon, iconButton } from '../icons.js';
@@ -47,9 +48,13 @@ function previewOf(file, context) {
     button(framed(file.id), zoom => { zoom.ariaPressed = `${zoom.ariaPressed !== 'true'}`; }, { class: 'zoom', 'aria-label': t('Zoom') }),
     button(`${t('Download')} (${sizeOf(file.bytes)})`, () => download(file, context), { class: 'plain' }));
   const label = element('span', { class: 'unseen' }, isolated(file.name), ` (${sizeOf(file.bytes)})`);
-  const node = button(label, opener => showDialog(opener, file.name, words, viewer()), { part: 'file', class: 'file', title: file.name });
+  const node = button(label, opener => {
+    const dialog = showDialog(opener, file.name, words, viewer());
+    if (context.link) closeByBack(dialog);
+  }, { part: 'file', class: 'file', title: file.name });
   const [width, height] = boxOf(file);
   Object.assign(node.style, { width: `${width}px`, aspectRatio: `${width} / ${height}` });
+  if (file.type === 'image/gif' && file.thumbnail && file.thumbnail !== file.id) node.dataset.mark = 'GIF'; // Its thumbnail stands still.
   node.prepend(framed(file.thumbnail ?? file.id));
   return node;
 }

@@ -35,7 +35,10 @@ export function pictureOf(conversation, id) {
     retries++;
   }
   image.addEventListener('error', failed);
-  image.addEventListener('load', () => image.parentElement?.classList.remove('failed'));
+  image.addEventListener('load', () => {
+    image.classList.add('loaded');
+    image.parentElement?.classList.remove('failed');
+  });
   const observer = new IntersectionObserver(entries => {
     if (!entries.some(entry => entry.isIntersecting)) return;
     observer.disconnect();

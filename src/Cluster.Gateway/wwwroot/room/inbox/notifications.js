@@ -83,7 +83,9 @@ export class Notifications {
       const messages = count > 0 && (told.shown || !isAttended()) ? await this.#messagesOf(entry) : [];
       // An edit can add a mention to an earlier message, and the server counts a reply only after it has arrived.
       const isLate = (/** @type {Item} */ { edited, reply }) => (edited || reply) && count > told.count;
-      const news = messages.findLast(message => lastSeqOf(message) > told.head || isLate(message));
+      const fresh = messages.filter(message => lastSeqOf(message) > told.head || isLate(message));
+      const isNamed = (/** @type {Item} */ message) => lastSeqOf(message) > told.head && connection.mentions.has(room, message);
+      const news = fresh.findLast(isNamed) ?? fresh.at(-1);
       if (!messages.some(({ seq }) => seq === told.shown?.seq)) hide(told);
       if (news && !isAttended()) await this.#show(entry, news, told);
       Object.assign(told, { head: entry.head, count: wantedIn(entry, Date.now()), timer: 0 });

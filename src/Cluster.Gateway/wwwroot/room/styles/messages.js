@@ -77,6 +77,7 @@ progress { width: 6em; accent-color: var(--_accent); }
 .writers { min-width: 0; font-size: .8em; color: var(--_muted); overflow: hidden; text-overflow: ellipsis; }
 .reply-line { margin-top: var(--_half); padding-inline: calc(var(--_indent) - 2em) var(--_gap2); }
 .reply-line button { display: flex; align-items: center; gap: .65em; max-width: 100%; min-height: 2.2em; font-size: var(--_small); }
+.reply-line .names-me { font-weight: 600; background: var(--_tint); }
 .reply-line .icon { color: var(--_link); }
 .reply-line span { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 
@@ -85,6 +86,10 @@ progress { width: 6em; accent-color: var(--_accent); }
 .file { position: relative; max-width: 100%; padding: 0; overflow: hidden; color: var(--_text); background: var(--_bubble); }
 .file .picture, .file img, .file .no-picture { position: absolute; inset: 0; width: 100%; height: 100%; }
 .file img { object-fit: contain; }
+.file[data-mark]::after {
+  content: attr(data-mark); position: absolute; inset: auto auto var(--_half) var(--_half); padding: 0 .4em;
+  font-size: var(--_small); font-weight: 600; color: #fff; background: #000; border-radius: .3em;
+}
 .no-picture { display: none; align-content: center; padding: var(--_gap); font-size: var(--_small); text-align: center; }
 .failed > .no-picture { display: block; }
 .failed > img, img:not([src]) { visibility: hidden; }
@@ -106,7 +111,9 @@ progress { width: 6em; accent-color: var(--_accent); }
 .local { flex: none; width: 2.6em; height: 2.6em; margin: 2px 0; object-fit: cover; border-radius: 4px; }
 .viewer { display: grid; justify-items: center; gap: var(--_gap); padding: var(--_gap); }
 .viewer .picture { display: grid; place-items: center; min-width: 12em; min-height: 8em; }
-.viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 11em); background: #fff; }
+.viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 11em); }
+/* Both black and white show on it, where a picture is transparent. */
+.picture img.loaded { background: #b4b4b4; }
 .viewer .zoom { max-width: 100%; max-height: calc(100dvh - 11em); padding: 0; overflow: auto; border-radius: 0; cursor: zoom-in; }
 .viewer .zoom[aria-pressed=true] { cursor: zoom-out; }
 .viewer .zoom[aria-pressed=true] .picture { width: max-content; }
@@ -130,6 +137,13 @@ progress { width: 6em; accent-color: var(--_accent); }
 @media (hover: hover) {
   .message:hover .actions { display: flex; }
   .message[data-seq]:not(.found):hover { background: color-mix(in srgb, var(--_text) 3%, transparent); }
+}
+.rail { display: contents; }
+/* On it, the actions of a tall message stay in sight. */
+@media not (pointer: coarse) {
+  .rail { position: absolute; inset: -1.1em var(--_gap2) 0; display: flex; align-items: start; justify-content: end; pointer-events: none; }
+  .own .rail { justify-content: start; }
+  .rail .actions { position: sticky; top: 0; inset-inline: auto; max-width: 100%; pointer-events: auto; }
 }
 @media (pointer: coarse) {
   .actions { top: 100%; }
