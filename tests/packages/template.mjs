@@ -121,6 +121,7 @@ async function visitTenRooms(page) {
   await connected(page);
   const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join('\n').match(/.*\.js$/gm));
   assert.deepEqual(scripts.filter(name => !/\.\w{10}\.js$/.test(name)), []); // A published server lets browsers keep these.
+  assert.ok(await page.locator('link[rel=modulepreload]').count() >= scripts.length - 2);
   await client(page, own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`))));
   for (let index = 0; index < 10; index++) {
     await listed(page, `room-${index}`).click();
