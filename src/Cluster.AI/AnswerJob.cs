@@ -79,6 +79,12 @@ internal sealed partial class AnswerJob(
         if (await merger.FollowUpsAsync(message).ConfigureAwait(false) is not { } followUps)
             return QuestionMerger.Merged;
 
+        // The user may have edited or deleted the question during the wait.
+        if (assistant.Options.MergeWithin > TimeSpan.Zero)
+            message = await context.FindAsync(seq).ConfigureAwait(false);
+        if (message is null)
+            return ModelAnswer.Unwanted;
+
         var question = new AssistantQuestion
         {
             Assistant = user,

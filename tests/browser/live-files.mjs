@@ -112,10 +112,12 @@ export const fileCases = {
     }
   },
 
-  async 'a tall picture can be zoomed, and Back closes it'({ open }) {
+  async 'the viewer steps and zooms, and Back closes it'({ open }) {
     const ann = await open('ann', 'links');
-    await send(ann, { 'page.jpg': await photoOf(ann.page, 800, 5000) });
-    await ann.part('file').click();
+    await send(ann, { 'small.jpg': await photoOf(ann.page, 50, 50), 'page.jpg': await photoOf(ann.page, 800, 5000) });
+    await ann.part('file').first().click();
+    await ann.page.keyboard.press('ArrowRight');
+    await ann.page.getByRole('dialog', { name: 'page.jpg' }).waitFor();
     const zoom = ann.page.getByRole('button', { name: 'Zoom' });
     await loaded(zoom);
     assert.ok((await shapeOf(zoom.locator('img')))[1] < 700);
@@ -126,7 +128,7 @@ export const fileCases = {
     assert.deepEqual(await shapeOf(zoom.locator('img')), [800, 5000]);
     await ann.page.goBack();
     await zoom.waitFor({ state: 'detached' });
-    assert.equal(await ann.part('file').count(), 1);
+    assert.equal(await ann.part('file').count(), 2);
   },
 
   async 'a cacheable URL needs the token of its own file'({ room, bob }) {

@@ -60,6 +60,18 @@ export const threadCases = {
     await ann.visit();
     await ann.part('replies', '2 replies').waitFor();
     assert.equal(await ann.part('reply-line').count(), 0);
+    await ann.part('new').waitFor();
+    await ann.part('replies').click();
+    await ann.part('new').waitFor({ state: 'detached' });
+  },
+
+  async 'a user who names somebody outside the room is told so'({ room, bob, eve, open }) {
+    const ann = await open('ann');
+    await eve.say(room, 'Bye');
+    await eve.leave(room);
+    await ann.part('event', 'left').waitFor();
+    await say(ann, `@${bob.user} and @${eve.user}, look`);
+    await ann.part('error', new RegExp(`not notified: ${eve.user}$`)).waitFor();
   },
 
   async 'a thread outlasts its first message, and shows in the room without the option'({ room, bob, eve, open }) {

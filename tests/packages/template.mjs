@@ -99,7 +99,7 @@ async function privateRoom(ann, bob) {
   await sees(linked, 'Thursday', 'search');
   await inspect(linked, 'search');
   await linked.goto(`${url}/#private=none-such`);
-  await sees(linked, 'invit', 'error');
+  await sees(linked, 'need an invitation', 'dialog');
   assert.equal(await linked.locator('[part~=unsent]:visible').count(), 0);
   await linked.close();
 

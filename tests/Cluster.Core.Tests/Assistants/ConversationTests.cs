@@ -56,6 +56,21 @@ public sealed class ConversationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_question_is_read_when_the_wait_has_ended()
+    {
+        using var model = new ScriptedModel(reply => reply.SendAsync("6", "stop"));
+        await using var net = NewNet(model, options => options.MergeWithin = TimeSpan.FromSeconds(5));
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var asked = (await node.Rooms.SayAsync(s_direct, "u-1", "2+3")).Seq;
+        await Task.Delay(TimeSpan.FromSeconds(2)); // Its job has begun by then.
+
+        await node.Rooms.EditAsync(s_direct, "u-1", asked, "2+4");
+        await AnswerToAsync(node.Rooms, s_direct, asked);
+
+        Assert.Equal("user: 2+4", model.Prompts.Single().Single());
+    }
+
+    [Fact]
     public async Task The_thread_of_a_merged_question_has_all_its_parts()
     {
         using var model = new ScriptedModel(reply => reply.SendAsync("Lima", "stop"));

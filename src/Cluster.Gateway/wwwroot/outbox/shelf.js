@@ -12,7 +12,7 @@ let hasWarned = false;
  * @param {() => Result} use
  * @param {Result} ifFailed
  */
-function guarded(use, ifFailed) {
+export function guarded(use, ifFailed) {
   try {
     return use();
   } catch (error) {

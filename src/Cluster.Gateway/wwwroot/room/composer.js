@@ -142,15 +142,26 @@ export class Composer {
     const { notify, words: { t } } = this.#options;
     if (!this.#conversation?.isChatRoom) return;
     const chosen = [...files ?? []];
-    const empty = chosen.find(file => file.size === 0);
     const bytesMax = fileBytesMaxOf(this.#conversation.client);
-    const large = chosen.find(file => file.size > bytesMax);
     const all = [...this.#unsent.files, ...chosen.filter(file => file.size > 0 && file.size <= bytesMax)];
-    if (large) notify(t('{name} is too large. A file can have at most {size}.', { name: large.name, size: sizeOf(bytesMax) }));
-    if (empty) notify(t('{name} is empty; there is nothing to send.', { name: empty.name }));
-    if (all.length > FILES_MAX) notify(t('A message can have at most {count} files.', { count: FILES_MAX }));
+    const faults = chosen.filter(file => !all.includes(file)).slice(0, FILES_MAX).map(({ name, size }) => (size === 0
+      ? t('{name} is empty; there is nothing to send.', { name })
+      : t('{name} is too large. A file can have at most {size}.', { name, size: sizeOf(bytesMax) })));
+    if (all.length > FILES_MAX) faults.push(t('A message can have at most {count} files.', { count: FILES_MAX }));
+    if (faults.length > 0) notify(faults.join(' '));
     this.#change({ files: all.slice(0, FILES_MAX), lostFiles: [] });
     this.focus();
+  }
+
+  /** @param {string} text It has just been sent. */
+  #warnOfOutsiders(text) {
+    const { notify, words } = this.#options;
+    const conversation = this.#conversation;
+    conversation?.mentionable?.outsidersIn(text).then(users => {
+      if (users.length === 0 || conversation !== this.#conversation) return;
+      const names = words.listOf(users, user => conversation.profiles.nameOf(user, words));
+      notify(words.t('Not in this room, and therefore not notified: {names}', { names }));
+    }, error => conversation.connection.warn('The members could not be read.', error));
   }
 
   draw() {
@@ -249,6 +260,7 @@ export class Composer {
     const draft = { key: newKey(), text, reply: this.#thread || reply?.seq, answers: reply?.answers, inRoom, files, asOf };
     if (!this.#post(draft, reply?.user ?? '')) return;
     this.#inRoom.checked = false;
+    this.#warnOfOutsiders(text);
     this.#change(NOTHING);
   }
 

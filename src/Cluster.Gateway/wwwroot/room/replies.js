@@ -4,6 +4,7 @@ import { isAnswerInRoom } from '../store/arrangement.js';
 import { button, element, isolated } from './dom.js';
 import { avatarOf, icon } from './icons.js';
 import { excerptOf } from './text.js';
+import { markUnopened, unopenedIn } from './unopened.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { LineContext } from './lines.js' */
@@ -20,6 +21,7 @@ const AVATARS_MAX = 4;
 export function summariesOf(items, threads, { conversation, keepsThreadsApart, nameOf, words: { t, listOf } }) {
   const drafts = new Set(conversation.connection.store.drafts.threadsOf(conversation.room));
   const answers = new Set(keepsThreadsApart ? items.filter(isAnswerInRoom).map(({ seq }) => seq) : []);
+  const unopened = keepsThreadsApart ? unopenedIn(conversation) : [];
   /** @type {Map<number, Summary>} */
   const summaries = new Map();
   for (const [root, thread] of threads) {
@@ -29,7 +31,9 @@ export function summariesOf(items, threads, { conversation, keepsThreadsApart, n
     const writers = [...new Set(thread.replies.values())];
     const counted = thread.isPartial ? t('{count}+ replies', { count }) : t('{count} reply|{count} replies', { count });
     const label = count === 0 ? t('Thread') : counted;
-    const hasNews = keepsThreadsApart && conversation.replies.hasNews(root, thread);
+    const wasNew = count > 0 && unopened.includes(root);
+    const hasNews = wasNew || (keepsThreadsApart && conversation.kind !== 'direct' && conversation.replies.hasNews(root, thread));
+    if (hasNews && !wasNew) markUnopened(conversation, root, true);
     summaries.set(root, { label, writers: writers.slice(0, AVATARS_MAX), names: listOf(writers, nameOf), hasNews, hasDraft });
   }
   return summaries;

@@ -4,6 +4,7 @@ import { button, element, isComposing, isTouchScreen, setText } from './dom.js';
 import { iconButton } from './icons.js';
 import { Pane } from './pane.js';
 import { positionAfter } from '../store/read-position.js';
+import { markUnopened } from './unopened.js';
 
 /** @import { Conversation } from '../store/conversation.js' */
 
@@ -82,7 +83,10 @@ export class SidePane {
   #look(conversation, thread) {
     const { timeline, position, me } = conversation;
     const { shown } = this.#pane.list;
-    if (shown) conversation.replies.see(thread, shown.last);
+    if (shown) {
+      markUnopened(conversation, thread, false);
+      conversation.replies.see(thread, shown.last);
+    }
     if (timeline && shown) conversation.markRead(positionAfter(timeline, position, { ...shown, thread }, me) ?? 0);
   }
 

@@ -1,6 +1,6 @@
 // Finds the users whom a message can mention: the members of its room, and in a large room any user.
 
-import { bestMatches } from '../text/mentions.js';
+import { bestMatches, mentionsIn } from '../text/mentions.js';
 import { isOpaque } from './profiles.js';
 
 /** @import { ClusterClient, UserProfile } from '../actor-cluster-client.js' */
@@ -39,6 +39,16 @@ export class Mentionable {
     const people = new Map([...this.#members, ...others].map(person => [person.user, person]));
     people.delete(this.#client.user ?? '');
     return bestMatches([...people.values()], text, ({ user, displayName }) => (isOpaque(user) ? [displayName] : [displayName, user]));
+  }
+
+  /** @param {string} text Returns the users whom it names, but cannot reach, because they are not members. */
+  async outsidersIn(text) {
+    const named = mentionsIn(text, () => this.#profiles.all);
+    if (named.length === 0 || this.#client.node === '') return [];
+    if (Date.now() - this.#readAt > KEPT_MS) await this.#read();
+    const members = new Set(this.#members.map(({ user }) => user));
+    const missed = members.size < MEMBERS_MAX ? named.filter(({ users }) => !users.some(user => members.has(user))) : [];
+    return [...new Set(missed.map(({ users }) => users[0]))];
   }
 
   async #read() {

@@ -20,7 +20,8 @@ const [WIDTH_MAX, HEIGHT_MAX, SIDE_MIN] = [320, 240, 64];
  * @param {LineContext} context
  */
 export function attachmentsOf(files, context) {
-  const drawnOf = (/** @type {RoomFile} */ file) => (IMAGE_TYPES.includes(file.type) ? previewOf : cardOf)(file, context);
+  const pictures = files.filter(({ type }) => IMAGE_TYPES.includes(type));
+  const drawnOf = (/** @type {RoomFile} */ file) => (pictures.includes(file) ? previewOf(file, pictures, context) : cardOf(file, context));
   const node = context.drawnFiles.get(files) ?? element('div', { class: 'files' }, ...files.map(drawnOf));
   context.drawnFiles.set(files, node);
   return node;
@@ -36,26 +37,55 @@ function boxOf({ width = 224, height = 144 }) {
 }
 
 /**
- * @param {RoomFile} file
+ * @param {string} id
  * @param {LineContext} context
  */
-function previewOf(file, context) {
-  const { conversation, words } = context;
-  const { t } = words;
-  const framed = (/** @type {string} */ id) => element('span', { class: 'picture' },
-    pictureOf(conversation, id), element('span', { class: 'no-picture' }, t('The picture cannot be loaded.')));
-  const viewer = () => element('div', { class: 'viewer' },
-    button(framed(file.id), zoom => { zoom.ariaPressed = `${zoom.ariaPressed !== 'true'}`; }, { class: 'zoom', 'aria-label': t('Zoom') }),
-    button(`${t('Download')} (${sizeOf(file.bytes)})`, () => download(file, context), { class: 'plain' }));
+const framed = (id, { conversation, words: { t } }) => element('span', { class: 'picture' },
+  pictureOf(conversation, id), element('span', { class: 'no-picture' }, t('The picture cannot be loaded.')));
+
+/**
+ * Shows a picture in full, and steps through the others of its message.
+ * @param {Element} opener
+ * @param {RoomFile[]} pictures
+ * @param {number} at
+ * @param {LineContext} context
+ */
+function showViewer(opener, pictures, at, context) {
+  const { t } = context.words;
+  const zoom = button('', () => { zoom.ariaPressed = `${zoom.ariaPressed !== 'true'}`; }, { class: 'zoom', 'aria-label': t('Zoom') });
+  const save = button('', () => download(pictures[at], context), { class: 'plain' });
+  const stepper = (/** @type {string} */ label, /** @type {number} */ by) =>
+    pictures.length > 1 && button(label, () => step(by), { class: 'plain' });
+  const tools = element('div', { class: 'choices' }, stepper(t('Previous'), -1), save, stepper(t('Next'), 1));
+  const dialog = showDialog(opener, '', context.words, element('div', { class: 'viewer' }, zoom, tools));
+  function step(by = 0) {
+    const { id, name, bytes } = pictures[at = (at + by + pictures.length) % pictures.length];
+    dialog.querySelector('.title bdi')?.replaceChildren(dialog.ariaLabel = name);
+    zoom.ariaPressed = 'false';
+    zoom.replaceChildren(framed(id, context));
+    save.textContent = `${t('Download')} (${sizeOf(bytes)})`;
+  }
+  dialog.addEventListener('keydown', ({ key }) => {
+    const by = { ArrowLeft: -1, ArrowRight: 1 }[key];
+    if (by && pictures.length > 1 && zoom.ariaPressed !== 'true') step(by);
+  });
+  step();
+  if (context.link) closeByBack(dialog);
+}
+
+/**
+ * @param {RoomFile} file
+ * @param {RoomFile[]} pictures Those of its message.
+ * @param {LineContext} context
+ */
+function previewOf(file, pictures, context) {
   const label = element('span', { class: 'unseen' }, isolated(file.name), ` (${sizeOf(file.bytes)})`);
-  const node = button(label, opener => {
-    const dialog = showDialog(opener, file.name, words, viewer());
-    if (context.link) closeByBack(dialog);
-  }, { part: 'file', class: 'file', title: file.name });
+  const open = (/** @type {Element} */ opener) => showViewer(opener, pictures, pictures.indexOf(file), context);
+  const node = button(label, open, { part: 'file', class: 'file', title: file.name });
   const [width, height] = boxOf(file);
   Object.assign(node.style, { width: `${width}px`, aspectRatio: `${width} / ${height}` });
   if (file.type === 'image/gif' && file.thumbnail && file.thumbnail !== file.id) node.dataset.mark = 'GIF'; // Its thumbnail stands still.
-  node.prepend(framed(file.thumbnail ?? file.id));
+  node.prepend(framed(file.thumbnail ?? file.id, context));
   return node;
 }
 

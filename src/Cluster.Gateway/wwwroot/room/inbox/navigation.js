@@ -4,7 +4,7 @@ import { addressOf } from '../../actor-cluster-client.js';
 import { createRoom } from '../../store/api/store.js';
 import { failureOf } from '../../store/failures.js';
 import { placeOf, showAddress } from '../address.js';
-import { ask } from '../dialog.js';
+import { ask, showDialog } from '../dialog.js';
 import { element } from '../dom.js';
 import { partnersIn } from './entries.js';
 import { invitationTo } from './invitation.js';
@@ -138,7 +138,7 @@ export class Navigation {
     const mustAsk = isOutside && kind === 'room';
     this.#isFollowing = true;
     if (!place) select(null);
-    else if (isOutside && kind === 'private') this.#panel.notify(words.t('You need an invitation to this private room.'));
+    else if (isOutside && kind === 'private') showDialog(this.#panel.node, words.t('You need an invitation to this private room.'), words);
     else if (!mustAsk || await ask(this.#panel.node, words, words.t('Join the room {name}?', { name }), words.t('Join')) === 'yes') {
       await this.open(place.key, place.seq);
     }
