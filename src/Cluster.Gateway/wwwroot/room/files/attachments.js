@@ -56,7 +56,7 @@ function showViewer(opener, pictures, at, context) {
   const save = button('', () => download(pictures[at], context), { class: 'plain' });
   const stepper = (/** @type {string} */ label, /** @type {number} */ by) =>
     pictures.length > 1 && button(label, () => step(by), { class: 'plain' });
-  const tools = element('div', { class: 'choices' }, stepper(t('Previous'), -1), save, stepper(t('Next'), 1));
+  const tools = element('div', { class: 'steps' }, stepper(t('Previous'), -1), save, stepper(t('Next'), 1));
   const dialog = showDialog(opener, '', context.words, element('div', { class: 'viewer' }, zoom, tools));
   function step(by = 0) {
     const { id, name, bytes } = pictures[at = (at + by + pictures.length) % pictures.length];

@@ -110,7 +110,7 @@ progress { width: 6em; accent-color: var(--_accent); }
 .unsent-file { display: flex; align-items: center; gap: var(--_gap); }
 .local { flex: none; width: 2.6em; height: 2.6em; margin: 2px 0; object-fit: cover; border-radius: 4px; }
 .viewer { display: grid; justify-items: center; gap: var(--_gap); padding: var(--_gap); }
-.viewer .choices { flex-wrap: wrap; justify-content: center; padding: 0; }
+.steps { display: flex; gap: var(--_gap); }
 .viewer .picture { display: grid; place-items: center; min-width: 12em; min-height: 8em; }
 .viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 11em); }
 /* Both black and white show on it, where a picture is transparent. */
