@@ -105,7 +105,11 @@ async function privateRoom(ann, bob) {
 
   await press(ann, 'Delete the room');
   await ann.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
-  for (const page of [ann, bob]) await listed(page, 'Launch').waitFor({ state: 'detached' });
+  for (const page of [ann, bob]) {
+    await listed(page, 'Launch').waitFor({ state: 'detached' });
+    await listed(page, 'lobby').click();
+    await page.waitForURL(/lobby/);
+  }
 }
 
 async function missingPage() {
@@ -186,10 +190,7 @@ try {
   await missingPage();
   await visitTenRooms(bob);
   await endAccounts(bob);
-  if (replica) {
-    await listed(ann, 'lobby').click();
-    await failOver([ann, bob]);
-  }
+  if (replica) await failOver([ann, bob]);
 } finally {
   await browser.close();
 }
