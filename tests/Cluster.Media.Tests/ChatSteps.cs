@@ -18,6 +18,11 @@ internal static class ChatSteps
             )
         ).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{user}'s page: {error}");
+        page.RequestFailed += (_, request) =>
+        {
+            if (request.Failure != "net::ERR_ABORTED")
+                Console.WriteLine($"{user}'s page: {request.Failure} for {request.Url}");
+        };
         await page.GotoAsync($"{SampleNodes.UrlOf(node)}/?user={Uri.EscapeDataString(user)}");
         await Expect(page.Locator("#chat")).ToBeVisibleAsync(Within(15));
         return page;

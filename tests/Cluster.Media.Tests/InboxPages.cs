@@ -49,6 +49,7 @@ internal static class InboxPages
         await using var eve = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "eve" });
         await eve.ConnectAsync();
         await ClosePagesAsync(browser, eve);
+        await BreakLoadingAsync(browser);
         await EmbedAsync(browser, eve);
         await NotifyAndRingAsync(browser, eve);
     }
@@ -101,6 +102,15 @@ internal static class InboxPages
             await tab.ReadsAsync("#log", "made the room");
             return tab;
         }
+    }
+
+    private static async Task BreakLoadingAsync(IBrowser browser)
+    {
+        var page = await browser.NewPageAsync();
+        await page.RouteAsync("**/store/signal.js", route => route.AbortAsync());
+        await page.GotoAsync($"{SampleNodes.UrlOf(0)}/?user=dan");
+        await page.ReadsAsync("#notice", "could not be loaded");
+        await page.CloseAsync();
     }
 
     private static async Task EmbedAsync(IBrowser browser, ClusterClient eve)

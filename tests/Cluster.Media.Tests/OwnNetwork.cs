@@ -12,8 +12,20 @@ internal static class OwnNetwork
 {
     public const string Address = "127.9.9.1";
 
-    private const string Furnish =
-        $"ip link set lo up; ip link add media0 type veth peer name media1; ip link set media0 up; ip link set media1 up; ip addr add {Address}/32 dev media0; exec \"$@\"";
+    /// <summary>
+    /// Chromium aborts its requests whenever an address appears. An automatic IPv6 address would appear about two
+    /// seconds after the start, just as the first page loads, so the interfaces get none.
+    /// </summary>
+    private const string Furnish = $"""
+        ip link set lo up
+        ip link add media0 type veth peer name media1
+        for link in media0 media1; do
+          [ ! -e /proc/sys/net/ipv6 ] || ip link set $link addrgenmode none
+          ip link set $link up
+        done
+        ip addr add {Address}/32 dev media0
+        exec "$@"
+        """;
 
     /// <summary>This process is in it.</summary>
     public static bool IsHere => NetworkInterface.GetAllNetworkInterfaces().Any(n => n.Name == "media0");

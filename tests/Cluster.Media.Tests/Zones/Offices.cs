@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using ActorCluster.Media.Janus;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -63,6 +64,7 @@ internal sealed class Offices
             string[] steps =
             [
                 "link set lo up",
+                .. Socket.OSSupportsIPv6 ? [$"link set wan{office} addrgenmode none"] : Array.Empty<string>(),
                 $"addr add {AddressOf(office)}/24 dev wan{office}",
                 $"link set wan{office} up",
                 $"route add default dev wan{office}",
