@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
+using ActorCluster.Cli.Restoring;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
+using ActorCluster.Cli.Restoring;
 using ActorCluster.Files;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using ActorCluster.Cli.Files;
 using ActorCluster.Diagnosis;
 using ActorCluster.Diagnostics;
 using ActorCluster.Files;
@@ -106,8 +107,8 @@ internal static class CheckVerb
         List<Finding> findings = [];
         await new LongOperation(parseResult, tally, "The check has changed nothing.") { HasBegun = () => false }
             .RunAsync(async cancel =>
-                findings = await new FileInventory(files)
-                    .CheckAsync(parseResult.GetValue(s_contents), tally, cancel)
+                findings = await FileCheck
+                    .RunAsync(files, parseResult.GetValue(s_contents), tally, cancel)
                     .ConfigureAwait(false)
             )
             .ConfigureAwait(false);

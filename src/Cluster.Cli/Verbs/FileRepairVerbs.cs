@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
+using ActorCluster.Cli.Files;
+using ActorCluster.Cli.Restoring;
 using ActorCluster.Files;
 using static ActorCluster.Cli.Verbs.FileVerbSupport;
 

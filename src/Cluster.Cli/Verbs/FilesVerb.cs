@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Background;
+using ActorCluster.Cli.Files;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
@@ -107,8 +108,7 @@ internal static class FilesVerb
             throw new RejectionException(
                 "this cluster would delete files that the original cluster may still need. Confirm with --yes."
             );
-        await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-        var (errors, hasFailed) = await contents.Stores.RecordAdoptionAsync().ConfigureAwait(false);
+        var (errors, hasFailed) = await StoreOwnership.AdoptAsync(contents).ConfigureAwait(false);
         await NoteAsync(
                 parseResult,
                 $"adopted: this cluster deletes the objects of its files from now on. {WarningsLagNote}"
@@ -144,7 +144,7 @@ internal static class FilesVerb
             );
         }
 
-        await contents.Sweeper.ForgetStoreAsync(use.Store).ConfigureAwait(false);
+        await StoreOwnership.ForgetAsync(contents, use.Store).ConfigureAwait(false);
         if (error is null)
         {
             await NoteAsync(

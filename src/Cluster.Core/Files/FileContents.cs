@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Storage;
 
@@ -91,70 +90,6 @@ internal sealed class FileContents : IDisposable
     }
 
     /// <summary>
-    /// Stores a new copy of a file's content in the target store. Readers switch to that copy when it is complete. Only
-    /// one process at a time may call this method; see <see cref="FileToolLock"/>.
-    /// </summary>
-    public async Task ReplaceAsync(
-        string file,
-        Stream content,
-        long length,
-        IFileStore target,
-        CancellationToken cancel
-    )
-    {
-        if (target is GuardedFileStore external)
-        {
-            await external.EnsureWritableAsync().ConfigureAwait(false);
-            try
-            {
-                await WriteObjectAsync(file, content, length, external, cancel).ConfigureAwait(false);
-            }
-            catch (CallFailedException cause)
-            {
-                // The write fails if the file is deleted in the meantime. The store itself has not failed then.
-                if (!await IsLiveAsync(file).ConfigureAwait(false))
-                    return;
-                if (cause.FileStore != external.Name)
-                    throw;
-                throw CallFailedException.OfFileStore(
-                    external.Name,
-                    $"{cause.Message} It was writing the file {file} of {ByteSize.Describe(length)}.",
-                    cause.AffectsOneObjectOnly
-                );
-            }
-
-            return;
-        }
-
-        // The target is the database. Pieces left by an earlier copy or attempt are deleted first. Then a pending row
-        // keeps the sweeper from deleting the new pieces.
-        var deletePendingRow = new StoreStatement(
-            $"DELETE FROM {Tables.Objects} WHERE file = @file AND store = @store",
-            ("file", file),
-            ("store", target.Name)
-        );
-        await Tables.WriteAsync([deletePendingRow]).ConfigureAwait(false);
-        await target.DeleteAsync(file, cancel).ConfigureAwait(false);
-        var id = await InsertPendingAsync(file, target).ConfigureAwait(false);
-        await target.WriteAsync(file, content, length, cancel).ConfigureAwait(false);
-        await Tables.WriteAsync([MarkReplaced(file, id), deletePendingRow]).ConfigureAwait(false);
-        if (!await ExistsAsync(file).ConfigureAwait(false))
-            await target.DeleteAsync(file, cancel).ConfigureAwait(false);
-    }
-
-    /// <summary>
-    /// Makes the file's pieces in the database its current content again, and marks its current object as replaced.
-    /// </summary>
-    public Task ReturnToPiecesAsync(string file) =>
-        Tables.WriteAsync(
-            $"""
-            UPDATE {Tables.Objects} SET state = {ObjectState.Replaced}, at = {Tables.Store.Sql.NowMs}
-            WHERE file = @file AND state = {ObjectState.Current}
-            """,
-            ("file", file)
-        );
-
-    /// <summary>
     /// Returns the key and store of a file's current content, or an empty list if the file is deleted.
     /// </summary>
     public async Task<List<(string Key, StoredFile File)>> LocateAsync(string file) =>
@@ -202,14 +137,14 @@ internal sealed class FileContents : IDisposable
     /// <summary>Passes a file's content to a reader, for bulk work that must continue after a bad file.</summary>
     /// <returns>The reason why the content cannot be read, or null if it was read or the file is deleted.</returns>
     /// <exception cref="CallFailedException">The database or the whole file store failed.</exception>
-    public async Task<string?> TryReadAsync(
+    public async Task<CopyFault?> TryReadAsync(
         StoredFile file,
         long offset,
         Func<Stream, Task> read,
         CancellationToken cancel
     )
     {
-        var problem = file.LostMessage;
+        var problem = CopyFault.Missing(file);
         try
         {
             if (await LocateAsync(file.Id).ConfigureAwait(false) is not [var (key, current), ..])
@@ -224,7 +159,7 @@ internal sealed class FileContents : IDisposable
         }
         catch (CallFailedException cause) when (cause.AffectsOneObjectOnly)
         {
-            problem = $"The file {file.Id} cannot be read. {cause.Message}";
+            problem = CopyFault.Unreadable(file, cause);
         }
         catch (DownloadException cause)
         {
@@ -233,9 +168,9 @@ internal sealed class FileContents : IDisposable
             if (Stores.Get(file.Store) is GuardedFileStore external)
                 await external.ProbeAsync().ConfigureAwait(false);
             if (cause.InnerException is not null)
-                problem = $"The file {file.Id} cannot be read. {cause.Message}";
+                problem = CopyFault.Unreadable(file, cause);
             if (cause.IsDamage)
-                problem = file.DamagedMessage;
+                problem = CopyFault.Damaged(file);
         }
 
         return await IsLiveAsync(file.Id).ConfigureAwait(false) ? problem : null;
@@ -246,7 +181,7 @@ internal sealed class FileContents : IDisposable
     /// piece is missing.
     /// </summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
-    public Task<string?> CheckAsync(StoredFile file, CancellationToken cancel) =>
+    public Task<CopyFault?> CheckAsync(StoredFile file, CancellationToken cancel) =>
         TryReadAsync(
             file,
             file.Bytes - 1,
@@ -267,12 +202,12 @@ internal sealed class FileContents : IDisposable
     /// <see cref="CheckAsync"/>.
     /// </summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
-    public Task<string?> VerifyAsync(StoredFile file, CancellationToken cancel) =>
+    public Task<CopyFault?> VerifyAsync(StoredFile file, CancellationToken cancel) =>
         file.HasHash ? ReadWholeAsync(file, cancel) : CheckAsync(file, cancel);
 
     /// <summary>Reads a whole file, and compares it with its hash if it has one.</summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
-    public Task<string?> ReadWholeAsync(StoredFile file, CancellationToken cancel) =>
+    public Task<CopyFault?> ReadWholeAsync(StoredFile file, CancellationToken cancel) =>
         TryReadAsync(file, 0, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel);
 
     /// <summary>Returns whether the file has a row that meets the SQL condition.</summary>
@@ -294,7 +229,8 @@ internal sealed class FileContents : IDisposable
         Tables.Dispose();
     }
 
-    private async Task WriteObjectAsync(
+    /// <summary>Writes an object, and makes it the file's current content once it is complete.</summary>
+    public async Task WriteObjectAsync(
         string file,
         Stream content,
         long length,
@@ -343,7 +279,7 @@ internal sealed class FileContents : IDisposable
     /// Returns the statement that marks a file's current object as replaced, provided that the successor is still
     /// pending.
     /// </summary>
-    private StoreStatement MarkReplaced(string file, string successor) =>
+    public StoreStatement MarkReplaced(string file, string successor) =>
         new(
             $"""
             UPDATE {Tables.Objects} SET state = {ObjectState.Replaced}, at = {Tables.Store.Sql.NowMs}
@@ -355,7 +291,7 @@ internal sealed class FileContents : IDisposable
         );
 
     /// <summary>Inserts the row of a new pending object, and returns the object's id.</summary>
-    private async Task<string> InsertPendingAsync(string file, IFileStore target)
+    public async Task<string> InsertPendingAsync(string file, IFileStore target)
     {
         var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
         await Tables

@@ -46,7 +46,9 @@ internal sealed class FileDownloads(FileContents contents)
         await contents.OpenAsync(key, file, offset, length, cancel).ConfigureAwait(false)
         ?? (
             await contents.IsLiveAsync(file.Id).ConfigureAwait(false)
-                ? await new SpareCopies(contents).OpenPreviousAsync(file, offset, length, cancel).ConfigureAwait(false)
+                ? await new PreviousCopies(contents)
+                    .OpenPreviousAsync(file, offset, length, cancel)
+                    .ConfigureAwait(false)
                 : null
         );
 

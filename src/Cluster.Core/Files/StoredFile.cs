@@ -20,31 +20,8 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
 
     public bool HasHash => Sha256.Length > 0;
 
-    /// <summary>
-    /// The problem text for content that is missing or truncated, as opposed to content that a retry might read.
-    /// </summary>
-    public string LostMessage =>
-        Store == DatabaseFileStore.StoreName
-            ? $"Neither the database nor another store has the content of the file {Id}."
-            : $"The file store '{Store}' has lost the content of the file {Id}.";
-
-    /// <summary>The problem text for content that does not match its hash.</summary>
-    public string DamagedMessage =>
-        $"The file {Id} in the store '{Store}' is damaged"
-        + (
-            HasHash
-                ? ": it differs from what was uploaded."
-                : ", or its copy in an earlier backup is damaged: the two differ."
-        );
-
-    /// <summary>
-    /// Returns whether a problem text is <see cref="LostMessage"/> or <see cref="DamagedMessage"/>, which no retry can
-    /// fix.
-    /// </summary>
-    public bool IsLoss(string? problem) => problem == LostMessage || problem == DamagedMessage;
-
-    /// <summary>Returns whether a problem text is a loss that the operator has accepted.</summary>
-    public bool IsAccepted(string? problem) => IsGivenUp && IsLoss(problem);
+    /// <summary>Returns whether a fault is a loss that the operator has accepted.</summary>
+    public bool IsAccepted(CopyFault? fault) => IsGivenUp && fault is { IsLoss: true };
 
     /// <summary>
     /// Returns the columns of <see cref="FileTables.FilesWithObjects"/> that <see cref="Read"/> expects.

@@ -20,7 +20,7 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
     /// A file up to this size is verified before its ZIP entry is started, because a started entry cannot be removed.
     /// Nothing is sent during a verification, so for a larger file a proxy might close the idle response. A larger file
     /// is therefore verified first only if a move between file stores has left a previous copy of it, which could be
-    /// exported instead; see <see cref="SpareCopies"/>.
+    /// exported instead; see <see cref="PreviousCopies"/>.
     /// </summary>
     private const long MaxBytesVerifiedFirst = 16 << 20;
 
@@ -98,7 +98,7 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
         var contents = journal.Files.Contents;
         if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored)
             return ExportJson.Lost;
-        var spares = new SpareCopies(contents);
+        var spares = new PreviousCopies(contents);
         var check =
             file.Bytes <= MaxBytesVerifiedFirst || await spares.HasPreviousAsync(stored, cancel).ConfigureAwait(false)
                 ? contents.VerifyAsync(stored, cancel)
@@ -107,9 +107,7 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
             return await TryCopyAsync().ConfigureAwait(false) ? null : ExportJson.Lost;
         if (await spares.TryReadPreviousAsync(stored, CopyAsync, cancel).ConfigureAwait(false))
             return null;
-        return stored.IsLoss(problem) && spares.DescribePossibleCopy(stored) is null
-            ? ExportJson.Lost
-            : ExportJson.Unreadable;
+        return problem.IsLoss && spares.DoubtAbout(stored) is null ? ExportJson.Lost : ExportJson.Unreadable;
 
         async Task<bool> TryCopyAsync()
         {

@@ -1,4 +1,5 @@
 using ActorCluster.Backups;
+using ActorCluster.Cli.Restoring;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;

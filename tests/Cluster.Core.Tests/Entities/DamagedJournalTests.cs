@@ -1,3 +1,4 @@
+using ActorCluster.Cli;
 using ActorCluster.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;

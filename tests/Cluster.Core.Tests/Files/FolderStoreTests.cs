@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
+using ActorCluster.Cli.Files;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Cli.Files;
 using ActorCluster.Common;
 using ActorCluster.Files;
 using ActorCluster.Rooms;

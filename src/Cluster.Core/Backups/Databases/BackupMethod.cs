@@ -1,8 +1,6 @@
-using ActorCluster.Storage;
-
 namespace ActorCluster.Backups;
 
-/// <summary>Copies, verifies and restores one kind of database: PostgreSQL or SQLite.</summary>
+/// <summary>Copies and reads one kind of database: PostgreSQL or SQLite.</summary>
 internal abstract class BackupMethod
 {
     public static BackupMethod For(bool isPostgres) =>
@@ -33,26 +31,6 @@ internal abstract class BackupMethod
         Backup backup,
         IReadOnlySet<string> files,
         Action<FilePiece> found,
-        CancellationToken cancel
-    );
-
-    /// <summary>
-    /// Returns whether an earlier run has already restored this backup's tables, so that only the files remain to be
-    /// restored. It changes nothing.
-    /// </summary>
-    /// <exception cref="BackupException">The target contains other data.</exception>
-    public abstract Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store);
-
-    /// <summary>Restores the tables of a verified backup, together with a <see cref="RestoreMarker"/>.</summary>
-    /// <returns>
-    /// The names of the application's own tables that were not copied from a backup of SQLite into PostgreSQL. It is
-    /// empty for every other restore.
-    /// </returns>
-    public abstract Task<IReadOnlyList<string>> RestoreAsync(
-        Backup backup,
-        StoreAddress store,
-        IReadOnlyList<Migration> schema,
-        Action<string> warn,
         CancellationToken cancel
     );
 }

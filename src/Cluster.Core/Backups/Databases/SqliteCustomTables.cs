@@ -26,14 +26,14 @@ internal static partial class SqliteCustomTables
             )
             .ConfigureAwait(false);
         return definitions
-            .Where(one => !SqliteToPostgres.IsClusterTable(one.Table) && CollationOrExpression().IsMatch(one.Sql))
+            .Where(one => !ClusterTables.Includes(one.Table) && CollationOrExpression().IsMatch(one.Sql))
             .Select(one => one.Table)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
     }
 
     /// <summary>Returns whether a statement has failed because only the application can read its table.</summary>
     public static bool IsUnreadable(string table, SqliteException cause) =>
-        cause.SqliteErrorCode == CannotCompile && !SqliteToPostgres.IsClusterTable(table);
+        cause.SqliteErrorCode == CannotCompile && !ClusterTables.Includes(table);
 
     /// <summary>
     /// Checks the whole database, but only the pages of custom tables. Returns the damage, which is null if there is

@@ -222,15 +222,15 @@ internal sealed class BackupFiles(string folder)
             // No hash was stored when this file was uploaded, and its content differs from its copy in an earlier
             // backup. Without a stored hash, the nodes cannot detect that damage, so only the backup can report it.
             // Count the file as skipped, instead of falling back to a previous copy as the next branch does.
-            progress.Skip(file, file.DamagedMessage);
+            progress.Skip(file, CopyFault.Damaged(file));
             isCopied = false;
         }
         else if (problem is not null)
         {
-            var spares = new SpareCopies(contents) { ExpectedHash = ExpectedHashes.ExpectedHash };
+            var spares = new PreviousCopies(contents) { ExpectedHash = ExpectedHashes.ExpectedHash };
             if (await spares.TryReadPreviousAsync(file, WriteAsync, cancel).ConfigureAwait(false))
                 progress.Note(
-                    $"{problem} The backup has its copy from before a move. "
+                    $"{problem.Text} The backup has its copy from before a move. "
                         + "To repair the store, run: actorcluster files put-back"
                 );
             else

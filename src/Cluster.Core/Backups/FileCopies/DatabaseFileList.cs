@@ -65,7 +65,9 @@ internal static class DatabaseFileList
             else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file)
                 continue; // The file was deleted or moved.
             else if (!file.IsGivenUp)
-                progress.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.DamagedMessage);
+                progress.Skip(
+                    hash is null ? $"The database lacks a part of the file {file.Id}." : CopyFault.Damaged(file).Text
+                );
         }
 
         return intact;

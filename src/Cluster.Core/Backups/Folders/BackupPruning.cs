@@ -162,21 +162,31 @@ internal static class BackupPruning
         if (unsaved.Count == 0)
             return 0;
         var copies = new BackupFiles(backup.Folder) { ExpectedHashes = known };
-        HashSet<StoredFile> intact =
+        HashSet<StoredFile> inDatabase =
         [
             .. await new DatabaseFileCopies(backup).FindContainedAsync(unsaved, known, default).ConfigureAwait(false),
         ];
+        HashSet<StoredFile> needed = [];
         foreach (var file in unsaved)
         {
-            // A copy that is missing from the index may still be the only copy.
-            var path = copies.PathOf(file.Id);
-            var isIntact = copies.HashFor(file) is { } hash
-                ? await BackupFiles.HasHashAsync(path, hash, default).ConfigureAwait(false)
-                : File.Exists(path);
-            if (isIntact)
-                intact.Add(file);
+            var state = await InspectAsync(file).ConfigureAwait(false);
+            var onlyHere = Copies.Of(file) with { Current = CopyState.Missing, Spare = state };
+            if (CopyPlan.Next(CopyCommand.PruneBackup, onlyHere, StoreAccess.Full) == CopyStep.Keep)
+                needed.Add(file);
         }
 
-        return unsaved.RemoveAll(intact.Contains);
+        return unsaved.RemoveAll(needed.Contains);
+
+        async Task<CopyState> InspectAsync(StoredFile file)
+        {
+            var path = copies.PathOf(file.Id);
+            if (inDatabase.Contains(file))
+                return CopyState.Intact;
+            if (copies.HashFor(file) is not { } hash)
+                return File.Exists(path) ? CopyState.Unreadable : CopyState.Missing;
+            return await BackupFiles.HasHashAsync(path, hash, default).ConfigureAwait(false)
+                ? CopyState.Intact
+                : CopyState.Damaged;
+        }
     }
 }

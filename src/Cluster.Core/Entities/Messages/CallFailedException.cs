@@ -61,6 +61,9 @@ internal sealed class CallFailedException(CallFailure kind, string message, Exce
     /// <summary>Whether a file store has failed for one object only, and works otherwise.</summary>
     public bool AffectsOneObjectOnly { get; private init; }
 
+    /// <summary>Whether the message about a file store names the command with which the operator goes on.</summary>
+    public bool HasAdvice { get; private init; }
+
     /// <summary>
     /// The message for clients. For a failed file store, it omits the paths, object keys and CLI commands that are
     /// meant for the operator.
@@ -70,8 +73,18 @@ internal sealed class CallFailedException(CallFailure kind, string message, Exce
             ? Message
             : $"The file store '{FileStore}' is unavailable. The server's diagnostics have the cause.";
 
-    public static CallFailedException OfFileStore(string store, string message, bool affectsOneObjectOnly = false) =>
-        new(CallFailure.StoreUnavailable, message) { FileStore = store, AffectsOneObjectOnly = affectsOneObjectOnly };
+    public static CallFailedException OfFileStore(
+        string store,
+        string message,
+        bool affectsOneObjectOnly = false,
+        bool hasAdvice = false
+    ) =>
+        new(CallFailure.StoreUnavailable, message)
+        {
+            FileStore = store,
+            AffectsOneObjectOnly = affectsOneObjectOnly,
+            HasAdvice = hasAdvice,
+        };
 
     /// <summary>Wraps an error of the database. The result is not retryable if the error is permanent.</summary>
     public static CallFailedException OfStore(Exception cause) =>

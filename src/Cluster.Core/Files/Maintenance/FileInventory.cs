@@ -1,4 +1,3 @@
-using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
 
 namespace ActorCluster.Files;
@@ -15,7 +14,7 @@ namespace ActorCluster.Files;
 internal sealed record FileStoreUsage(string Store, long Files, long Bytes, long Borrowed, long Leftovers);
 
 /// <summary>
-/// Lists and checks the files of all file stores. It writes nothing to the database. Calls throw
+/// Lists the files of all file stores. It writes nothing to the database. Calls throw
 /// <see cref="CallFailedException"/>.
 /// </summary>
 internal sealed class FileInventory(FileContents contents)
@@ -23,8 +22,6 @@ internal sealed class FileInventory(FileContents contents)
     public const string PutBackAdvice =
         "To get lost files from the backups, run: actorcluster files put-back FOLDER. "
         + "For those that stay lost: actorcluster files give-up ID --yes";
-
-    private const string UndoAdvice = "To have a later loss reported, run: actorcluster files put-back";
 
     private readonly FileTables _tables = contents.Tables;
 
@@ -158,61 +155,6 @@ internal sealed class FileInventory(FileContents contents)
             .ConfigureAwait(false);
         foreach (var store in stores.Select(contents.Stores.GetRecorded).OfType<GuardedFileStore>())
             await store.ProbeAsync().ConfigureAwait(false);
-    }
-
-    /// <summary>
-    /// Checks every file by reading its last byte or, with <paramref name="comparesContents"/>, all of it. It also
-    /// looks for objects that the database does not know.
-    /// </summary>
-    public async Task<List<Finding>> CheckAsync(bool comparesContents, FileProgress progress, CancellationToken cancel)
-    {
-        Dictionary<string, string> unusable = [];
-        var usage = await ReadUsageAsync().ConfigureAwait(false);
-        progress.Begin("checking files", usage.Sum(store => store.Files));
-        await foreach (var file in AllAsync().ConfigureAwait(false))
-        {
-            try
-            {
-                if (unusable.ContainsKey(file.Store))
-                    continue;
-                var check = comparesContents ? contents.VerifyAsync(file, cancel) : contents.CheckAsync(file, cancel);
-                if (await check.ConfigureAwait(false) is { } problem)
-                    progress.Skip(file, problem);
-                else if (file.IsGivenUp && comparesContents)
-                    progress.Note($"The file {file.Id} was given up, but is intact. {UndoAdvice}");
-                progress.Count(file.Bytes);
-            }
-            catch (CallFailedException cause)
-            {
-                unusable[file.Store] = cause.Message;
-            }
-        }
-
-        List<string> errors = [.. unusable.Values, .. progress.Problems];
-        if (progress.Skipped > 0)
-            errors.Add($"In all, {progress.Skipped} files are lost, damaged or unreadable. {PutBackAdvice}");
-        List<string?> warnings = [BorrowedWarning(usage), .. progress.Notes];
-        if (progress.Skipped > 0)
-            warnings.AddRange(
-                (await contents.Locations.FindMismatchesAsync().ConfigureAwait(false)).Select(mismatch => mismatch.Text)
-            );
-        foreach (var store in contents.Stores.External.Where(store => !unusable.ContainsKey(store.Name)))
-        {
-            try
-            {
-                warnings.Add(await contents.Strays.WarningAsync(store, cancel).ConfigureAwait(false));
-            }
-            catch (CallFailedException cause)
-            {
-                warnings.Add(cause.Message);
-            }
-        }
-
-        return
-        [
-            .. errors.Select(text => new Finding(Finding.Files, IsFault: true, text)),
-            .. warnings.OfType<string>().Select(text => new Finding(Finding.Files, IsFault: false, text)),
-        ];
     }
 
     private async IAsyncEnumerable<StoredFile> WhereAsync(string condition, (string, object)[] values)

@@ -87,10 +87,10 @@ internal sealed class FileProgress
     }
 
     /// <summary>Counts a skipped file, unless the problem is a loss that the operator has accepted.</summary>
-    public void Skip(StoredFile file, string problem)
+    public void Skip(StoredFile file, CopyFault fault)
     {
-        if (!file.IsAccepted(problem))
-            Skip(problem);
+        if (!file.IsAccepted(fault))
+            Skip(fault.Text);
     }
 
     public void Note(string text)

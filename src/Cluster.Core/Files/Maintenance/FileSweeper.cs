@@ -64,7 +64,7 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         );
         await foreach (var file in pieces.ConfigureAwait(false))
         {
-            if (await NeedsNoPreviousCopyAsync(file, failures, stop).ConfigureAwait(false))
+            if (await MayDeleteAsync(file, StoreAccess.Full, finished: null, failures, stop).ConfigureAwait(false))
                 await stores.Database.DeleteAsync(file, stop).ConfigureAwait(false);
         }
 
@@ -77,17 +77,9 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
                 await DeleteRowsAsync(table, files).ConfigureAwait(false);
         }
 
-        var isDue = $"""
-            ({IsOrphan}
-                OR ({includesPrevious} AND o.state = {ObjectState.Replaced} AND {tables.IsOlder(
-                "o.at",
-                s_previousCopyRetention
-            )})
-                OR ({includesPrevious} AND o.state = {ObjectState.Pending} AND {tables.IsOlder(
-                "o.at",
-                s_abandonedAfter
-            )}))
-            """;
+        var isReplaced = $"o.state = {ObjectState.Replaced} AND {tables.IsOlder("o.at", s_previousCopyRetention)}";
+        var isAbandoned = $"o.state = {ObjectState.Pending} AND {tables.IsOlder("o.at", s_abandonedAfter)}";
+        var isDue = $"({IsOrphan} OR ({includesPrevious} AND {isReplaced}) OR ({includesPrevious} AND {isAbandoned}))";
         await DeleteObjectsAsync(isDue, [], failures, stop).ConfigureAwait(false);
     }
 
@@ -105,39 +97,6 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         );
 
     /// <summary>
-    /// Forgets a store that is permanently gone, so that deletions no longer wait for it. Its files are lost, except
-    /// those that still have a copy from before a move.
-    /// </summary>
-    public async Task ForgetStoreAsync(string store)
-    {
-        var (isOwn, values) = await owners.OwnedConditionAsync("o.owner").ConfigureAwait(false);
-        var restorePreviousCopies = $"""
-            UPDATE {tables.Objects} SET state = {ObjectState.Current} WHERE id IN (
-                SELECT (
-                    SELECT o.id FROM {tables.Objects} o
-                    WHERE o.file = c.file AND o.state = {ObjectState.Replaced} AND o.store <> @store AND {isOwn}
-                    ORDER BY o.at DESC LIMIT 1)
-                FROM {tables.Objects} c WHERE c.store = @store AND c.state = {ObjectState.Current})
-            """;
-        await tables
-            .WriteAsync([
-                new(restorePreviousCopies, [.. values, ("store", store)]),
-                new($"DELETE FROM {tables.Objects} WHERE store = @store", ("store", store)),
-                new(
-                    $"""
-                    INSERT INTO {tables.Markers}(store, marker)
-                    SELECT @row, marker FROM {tables.Markers} WHERE store = @store
-                    ON CONFLICT (store) DO UPDATE SET marker = excluded.marker
-                    """,
-                    ("row", StoreMarker.ForgottenRow(store)),
-                    ("store", store)
-                ),
-                new($"DELETE FROM {tables.Markers} WHERE store = @store", ("store", store)),
-            ])
-            .ConfigureAwait(false);
-    }
-
-    /// <summary>
     /// Deletes this cluster's objects that meet a condition. The rows of another cluster's objects are kept, so that
     /// those objects are deleted if this cluster adopts them.
     /// </summary>
@@ -150,9 +109,11 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     {
         await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
-            if (failures.HasStoreFailed(found.Store))
-                continue;
-            if (!await MayDeleteAsync(found, failures, stop).ConfigureAwait(false))
+            var finished = found.MayStillBeWritten ? null : found;
+            if (
+                !await MayDeleteAsync(found.CopyOfFile, failures.AccessTo(found.Store), finished, failures, stop)
+                    .ConfigureAwait(false) || await HasBecomeCurrentAsync(found).ConfigureAwait(false)
+            )
                 continue;
 
             try
@@ -170,65 +131,60 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         failures.ThrowIfAny();
     }
 
-    /// <summary>Returns false for a previous or pending copy that may be the last intact copy of its file.</summary>
-    private async Task<bool> MayDeleteAsync(DueObject found, SweepFailures failures, CancellationToken stop)
+    /// <summary>
+    /// Asks the <see cref="CopyPlan"/>. If that finds the current copy lost or damaged, the file is added to
+    /// <see cref="FileContents.Lost"/>, which the node reports as a warning.
+    /// </summary>
+    /// <param name="id">The file's id, or null if the file is known to be gone.</param>
+    /// <param name="access">The access to the copy's store.</param>
+    /// <param name="finished">The copy, or null if it must not be inspected because it may still be written.</param>
+    /// <param name="failures">Receives a failure of the current copy's store.</param>
+    /// <param name="stop">Stops the inspections.</param>
+    private async Task<bool> MayDeleteAsync(
+        string? id,
+        StoreAccess access,
+        DueObject? finished,
+        SweepFailures failures,
+        CancellationToken stop
+    )
     {
-        if (found.CopyOfFile is not { } file)
-            return true;
-        if (await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false))
-            return true;
-        return !found.MayStillBeWritten
-            && await IsBadCopyOfGivenUpFileAsync(found.Store, found.Id, file, stop).ConfigureAwait(false);
+        var file = id is null ? null : await new FileInventory(contents).FindAsync(id).ConfigureAwait(false);
+        return await CopyPlan
+                .DecideAsync(CopyCommand.Sweep, Copies.Of(file), access, InspectCurrentAsync, InspectSpareAsync)
+                .ConfigureAwait(false) == CopyStep.DeleteSpare;
+
+        async Task<CopyState> InspectCurrentAsync()
+        {
+            try
+            {
+                return failures.AccessTo(file!.Store) == StoreAccess.None
+                    ? CopyState.Unreadable
+                    : CopyFault.StateOf(await contents.VerifyAsync(file, stop).ConfigureAwait(false));
+            }
+            catch (CallFailedException cause) when (cause.FileStore is not null)
+            {
+                failures.Add(file!.Store, cause);
+                return CopyState.Unreadable;
+            }
+        }
+
+        Task<CopyState> InspectSpareAsync() =>
+            finished is null
+                ? Task.FromResult(CopyState.Unreadable)
+                : new PreviousCopies(contents).InspectAsync(new SpareCopy(file!, finished.Store, finished.Id), stop);
     }
 
-    /// <summary>
-    /// Returns whether a file does not need this copy, because the file is deleted or its current copy is intact. The
-    /// object's state is read again afterwards: <see cref="ForgetStoreAsync"/> may meanwhile have made this very object
-    /// the current copy, and it must then not be deleted.
-    /// </summary>
-    private async Task<bool> IsSpareAsync(string id, string file, SweepFailures failures, CancellationToken stop) =>
-        await NeedsNoPreviousCopyAsync(file, failures, stop).ConfigureAwait(false)
+    /// <summary>During the inspection, <c>files forget</c> may have made a previous copy the current one.</summary>
+    private async Task<bool> HasBecomeCurrentAsync(DueObject found) =>
+        found.CopyOfFile is not null
         && await tables
             .ReadAsync(
                 $"SELECT 1 FROM {tables.Objects} o WHERE o.id = @id AND {tables.IsNeeded}",
                 _ => true,
-                ("id", id)
+                ("id", found.Id)
             )
             .ConfigureAwait(false)
-            is [];
-
-    /// <summary>
-    /// Returns whether an object is a missing or damaged copy of a file whose loss the operator has accepted; see
-    /// <see cref="FileGiveUp"/>.
-    /// </summary>
-    private async Task<bool> IsBadCopyOfGivenUpFileAsync(string store, string key, string id, CancellationToken stop)
-    {
-        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file)
-            return false;
-        var spares = new SpareCopies(contents);
-        return !await spares.IsIntactAsync(new SpareCopy(file, store, key), stop).ConfigureAwait(false)
-            && spares.DescribePossibleCopy(file) is null;
-    }
-
-    /// <summary>
-    /// Returns true if the file is deleted or its current copy is intact. If the verification finds the current copy
-    /// lost or damaged, it adds the file to <see cref="FileContents.Lost"/>, which the node reports as a warning.
-    /// </summary>
-    private async Task<bool> NeedsNoPreviousCopyAsync(string id, SweepFailures failures, CancellationToken stop)
-    {
-        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
-            return true;
-        try
-        {
-            return !failures.HasStoreFailed(file.Store)
-                && await contents.VerifyAsync(file, stop).ConfigureAwait(false) is null;
-        }
-        catch (CallFailedException cause) when (cause.FileStore is not null)
-        {
-            failures.Add(file.Store, cause);
-            return false;
-        }
-    }
+            is not [];
 
     private async IAsyncEnumerable<DueObject> OwnObjectsAsync(string where, (string, object)[] values)
     {
@@ -271,5 +227,5 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// <param name="CopyOfFile">
     /// The file's id if this is a previous or pending copy, or null for a current copy.
     /// </param>
-    private readonly record struct DueObject(string Id, string Store, bool MayStillBeWritten, string? CopyOfFile);
+    private sealed record DueObject(string Id, string Store, bool MayStillBeWritten, string? CopyOfFile);
 }

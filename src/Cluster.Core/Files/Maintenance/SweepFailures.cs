@@ -12,8 +12,7 @@ internal sealed class SweepFailures
     private (string Store, string Message)? _firstObjectFailure;
     private long _failedObjectCount;
 
-    /// <summary>Returns whether the whole store has failed.</summary>
-    public bool HasStoreFailed(string store) => _stores.ContainsKey(store);
+    public StoreAccess AccessTo(string store) => _stores.ContainsKey(store) ? StoreAccess.None : StoreAccess.Full;
 
     /// <summary>Records a failed call to a file store, as a failure of either the whole store or one object.</summary>
     public void Add(string store, CallFailedException cause)
@@ -30,10 +29,9 @@ internal sealed class SweepFailures
         if (_stores.Count > 0)
         {
             var (store, failure) = _stores.First();
-            var hasAdvice = failure.Message.Contains("actorcluster files", StringComparison.Ordinal);
             throw CallFailedException.OfFileStore(
                 store,
-                hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}"
+                failure.HasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}"
             );
         }
 

@@ -2,6 +2,9 @@ using System.Security.Cryptography;
 
 namespace ActorCluster.Files;
 
+/// <summary>A store that should have files lacks its marker. The message says what to do.</summary>
+internal sealed class FilesNotFoundException(string message) : IOException(message);
+
 /// <summary>
 /// Manages a file store's marker: an object with a random key that the database records. It lets every process verify
 /// that it is using the right store.
@@ -69,12 +72,14 @@ internal sealed class StoreMarker(IFileStore store, FileTables tables, FileOwner
             throw new IOException(
                 "No node has reached it yet. Configure it on the nodes first, and give them a minute."
             );
-        var ending = isUnused
-            ? "that the nodes use."
-            : "that has the files. "
-                + "If only that object was deleted, create it with any text (in a folder store, in the subfolder ma/). "
-                + $"If the store is gone for good, run: actorcluster files forget {store.Name}";
-        throw new IOException($"It lacks the object {recorded}, so it is not mounted, or is not the one {ending}");
+        var problem = $"It lacks the object {recorded}, so it is not mounted, or is not the one";
+        throw isUnused
+            ? new IOException($"{problem} that the nodes use.")
+            : new FilesNotFoundException(
+                $"{problem} that has the files. "
+                    + "If only that object was deleted, create it with any text (in a folder store, in the subfolder ma/). "
+                    + $"If the store is gone for good, run: actorcluster files forget {store.Name}"
+            );
     }
 
     /// <summary>

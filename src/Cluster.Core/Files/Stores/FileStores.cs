@@ -79,7 +79,7 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         if (Find(name) is { } store)
             return store;
         WasAskedForUnknown = true;
-        throw CallFailedException.OfFileStore(name, DescribeIfMissing(name)!);
+        throw CallFailedException.OfFileStore(name, DescribeIfMissing(name)!, hasAdvice: true);
     }
 
     /// <summary>
@@ -114,70 +114,6 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         (
             await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false)
         ).FindAll(PlainName.IsValid);
-
-    /// <summary>
-    /// Probes the built-in stores that have a marker. Returns why one of them cannot be searched, for example because
-    /// it is an empty mount point, or null if all can.
-    /// </summary>
-    public async Task<string?> FindUnavailableReasonAsync()
-    {
-        try
-        {
-            foreach (
-                var name in (await ReadMarkedNamesAsync().ConfigureAwait(false)).Where(name =>
-                    !IsApplicationStore(name)
-                )
-            )
-                await ((GuardedFileStore)GetRecorded(name)).ProbeAsync().ConfigureAwait(false);
-            return null;
-        }
-        catch (CallFailedException cause) when (cause.FileStore is not null)
-        {
-            return cause.Message;
-        }
-    }
-
-    /// <summary>
-    /// Records in each store that this database has taken it over. The database that used the store before is then
-    /// <i>retired</i>, and may no longer change it; see <see cref="StoreAdoption"/>.
-    /// </summary>
-    /// <returns>
-    /// A message for each store in which the previous database may not have been retired, and whether the write failed
-    /// in a store that is configured in this process.
-    /// </returns>
-    public async Task<(List<string> Faults, bool HasGivenStoreFailed)> RecordAdoptionAsync()
-    {
-        List<string> errors = [];
-        var hasFailed = false;
-        foreach (var name in (await ReadMarkedNamesAsync().ConfigureAwait(false)).Union(_external.Keys))
-        {
-            if (IsOutOfReach(name))
-            {
-                errors.Add(
-                    $"The tool cannot reach the store '{name}', "
-                        + "so nodes on the previous database could still delete there."
-                );
-                continue;
-            }
-
-            try
-            {
-                if (await ((GuardedFileStore)Get(name)).RecordAdoptionAsync().ConfigureAwait(false) is { } reason)
-                    errors.Add(reason);
-            }
-            catch (CallFailedException cause) when (cause.FileStore is not null)
-            {
-                hasFailed |= _external.ContainsKey(name);
-                errors.Add(
-                    $"The previous database can still delete in the store '{name}'. "
-                        + "If that store is in use, run files adopt with it. "
-                        + cause.Message
-                );
-            }
-        }
-
-        return (errors, hasFailed);
-    }
 
     public static string ForgetAdvice(string name) => $"If it is gone for good, run: actorcluster files forget {name}";
 

@@ -88,7 +88,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         }
         catch (Exception cause) when (cause is not CallFailedException)
         {
-            throw CallFailedException.OfFileStore(Name, _probeError = Describe("cannot be used", cause));
+            var text = _probeError = Describe("cannot be used", cause);
+            throw CallFailedException.OfFileStore(Name, text, hasAdvice: cause is FilesNotFoundException);
         }
     }
 
@@ -187,7 +188,7 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public async Task EnsureWritableAsync()
     {
         if (await FindReadOnlyReasonAsync().ConfigureAwait(false) is { } reason)
-            throw CallFailedException.OfFileStore(Name, reason);
+            throw CallFailedException.OfFileStore(Name, reason, hasAdvice: true);
     }
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)

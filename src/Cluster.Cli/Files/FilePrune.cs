@@ -1,6 +1,7 @@
 using ActorCluster.Entities;
+using ActorCluster.Files;
 
-namespace ActorCluster.Files;
+namespace ActorCluster.Cli.Files;
 
 /// <summary>
 /// Implements <c>actorcluster files prune</c>: deletes the objects that the database does not know. Calls throw
@@ -27,13 +28,11 @@ internal sealed class FilePrune(FileContents contents, FileProgress progress)
                 return reason;
         }
 
-        if (DespiteLostFiles)
-            return null;
-
         // A move gives a file's content a new key. If the database is then restored to a time before the move, it does
         // not know that key, although the object under it may be the file's only remaining copy.
-        var spares = new SpareCopies(contents);
-        var unknown = await spares.DescribeUnknownAsync(cancel).ConfigureAwait(false);
+        var command = DespiteLostFiles ? CopyCommand.PruneDespiteLoss : CopyCommand.Prune;
+        var search = new UnknownCopies(contents, new PreviousCopies(contents));
+        var unknown = DespiteLostFiles ? [] : await search.DescribeUnknownAsync(cancel).ConfigureAwait(false);
         var hashes = unknown.Select(found => found.Sha256).ToHashSet();
         var lengths = unknown.Select(found => found.Bytes).ToHashSet();
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
@@ -42,13 +41,30 @@ internal sealed class FilePrune(FileContents contents, FileProgress progress)
                 continue; // The CLI cannot move files out of an application's store, so no move has left a copy.
             var mayHaveCopy =
                 (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
-                || spares.DescribePossibleCopy(file) is not null;
-            if (file.IsGivenUp && !mayHaveCopy)
+                || search.DoubtAbout(file) is not null;
+            var spare = mayHaveCopy ? CopyState.Unreadable : CopyState.Missing;
+            CopyFault? fault = null;
+            var step = await CopyPlan
+                .DecideAsync(
+                    command,
+                    Copies.Of(file) with
+                    {
+                        Spare = spare,
+                    },
+                    StoreAccess.Full,
+                    async () =>
+                    {
+                        var check = mayHaveCopy
+                            ? contents.VerifyAsync(file, cancel)
+                            : contents.CheckAsync(file, cancel);
+                        return CopyFault.StateOf(fault = await check.ConfigureAwait(false));
+                    },
+                    () => Task.FromResult(spare)
+                )
+                .ConfigureAwait(false);
+            if (step == CopyStep.DeleteSpare)
                 continue;
-            var check = mayHaveCopy ? contents.VerifyAsync(file, cancel) : contents.CheckAsync(file, cancel);
-            if (await check.ConfigureAwait(false) is not { } problem)
-                continue;
-            return $"{problem} An unknown object may be its only intact copy, as after a restore from before a move. "
+            return $"{fault!.Text} An unknown object may be its only intact copy, as after a restore from before a move. "
                 + "Run put-back with all stores, or restore a later backup. "
                 + "To delete the unknown objects anyway, add --despite-lost-files.";
         }

@@ -1,11 +1,12 @@
 using System.Data.Common;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
+using ActorCluster.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Diagnostics;
+namespace ActorCluster.Cli;
 
 /// <summary>Finds events of the application's entities whose rows are not in the stored format.</summary>
 internal static class DamagedEvents

@@ -1,6 +1,7 @@
 using ActorCluster.Entities;
+using ActorCluster.Files;
 
-namespace ActorCluster.Files;
+namespace ActorCluster.Cli.Files;
 
 /// <summary>
 /// Implements <c>actorcluster files move</c>: moves all files to one file store while the nodes are running. Each file
@@ -36,20 +37,49 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
 
     private async Task MoveAsync(StoredFile file, CancellationToken cancel)
     {
-        if (file.IsGivenUp && await TryMoveWithoutContentAsync(file, cancel).ConfigureAwait(false))
-            return;
+        var previous = new PreviousCopies(contents);
+        CopyFault? fault = null;
 
-        // The database has room for only one copy of a file, so a move into it overwrites any pieces that an earlier
-        // move left there. If the source is damaged, those pieces may be the last intact copy. So verify the source
-        // first whenever the file has a previous copy.
-        var problem =
-            target is DatabaseFileStore
-            && await new SpareCopies(contents).HasPreviousAsync(file, cancel).ConfigureAwait(false)
-                ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
-                : null;
-        problem ??= await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false);
-        if (problem is not null)
-            progress.Skip(problem);
+        // A file whose loss the operator has accepted must not keep its store in use.
+        var detaching = await DecideAsync(
+                CopyCommand.Detach,
+                () => contents.VerifyAsync(file, cancel),
+                () => previous.InspectAsync(file, cancel)
+            )
+            .ConfigureAwait(false);
+        if (detaching == CopyStep.AbandonCurrent)
+        {
+            await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
+            return;
+        }
+
+        var mayWrite =
+            target is not DatabaseFileStore
+            || await DecideAsync(CopyCommand.Overwrite, () => contents.ReadWholeAsync(file, cancel), GlanceAsync)
+                .ConfigureAwait(false) == CopyStep.DeleteSpare;
+        if (mayWrite)
+            fault = await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false);
+        if (fault is not null)
+            progress.Skip($"{fault.Text} {previous.DoubtAbout(file)}".TrimEnd());
+
+        Task<CopyStep> DecideAsync(
+            CopyCommand command,
+            Func<Task<CopyFault?>> check,
+            Func<Task<CopyState>> inspectSpare
+        ) =>
+            CopyPlan.DecideAsync(
+                command,
+                Copies.Of(file),
+                StoreAccess.Full,
+                async () => CopyFault.StateOf(fault = await check().ConfigureAwait(false)),
+                inspectSpare
+            );
+
+        // Any previous copy that exists may be intact.
+        async Task<CopyState> GlanceAsync() =>
+            await previous.HasPreviousAsync(file, cancel).ConfigureAwait(false)
+                ? CopyState.Unreadable
+                : CopyState.Missing;
 
         async Task CopyAsync(Stream content)
         {
@@ -57,24 +87,5 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FilePro
             await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
             progress.Count(file.Bytes);
         }
-    }
-
-    /// <summary>
-    /// Detaches a file whose loss the operator has accepted (see <see cref="FileGiveUp"/>) from its store, so that the
-    /// file does not keep that store in use. If an intact copy may exist but could not be read, the file is only
-    /// counted as skipped. Returns false if the file may be intact or has an intact copy, and must therefore be moved
-    /// normally.
-    /// </summary>
-    private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
-    {
-        var spares = new SpareCopies(contents);
-        var problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
-        if (!file.IsLoss(problem) || await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is not null)
-            return false;
-        if (spares.DescribePossibleCopy(file) is { } doubt)
-            progress.Skip($"{problem} {doubt}");
-        else
-            await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
-        return true;
     }
 }

@@ -1,7 +1,9 @@
+using ActorCluster.Backups;
+using ActorCluster.Cli.Files;
 using ActorCluster.Entities;
 using ActorCluster.Files;
 
-namespace ActorCluster.Backups;
+namespace ActorCluster.Cli.Restoring;
 
 /// <summary>
 /// Performs the part of a restore that concerns the files outside the database. Calls throw
@@ -92,8 +94,7 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
         if (adopts)
         {
             await EnsureOriginalStoresAsync().ConfigureAwait(false);
-            await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-            var (errors, hasFailed) = await contents.Stores.RecordAdoptionAsync().ConfigureAwait(false);
+            var (errors, hasFailed) = await StoreOwnership.AdoptAsync(contents).ConfigureAwait(false);
             HasAdoptionFailed = hasFailed;
             AdoptionWarnings.AddRange(errors);
             AdoptionWarnings.AddRange(
@@ -237,13 +238,13 @@ internal sealed class FileRestore(Backup backup, FileContents contents, bool ado
             {
                 if (!backup.Exists)
                     throw new BackupException($"{backup.Folder} has vanished. Mount its share again.");
-                var spares = new SpareCopies(contents)
+                var spares = new PreviousCopies(contents)
                 {
                     ExpectedHash = lost => lost.HasHash ? lost.Sha256 : copies.HashFor(lost),
                 };
                 if (
                     await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous
-                    && await spares.TryPutBackAsync(previous, target, cancel).ConfigureAwait(false)
+                    && await contents.TryPutBackAsync(spares, previous, target, cancel).ConfigureAwait(false)
                 )
                 {
                     await CountAsync(file).ConfigureAwait(false);

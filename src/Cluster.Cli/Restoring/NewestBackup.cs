@@ -1,4 +1,6 @@
-namespace ActorCluster.Backups;
+using ActorCluster.Backups;
+
+namespace ActorCluster.Cli.Restoring;
 
 /// <summary>
 /// Chooses the backup for <c>restore --newest</c> by the times in the manifests, because operators rename the backups

@@ -1,4 +1,6 @@
-namespace ActorCluster.Backups;
+using ActorCluster.Backups;
+
+namespace ActorCluster.Cli.Restoring;
 
 /// <summary>
 /// Finds the backups in a folder in order to read them. It also finds renamed and nested backups, which

@@ -1,6 +1,7 @@
+using ActorCluster.Backups;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Backups;
+namespace ActorCluster.Cli.Restoring;
 
 /// <summary>
 /// The marker table that a database has until its restore is complete, including the files. No node of any release

@@ -1,7 +1,8 @@
+using ActorCluster.Backups;
 using ActorCluster.Entities;
 using ActorCluster.Files;
 
-namespace ActorCluster.Backups;
+namespace ActorCluster.Cli.Files;
 
 /// <summary>
 /// Implements <c>actorcluster files put-back</c>: recovers lost or damaged files from backups, from previous copies, or
@@ -42,7 +43,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// </summary>
     public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
 
-    /// <inheritdoc cref="SpareCopies.IdentifiedKeys" />
+    /// <inheritdoc cref="UnknownCopies.IdentifiedKeys" />
     public IReadOnlyDictionary<string, string> IdentifiedKeys { get; init; } = new Dictionary<string, string>();
 
     private string NoCopyMessage =>
@@ -64,11 +65,12 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             await RecoverFromFolderAsync(backup, cancel).ConfigureAwait(false);
         foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0))
             await RecoverFromDatabaseAsync(backup, cancel).ConfigureAwait(false);
-        var spares = new SpareCopies(contents) { ExpectedHash = _known.ExpectedHash, IdentifiedKeys = IdentifiedKeys };
-        await RecoverFromStoresAsync(spares, cancel).ConfigureAwait(false);
+        var previous = new PreviousCopies(contents) { ExpectedHash = _known.ExpectedHash };
+        var spares = new UnknownCopies(contents, previous) { IdentifiedKeys = IdentifiedKeys };
+        await RecoverFromStoresAsync(previous, spares, cancel).ConfigureAwait(false);
         foreach (var (file, reason) in _lost.Values)
         {
-            var problem = $"{reason} {spares.DescribePossibleCopy(file)}".TrimEnd();
+            var problem = $"{reason} {spares.DoubtAbout(file)}".TrimEnd();
             var isAcceptedLoss = _acceptedLosses.Contains(file.Id) && !IdentifiedKeys.ContainsKey(file.Id);
             if (!isAcceptedLoss || (spares.HasFailed && !IsRestore))
                 progress.Skip(problem);
@@ -96,7 +98,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     private async Task CheckFileAsync(StoredFile file, CancellationToken cancel)
     {
         var isChanged = false;
-        string? problem;
+        CopyFault? problem;
         if (IsRestore)
             problem = await contents.CheckAsync(file, cancel).ConfigureAwait(false);
         else if (file.HasHash || _known.ExpectedHash(file) is null)
@@ -107,9 +109,11 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         if (file.IsAccepted(problem))
             _acceptedLosses.Add(file.Id);
         if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
-            _lost[file.Id] = (file, $"{problem ?? file.DamagedMessage} {NoCopyMessage}");
+            _lost[file.Id] = (file, $"{(problem ?? CopyFault.Damaged(file)).Text} {NoCopyMessage}");
         else if (isChanged)
-            progress.Skip($"{file.DamagedMessage} If the downloaded file is damaged, add: --replace-changed {file.Id}");
+            progress.Skip(
+                $"{CopyFault.Damaged(file).Text} If the downloaded file is damaged, add: --replace-changed {file.Id}"
+            );
         else if (!IsRestore)
             await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
 
@@ -165,11 +169,11 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }
 
-    private async Task RecoverFromStoresAsync(SpareCopies spares, CancellationToken cancel)
+    private async Task RecoverFromStoresAsync(PreviousCopies reader, UnknownCopies spares, CancellationToken cancel)
     {
         foreach (var file in StillLost)
         {
-            if (await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
+            if (await reader.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
                 await RecoverAsync(previous, TargetStoreName(file)).ConfigureAwait(false);
         }
 
@@ -185,7 +189,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             try
             {
                 var target = await ResolveTargetAsync(store).ConfigureAwait(false);
-                if (await spares.TryPutBackAsync(copy, target, cancel).ConfigureAwait(false))
+                if (await contents.TryPutBackAsync(reader, copy, target, cancel).ConfigureAwait(false))
                     await MarkRecoveredAsync(file).ConfigureAwait(false);
             }
             catch (CallFailedException cause) when (cause.FileStore is not null)

@@ -1,6 +1,7 @@
 using ActorCluster.Entities;
+using ActorCluster.Files;
 
-namespace ActorCluster.Files;
+namespace ActorCluster.Cli.Files;
 
 /// <summary>
 /// Implements <c>actorcluster files give-up</c>: records that the operator accepts the loss or damage of files, so that
@@ -37,7 +38,8 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
         if (!await contents.Tables.TableExistsAsync(contents.Tables.GivenUp).ConfigureAwait(false))
             return "No node of release 0.4.0 or newer has used this database. Start one first.";
         var inventory = new FileInventory(contents);
-        var spares = new SpareCopies(contents);
+        var previous = new PreviousCopies(contents);
+        var unknown = new UnknownCopies(contents, previous);
         ids ??= await inventory
             .WithoutContentAsync()
             .Where(file => !file.IsGivenUp)
@@ -48,22 +50,16 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
         {
             if (await inventory.FindAsync(id).ConfigureAwait(false) is not { } file)
                 return $"There is no file '{id}'. To list the lost ones, run: actorcluster check --contents";
-            var problem = await contents.VerifyAsync(file, cancel).ConfigureAwait(false);
-            if (!file.IsLoss(problem))
-                return problem is null
-                    ? $"The file {id} is intact."
-                    : $"{problem} The file may be undamaged, so fix that error first.";
-            if (await spares.FindPreviousAsync(file, cancel).ConfigureAwait(false) is { } previous)
-                return RecoverableMessage(previous);
+            if (await FindObstacleAsync(file, previous, cancel).ConfigureAwait(false) is { } obstacle)
+                return obstacle;
             _lost.Add(file);
         }
 
-        var unknown = await spares.FindUnknownAsync(_lost, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false);
-        if (unknown is not null)
-            return RecoverableMessage(unknown);
+        if (await unknown.FindUnknownAsync(_lost, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false) is { } copy)
+            return RecoverableMessage(copy);
         foreach (var file in _lost)
         {
-            if (spares.DescribePossibleCopy(file) is { } doubt)
+            if (unknown.DoubtAbout(file) is { } doubt)
                 progress.Note($"The file {file.Id} may have an intact copy. {doubt}");
         }
 
@@ -84,6 +80,28 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
                 .ConfigureAwait(false);
             progress.Count(file.Bytes);
         }
+    }
+
+    private async Task<string?> FindObstacleAsync(StoredFile file, PreviousCopies previous, CancellationToken cancel)
+    {
+        CopyFault? fault = null;
+        SpareCopy? spare = null;
+        var step = await CopyPlan
+            .DecideAsync(
+                CopyCommand.GiveUp,
+                Copies.Of(file),
+                StoreAccess.Full,
+                async () => CopyFault.StateOf(fault = await contents.VerifyAsync(file, cancel).ConfigureAwait(false)),
+                async () =>
+                    (spare = await previous.FindPreviousAsync(file, cancel).ConfigureAwait(false)) is null
+                        ? CopyState.Missing
+                        : CopyState.Intact
+            )
+            .ConfigureAwait(false);
+        return step == CopyStep.AbandonCurrent ? null
+            : spare is not null ? RecoverableMessage(spare)
+            : fault is null ? $"The file {file.Id} is intact."
+            : $"{fault.Text} The file may be undamaged, so fix that error first.";
     }
 
     private static string RecoverableMessage(SpareCopy copy) =>

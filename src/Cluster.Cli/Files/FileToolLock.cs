@@ -1,7 +1,8 @@
 using ActorCluster.Entities;
+using ActorCluster.Files;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Files;
+namespace ActorCluster.Cli.Files;
 
 /// <summary>
 /// A lock that lets only one process at a time write new copies of existing files. It is a file lock for SQLite and an

@@ -1,8 +1,10 @@
+using ActorCluster.Backups;
+using ActorCluster.Cli.Files;
 using ActorCluster.Files;
 using ActorCluster.Leases;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Backups;
+namespace ActorCluster.Cli.Restoring;
 
 /// <summary>Creates a new database from a backup. It never overwrites an existing database.</summary>
 /// <remarks>
@@ -48,7 +50,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
                     + $"Specify a PostgreSQL database with Search Path={backup.Manifest.Schema}."
             );
         using var held = backup.Hold();
-        var method = BackupMethod.For(store.IsPostgres);
+        var method = RestoreMethod.For(store.IsPostgres);
 
         // Reject an occupied target before taking the lock, because the lock leaves a file behind.
         await method.HasTablesOfAsync(backup, store).ConfigureAwait(false);

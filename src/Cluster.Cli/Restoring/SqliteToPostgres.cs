@@ -1,22 +1,14 @@
+using ActorCluster.Backups;
 using ActorCluster.Leases;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Npgsql;
 
-namespace ActorCluster.Backups;
+namespace ActorCluster.Cli.Restoring;
 
 /// <summary>Copies an SQLite database into PostgreSQL, for a cluster that has outgrown one machine.</summary>
 internal static class SqliteToPostgres
 {
-    /// <summary>The prefix of the sample server's tables. Their definitions are valid in both databases.</summary>
-    private const string SamplePrefix = "sample_";
-
-    /// <summary>
-    /// Returns whether a table belongs to the cluster or the sample server, and not to the application.
-    /// </summary>
-    public static bool IsClusterTable(string table) =>
-        table.StartsWith("ac_", StringComparison.Ordinal) || table.StartsWith(SamplePrefix, StringComparison.Ordinal);
-
     /// <summary>
     /// Copies the tables into an empty schema, inside the caller's transaction. Returns the names of the application's
     /// tables, which were left out.
@@ -34,7 +26,7 @@ internal static class SqliteToPostgres
         // come from an older release, whose rows still need some of them. So delete those records. The source's own
         // records are copied below, and the first node then runs the missing migrations on the copied rows.
         await target.Db.RunAsync($"DELETE FROM {target.Address.Table(Migrations.Table)}").ConfigureAwait(false);
-        foreach (var table in tables.Where(t => t.StartsWith(SamplePrefix, StringComparison.Ordinal)))
+        foreach (var table in tables.Where(t => t.StartsWith(ClusterTables.SamplePrefix, StringComparison.Ordinal)))
             await target
                 .Db.RunAsync(
                     await source
