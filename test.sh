@@ -120,7 +120,7 @@ case ${tier:-first} in
 the packed examples, real time limits, and the linters."
     ;;
   system | all)
-    prepare_system faults system s3 $media
+    prepare_system faults system s3 upgrade $media
     classic_tests
     build ActorCluster.sln
     system_tier

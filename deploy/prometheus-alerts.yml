@@ -37,6 +37,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has diagnostic findings. The control centre lists them."
 
+      - alert: ActorClusterCondition
+        expr: max by (job, actorcluster_condition_code, actorcluster_condition_severity) (actorcluster_condition) > 0
+        for: 2m
+        labels: { severity: '{{ if eq $labels.actorcluster_condition_severity "fault" }}critical{{ else }}warning{{ end }}' }
+        annotations:
+          summary: "The condition {{ $labels.actorcluster_condition_code }} is open. actorcluster conditions says what to do."
+
       - alert: ActorClusterTaskFails
         expr: actorcluster_task_failing_seconds > 60
         for: 1m

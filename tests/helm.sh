@@ -52,13 +52,27 @@ leaves_replicas_to_an_autoscaler() {
     helm upgrade chat "${chart[0]}" --reuse-values --set image=example.com/chat:2 && has deployment .spec.replicas 6 &&
     helm upgrade chat "${chart[0]}" --reuse-values --set autoscaled=false --force-conflicts && has deployment .spec.replicas 2
 }
+runs_the_tool() {
+  local tool=(--set 'tool.image=example.com/tool:1,tool.backupSchedule=0 3 * * *,replicas=0' --set-json
+    'env=[{"name":"Cluster__Files__Folder","value":"/files"}],volumes=[{"name":"b","emptyDir":{}}],volumeMounts=[{"name":"b","mountPath":"/backups"}]')
+  of() { kubectl get "$1" -o "jsonpath={$2}"; }
+  helm template chat "${chart[@]}" "${tool[@]}" | kubectl apply --dry-run=server --warnings-as-errors --server-side --force-conflicts -f - &&
+    helm upgrade chat "${chart[@]}" "${tool[@]}" && has deployment .spec.replicas 0 && [ "$(of deployment/chat-tool .spec.replicas)" = 1 ] || return
+  for part in deployment/chat-tool cronjob/chat-backup; do
+    [ "$(of $part '..env[*].name')" = "ACTORCLUSTER_URL Cluster__Secret Cluster__Store__Postgres Cluster__Files__Folder" ] &&
+      [ "$(of $part '..volumeMounts')" = "$(of deployment/chat '..volumeMounts')" ] &&
+      [[ $(of $part '..template.metadata.labels') != *'"app.kubernetes.io/name":"actorcluster"'* ]] || return
+  done
+  [ "$(of cronjob/chat-backup '..command[*]')" = "actorcluster backup /backups --keep 7" ] && rejects 'tool.backupSchedule=@daily' 'Set tool.image'
+}
+waits_for_a_migration() { has deployment '..startupProbe.failureThreshold' 900; }
 names_mistakes() {
   rejects image= 'Set image' && rejects secret.name= 'Set secret.name' && rejects replicaCount=3 replicaCount && rejects podLabels.v=1 podLabels
 }
 
 passed=0 failed=0
 for check in passes_lint is_valid_and_restricted installs selects_its_pods upgrades rolls_back labels_pods probes_the_public_host \
-  rejects_a_dot leaves_replicas_to_an_autoscaler names_mistakes; do
+  rejects_a_dot leaves_replicas_to_an_autoscaler runs_the_tool waits_for_a_migration names_mistakes; do
   if $check >said 2>&1; then passed=$((passed + 1)); else failed=$((failed + 1)) && echo "helm: $check failed." && cat said; fi
 done
 echo "$passed passed, $failed failed"

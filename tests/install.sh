@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs from Debian or Ubuntu what the system tests need and this machine lacks. It says what first, and starts and enables no service.
 # tests/install.sh GROUP...: "faults" for fault injection, "system", "s3" for SeaweedFS, "media" for Janus and Chromium,
-# "kubernetes" for Helm and an API server, "long".
+# "kubernetes" for Helm and an API server, "upgrade" for a newer PostgreSQL, "long".
 set -u
 PATH=$PATH:/usr/sbin
 
@@ -14,8 +14,8 @@ need() { # package, why, the programs of which one is enough
   reasons+=$(printf '\n  %-14s %s' "$1" "$2")
 }
 from_conda() { # What Debian has no package of: a folder's name, the programs, their packages
-  local folder=$HOME/.cache/actorcluster/$1
-  (PATH=$PATH:$folder/bin && hash $2 2>/dev/null) && return
+  local folder=${cache:-$HOME/.cache/actorcluster}/$1
+  (PATH=$PATH:$folder/bin && type $2 >/dev/null 2>&1) && return
   echo "The tests need $2. From conda-forge, ${*:3} will be installed into $folder."
   micromamba create --yes --quiet --prefix "$folder" --channel conda-forge "${@:3}" >/dev/null ||
     { echo "install: Install micromamba, or put $2 on the PATH, and run the tests again." >&2; exit 1; }
@@ -29,6 +29,7 @@ for group; do
       need patroni "it manages the mirror's databases" patroni
       need etcd-server "it holds the mirror's votes" etcd
       need etcd-client "it replaces a host of the mirror" etcdctl
+      need haproxy "it spreads a farm's clients" haproxy
       need keepalived "it moves the mirror's address" keepalived
       need curl "keepalived asks the nodes with it" curl
       need gcc "a small library gives nodes wrong clocks" cc tcc
@@ -54,8 +55,13 @@ for group; do
       need firefox-esr "it meets Chromium in a conference" firefox-esr
       ;;
     s3) from_conda seaweedfs weed seaweedfs ;;
+    upgrade) # The server does not run as root, and its user cannot read root's home.
+      [ "$(id -u)" = 0 ] && cache=/var/cache/actorcluster
+      from_conda postgres18 "${cache:-$HOME/.cache/actorcluster}/postgres18/bin/pg_upgrade" postgresql=18
+      unset cache
+      ;;
     kubernetes) from_conda kubernetes "helm kubectl kube-apiserver etcd" kubernetes-{helm,client,server} etcd ;;
-    *) echo "install: '$group' is not known; there are faults, system, s3, media, kubernetes and long." >&2; exit 2 ;;
+    *) echo "install: '$group' is not known; there are faults, system, s3, media, kubernetes, upgrade and long." >&2; exit 2 ;;
   esac
 done
 [ ${#missing[@]} -gt 0 ] || exit 0

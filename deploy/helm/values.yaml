@@ -29,6 +29,16 @@ service:
   type: ClusterIP
   port: 80
 
+# A pod is restarted if its web server has not started within this time, as during a long migration.
+startSeconds: 1800
+
+tool:
+  # An image from deploy/Containerfile.tool. It runs as the Deployment RELEASE-tool, with the nodes' settings and volumes.
+  image: ""
+  # When the CronJob RELEASE-backup runs "actorcluster backup" with these arguments: "0 3 * * *"
+  backupSchedule: ""
+  backupArguments: [/backups, --keep, "7"]
+
 stop:
   # A stopping pod keeps serving for this long, until the proxies have stopped sending it requests.
   delaySeconds: 5

@@ -51,7 +51,7 @@ internal static class DamagedEvents
         catch (InvalidDataException cause)
         {
             return new(
-                Finding.Damaged,
+                Codes.Damaged,
                 IsFault: true,
                 $"Event {row.GetInt64(2)} of {row.GetString(1)} cannot be read. {OneLine.Sanitize(cause.Message)} "
                     + "If this tool is up to date, restore a backup or delete the entity."

@@ -67,8 +67,17 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
         var cancel = stop.Token;
         var running = Task.Run(() => work(cancel), CancellationToken.None); // SQLite's driver blocks its thread.
         var ended = Task.WhenAny(running, signalled.Task);
-        while (await Task.WhenAny(ended, Task.Delay(s_progressInterval)).ConfigureAwait(false) != ended)
-            await parseResult.InvocationConfiguration.Error.WriteLineAsync(Progress).ConfigureAwait(false);
+        for (
+            var printed = "";
+            await Task.WhenAny(ended, Task.Delay(s_progressInterval)).ConfigureAwait(false) != ended;
+
+        )
+        {
+            if (Progress != printed)
+                await parseResult
+                    .InvocationConfiguration.Error.WriteLineAsync(printed = Progress)
+                    .ConfigureAwait(false);
+        }
 
         if (signalled.Task.IsCompleted)
         {
@@ -107,6 +116,6 @@ internal sealed class LongOperation(ParseResult parseResult, FileProgress tally,
     private string Progress =>
         tally.Total == 0
             ? tally.Stage
-            : $"{tally.Stage}: {tally.Files:N0} of {Math.Max(tally.Total, tally.Files):N0} files, "
+            : $"{tally.Stage}: {tally.Files:N0} of {Output.Count(Math.Max(tally.Total, tally.Files), "file")}, "
                 + ByteSize.Describe(tally.Bytes);
 }

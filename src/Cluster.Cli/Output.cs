@@ -15,6 +15,9 @@ internal sealed class Output(TextWriter writer, bool isJson)
         Recursive = true,
     };
 
+    /// <summary>Returns a number with its noun, such as "1 file" or "2 files".</summary>
+    public static string Count(long count, string noun) => $"{count:N0} {noun}{(count == 1 ? "" : "s")}";
+
     public static Output For(ParseResult parseResult) =>
         new(parseResult.InvocationConfiguration.Output, parseResult.GetValue(Json));
 

@@ -76,6 +76,12 @@ internal static class StoreOption
     public static StoreAddress GetAddress(ParseResult parseResult) =>
         Parse(GetConfigured(parseResult) ?? throw new RejectionException($"specify the database: --store {Forms}."));
 
+    /// <summary>Returns the valid connection string of PostgreSQL, as the operator has written it.</summary>
+    public static string GetPostgres(ParseResult parseResult) =>
+        GetAddress(parseResult).IsPostgres
+            ? ParseOptions(GetConfigured(parseResult)!).Postgres
+            : throw new RejectionException("several machines cannot share SQLite. Specify a PostgreSQL database.");
+
     public static StoreAddress Parse(string text)
     {
         var options = ParseOptions(text);

@@ -24,8 +24,16 @@ internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnl
     }
 
     /// <summary>Returns the problems that the diagnostics of running nodes have recorded in the database.</summary>
-    public async Task<List<Finding>> FindingsAsync() =>
-        Tables.Contains(FindingTable.Name) ? await FindingTable.ReadAsync(Db, Address).ConfigureAwait(false) : [];
+    public async Task<List<Finding>> FindingsAsync()
+    {
+        if (!Tables.Contains(FindingTable.Name))
+            return [];
+        var findings = await FindingTable.ReadAsync(Db, Address).ConfigureAwait(false);
+        var coded = Tables.Contains(FindingTable.CodedName)
+            ? await FindingTable.ReadCodedAsync(Db, Address).ConfigureAwait(false)
+            : [];
+        return findings.ConvertAll(finding => coded.Find(found => found.Finding == finding).Finding ?? finding);
+    }
 
     private static JsonObject ToJson(DbDataReader row) =>
         new(

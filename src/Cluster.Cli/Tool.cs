@@ -112,7 +112,7 @@ internal static class Tool
         [
             SettingsVerb.Create(),
             ImportVerb.Create(),
-            MirrorVerb.Create(),
+            .. SiteVerbs.Create(),
             FilesVerb.Create(),
             .. BackupVerbs.Create(),
         ];

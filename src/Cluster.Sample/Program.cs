@@ -30,12 +30,7 @@ static WebApplication Build(string[] args)
             WebRootPath = Path.Combine(AppContext.BaseDirectory, "wwwroot"),
         }
     );
-    builder.Logging.AddSimpleConsole(console =>
-    {
-        console.SingleLine = true;
-        console.TimestampFormat = "HH:mm:ss.fff ";
-        console.UseUtcTimestamp = true;
-    });
+    builder.Logging.AddSampleConsole(builder.Configuration);
     builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
     // Without this filter, each connection keeps an activity and a log scope alive.
     builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
@@ -69,6 +64,7 @@ static WebApplication Build(string[] args)
                 defaults.Data = data;
                 defaults.Node.Name = "node1";
                 defaults.Inbox.ReplyNotices = true;
+                defaults.Notify.Mail.Events = "in,out,lost,failover,store,schedule,condition";
                 defaults.Node.Clients =
                     builder.Configuration["Cluster:PublicUrl"]?.Trim() is { } url && NodeOptions.IsWebUrl(url)
                         ? url

@@ -23,6 +23,16 @@ public sealed class MirrorTests(ITestOutputHelper output)
     [InlineData("survivor-dies,disk-lost")]
     public Task No_fault_loses_a_message_or_promotes_a_stale_standby(string faults) => RunAsync(faults);
 
+    [Theory]
+    [Trait(Duration.Name, Duration.Long)]
+    [InlineData(FarmRun.Scenario, "2")]
+    [InlineData(MirrorRun.BalancedScenario, "1")]
+    public async Task Behind_the_servers_own_balancers_no_fault_loses_a_message(string scenario, string runs)
+    {
+        var report = await NemesisTests.RunAsync(output, "--scenario", scenario, "--runs", runs, "--users", "6");
+        Assert.True(report.GetProperty("feedEvents").GetInt64() > 100, "The feed was not checked.");
+    }
+
     private async Task RunAsync(string faults)
     {
         var report = await NemesisTests.RunAsync(

@@ -27,10 +27,10 @@ public sealed class PostgresServer : IDisposable
     );
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-pg-");
-    private readonly string _bin = FindPrograms();
     private readonly Process _guard;
     private readonly bool _fsync;
     private readonly int _port = ActorCluster.Testing.TestPorts.Next();
+    private string _bin = FindPrograms();
     private string _settings = "";
 
     /// <summary>A server with an empty database. All of these have one system identifier.</summary>
@@ -86,6 +86,30 @@ public sealed class PostgresServer : IDisposable
     /// <summary>A server that follows this one and can be read only, until it is promoted.</summary>
     public PostgresServer Standby() =>
         new(fsync: false, "pg_basebackup", $"-h 127.0.0.1 -p {_port} -U {User} -R -X stream -c fast --no-sync -D");
+
+    /// <summary>The folder of the programs of its version.</summary>
+    public string Programs => _bin;
+
+    /// <summary>Upgrades it with <c>pg_upgrade</c> to the PostgreSQL 18 that <c>tests/install.sh</c> installs.</summary>
+    public void Upgrade()
+    {
+        var cache = Environment.IsPrivilegedProcess
+            ? "/var/cache"
+            : $"{Environment.GetEnvironmentVariable("HOME")}/.cache";
+        var (oldPrograms, oldData) = (_bin, $"{Data}.old");
+        RunAsOwner("pg_ctl", "stop", "-w", "-D", Data, "-m", "fast");
+        Directory.Move(Data, oldData);
+        _bin = $"{cache}/actorcluster/postgres18/bin";
+        if (!Directory.Exists(_bin))
+            throw new InvalidOperationException("PostgreSQL 18 is missing. Install it: tests/install.sh upgrade");
+        var initial = Initial.Replace("@", Path.Combine(Folder, "password"), StringComparison.Ordinal);
+        RunAsOwner("initdb", ["--no-data-checksums", .. initial.Split(' '), Data]);
+        RunAsOwner("pg_upgrade", ["--no-sync", "-U", User, "-b", oldPrograms, "-B", _bin, "-d", oldData, "-D", Data]);
+        Start();
+    }
+
+    /// <summary>A server with a system identifier of its own, and the collation C.</summary>
+    public static PostgresServer Separate() => new(fsync: false, "initdb", Initial);
 
     /// <summary>Makes a standby the primary.</summary>
     public void Promote() => RunAsOwner("pg_ctl", "promote", "-w", "-D", Data);

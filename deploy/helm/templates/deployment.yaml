@@ -1,4 +1,3 @@
-{{- $secret := required "Set secret.name to the Secret with the cluster's secret and the connection string." .Values.secret.name -}}
 apiVersion: apps/v1
 kind: Deployment
 {{ include "actorcluster.metadata" . }}
@@ -15,15 +14,8 @@ spec:
       labels: {{ merge (include "actorcluster.labels" . | fromYaml) .Values.podLabels | toJson }}
       annotations: {{ toJson .Values.podAnnotations }}
     spec:
-      automountServiceAccountToken: false # Nodes find each other through the database.
-      enableServiceLinks: false
+      {{- include "actorcluster.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: {{ add .Values.stop.delaySeconds .Values.stop.handOverSeconds }}
-      securityContext: {{ toJson .Values.podSecurityContext }}
-      {{- range $key, $value := pick .Values "serviceAccountName" "imagePullSecrets" "nodeSelector" "affinity" "tolerations" }}
-      {{- if $value }}
-      {{ $key }}: {{ toJson $value }}
-      {{- end }}
-      {{- end }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -38,7 +30,6 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: link, containerPort: 8091}
-          envFrom: {{ toJson .Values.envFrom }}
           env:
             - {name: ASPNETCORE_HTTP_PORTS, value: "8080"}
             - {name: Cluster__Data, value: /data}
@@ -48,21 +39,16 @@ spec:
             - name: Cluster__Node__LinkHost
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
-            - name: Cluster__Secret
-              valueFrom:
-                secretKeyRef: {name: {{ quote $secret }}, key: {{ quote .Values.secret.clusterKey }}}
-            - name: Cluster__Store__Postgres
-              valueFrom:
-                secretKeyRef: {name: {{ quote $secret }}, key: {{ quote .Values.secret.postgresKey }}}
-            {{- with .Values.publicUrl }}
-            - {name: Cluster__PublicUrl, value: {{ quote . }}}
-            {{- end }}
-            {{- range .Values.env }}
-            - {{ toJson . }}
-            {{- end }}
+            {{- include "actorcluster.env" . | nindent 12 }}
           {{- /* The application's AllowedHosts would reject the pod's address. */}}
           {{- $host := (urlParse (trim (default "" .Values.publicUrl))).host }}
           {{- $headers := ternary list (list (dict "name" "Host" "value" $host)) (empty $host) | toJson }}
+          # The web server starts after the application's own migrations, which may take long.
+          startupProbe:
+            httpGet: {path: /health/live, port: http, httpHeaders: {{ $headers }}}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: {{ div (add1 (default 1800 .Values.startSeconds)) 2 }}
           # Liveness does not depend on the database. It allows a minute, because a downed node restarts its web server.
           livenessProbe:
             httpGet: {path: /health/live, port: http, httpHeaders: {{ $headers }}}
@@ -77,21 +63,4 @@ spec:
           lifecycle:
             preStop:
               sleep: {seconds: {{ .Values.stop.delaySeconds }}}
-          terminationMessagePolicy: FallbackToLogsOnError
-          resources: {{ toJson .Values.resources }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: data, mountPath: /data}
-            - {name: tmp, mountPath: /tmp}
-            {{- range .Values.volumeMounts }}
-            - {{ toJson . }}
-            {{- end }}
-      volumes:
-        - {name: data, emptyDir: {}}
-        - {name: tmp, emptyDir: {}}
-        {{- range .Values.volumes }}
-        - {{ toJson . }}
-        {{- end }}
+          {{- include "actorcluster.container" . | nindent 10 }}

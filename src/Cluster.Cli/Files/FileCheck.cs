@@ -67,8 +67,8 @@ internal static class FileCheck
 
         return
         [
-            .. errors.Select(text => new Finding(Finding.Files, IsFault: true, text)),
-            .. warnings.OfType<string>().Select(text => new Finding(Finding.Files, IsFault: false, text)),
+            .. errors.Select(text => new Finding(Codes.Files, IsFault: true, text)),
+            .. warnings.OfType<string>().Select(text => new Finding(Codes.Files, IsFault: false, text)),
         ];
     }
 }

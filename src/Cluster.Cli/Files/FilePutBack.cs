@@ -26,6 +26,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// <summary>The ids of the lost files whose loss the operator has accepted; see <see cref="FileGiveUp"/>.</summary>
     private readonly HashSet<string> _acceptedLosses = [];
 
+    /// <summary>The ids of the files that are missing or damaged, as opposed to unreadable.</summary>
+    private readonly HashSet<string> _certainLosses = [];
+
     /// <summary>The results of <see cref="ResolveTargetAsync"/>, by the name of the requested store.</summary>
     private readonly Dictionary<string, IFileStore> _targets = [];
     private FileHashes _known = FileHashes.None;
@@ -45,6 +48,11 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
     /// <inheritdoc cref="UnknownCopies.IdentifiedKeys" />
     public IReadOnlyDictionary<string, string> IdentifiedKeys { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>
+    /// If set, it gets the ids of the files that are certainly lost and have no copy, which then count as no problem.
+    /// </summary>
+    public List<string>? WithoutCopy { get; init; }
 
     private string NoCopyMessage =>
         IsRestore ? "This backup has no intact copy." : "No backup that was searched has an intact copy.";
@@ -72,7 +80,9 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         {
             var problem = $"{reason} {spares.DoubtAbout(file)}".TrimEnd();
             var isAcceptedLoss = _acceptedLosses.Contains(file.Id) && !IdentifiedKeys.ContainsKey(file.Id);
-            if (!isAcceptedLoss || (spares.HasFailed && !IsRestore))
+            if (WithoutCopy is not null && !file.IsGivenUp && _certainLosses.Contains(file.Id) && !spares.HasFailed)
+                WithoutCopy.Add(file.Id);
+            else if (!isAcceptedLoss || (spares.HasFailed && !IsRestore))
                 progress.Skip(problem);
             else if (!IsRestore)
                 progress.Note($"Given up: {problem}");
@@ -106,6 +116,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         else
             problem = await contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel).ConfigureAwait(false);
 
+        if (problem is { IsLoss: true })
+            _certainLosses.Add(file.Id);
         if (file.IsAccepted(problem))
             _acceptedLosses.Add(file.Id);
         if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
@@ -148,6 +160,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
                 // Even if the operator has accepted the loss of this file, they may not know that its copy in this
                 // backup is damaged too. So have the problem reported.
                 _acceptedLosses.Remove(file.Id);
+                _certainLosses.Remove(file.Id);
                 continue;
             }
 

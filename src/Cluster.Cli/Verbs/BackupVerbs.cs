@@ -158,7 +158,7 @@ internal static class BackupVerbs
                 }
             );
         }
-        catch (BackupException failure)
+        catch (BackupException failure) when (failure is not MissingProgramException)
         {
             Output
                 .For(parseResult)
@@ -331,7 +331,7 @@ internal static class BackupVerbs
             .For(parseResult)
             .Show(json, printer =>
             {
-                printer.Line($"{status}: {backup.Folder}, with {events:N0} events up to {madeAt:u}");
+                printer.Line($"{status}: {backup.Folder}, with {Output.Count(events, "event")} up to {madeAt:u}");
                 if (backup.Manifest.Files is { } copies)
                     printer.Line(
                         $"files outside the database: {copies.Count:N0}, "

@@ -59,7 +59,14 @@ internal static class CheckVerb
 
     public static JsonArray ToJson(IEnumerable<Finding> findings) =>
         Output.List(
-            findings.DistinctBy(f => f.Text).Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text })
+            findings
+                .DistinctBy(f => f.Text)
+                .Select(f => new JsonObject
+                {
+                    ["kind"] = f.Kind,
+                    ["code"] = f.Code,
+                    ["text"] = f.Text,
+                })
         );
 
     /// <summary>
@@ -131,7 +138,8 @@ internal static class CheckVerb
         {
             printer.Table("faults", ToJson(faults));
             printer.Table("warnings", ToJson(warnings));
-            printer.Line($"{(faults.Count == 0 ? "clean" : "faulty")}: {events:N0} events read");
+            var but = warnings.Count > 0 ? $", with {Output.Count(ToJson(warnings).Count, "warning")}" : "";
+            printer.Line($"{(faults.Count == 0 ? "clean" : "faulty")}: {Output.Count(events, "event")} read{but}");
         });
         return faults.Count == 0 ? 0 : 1;
     }

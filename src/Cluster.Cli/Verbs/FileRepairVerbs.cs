@@ -1,15 +1,13 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Backups;
 using ActorCluster.Cli.Files;
-using ActorCluster.Cli.Restoring;
 using ActorCluster.Files;
 using static ActorCluster.Cli.Verbs.FileVerbSupport;
 
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verbs <c>files put-back</c>, <c>give-up</c> and <c>prune</c>. They handle uploaded files whose content is lost
+/// The verbs <c>files give-up</c> and <c>prune</c>. They handle uploaded files whose content is lost
 /// or damaged, and stored objects that belong to no file. An object is a file's content as it is kept in a folder or in
 /// S3.
 /// </summary>
@@ -23,25 +21,6 @@ internal static class FileRepairVerbs
     {
         Description = "Prunes even if files are lost, although an unknown object may be the only copy of one.",
     };
-    private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
-    {
-        Description =
-            "Also replaces a file that differs from its backup but has no hash, "
-            + $"because it was stored before release 0.4.0. Give its id, or {FilePutBack.All}. May be repeated.",
-        HelpName = "ID",
-    };
-    private static readonly Option<string[]> s_take = new("--take")
-    {
-        Description =
-            "Uses the unknown object KEY as the content of the lost file ID, if their lengths match. "
-            + "For files stored before release 0.4.0, which have no hash. May be repeated.",
-        HelpName = "ID=KEY",
-    };
-    private static readonly Argument<string?> s_backups = new("FOLDER")
-    {
-        Description = "One backup, or the folder with all backups. Without it, only the file stores are searched.",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
     private static readonly Argument<string[]> s_ids = new("ID")
     {
         Description =
@@ -52,17 +31,6 @@ internal static class FileRepairVerbs
 
     public static IEnumerable<Command> Create() =>
         [
-            WithFileAction(
-                new("put-back", "Restores lost and damaged files from backups, while nodes run.")
-                {
-                    s_backups,
-                    s_replaceChanged,
-                    s_take,
-                    SameStore,
-                },
-                PutBackAsync,
-                parseResult => $"put-back {parseResult.GetValue(s_backups)}".TrimEnd()
-            ),
             WithFileAction(
                 new(
                     "give-up",
@@ -95,80 +63,6 @@ internal static class FileRepairVerbs
                 parseResult => parseResult.GetValue(Yes) ? "prune" : null
             ),
         ];
-
-    private static async Task<int> PutBackAsync(
-        ParseResult parseResult,
-        FileContents contents,
-        CancellationToken cancel
-    )
-    {
-        var backups = parseResult.GetValue(s_backups) is { } folder
-            ? await FindBackupsAsync(parseResult, folder).ConfigureAwait(false)
-            : [];
-        await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = LongOperation.CreateVerboseTally(parseResult);
-        var replaceable = (parseResult.GetValue(s_replaceChanged) ?? [])
-            .Select(id => id.Trim())
-            .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var putBack = new FilePutBack(contents, backups, tally)
-        {
-            Replaceable = replaceable,
-            IdentifiedKeys = ParseTakeOption(parseResult),
-        };
-        await new LongOperation(parseResult, tally, ResumeAdvice).RunAsync(putBack.RunAsync).ConfigureAwait(false);
-        var json = new JsonObject
-        {
-            ["putBack"] = tally.Files,
-            ["bytes"] = tally.Bytes,
-            ["lost"] = tally.Skipped,
-        };
-        return ReportRepair(parseResult, tally, json, "put back", "files could not be put back.");
-    }
-
-    /// <summary>Parses the <c>--take</c> values into object keys by file id.</summary>
-    private static Dictionary<string, string> ParseTakeOption(ParseResult parseResult)
-    {
-        Dictionary<string, string> keys = [];
-        foreach (var pair in parseResult.GetValue(s_take) ?? [])
-        {
-            if (
-                pair.ToLowerInvariant().Split('=', StringSplitOptions.TrimEntries) is not [var id, var key]
-                || !keys.TryAdd(id, key)
-            )
-                throw new RejectionException($"{s_take.Name} is '{pair}'; give ID=KEY, once for each file.");
-        }
-
-        return keys;
-    }
-
-    private static int ReportRepair(
-        ParseResult parseResult,
-        FileProgress tally,
-        JsonObject json,
-        string doneLabel,
-        string skippedText
-    )
-    {
-        var exitCode = Report(parseResult, tally, json, doneLabel, skippedText);
-        if (tally.Files > 0 && !parseResult.GetValue(Output.Json))
-            Output.For(parseResult).Line(WarningsLagNote);
-        return exitCode;
-    }
-
-    private static async Task<List<Backup>> FindBackupsAsync(ParseResult parseResult, string folder)
-    {
-        if (File.Exists(Path.Combine(folder, Manifest.Name)) || Manifest.IsDenied(folder))
-            return [Backup.Open(folder)];
-        var search = new BackupSearch(folder);
-        foreach (var skipped in search.Skipped)
-            await NoteAsync(parseResult, skipped).ConfigureAwait(false);
-        return search.Found is [_, ..] backups
-            ? backups
-            : throw new RejectionException(
-                $"{folder} has no backup. Specify one backup or the folder with all backups, "
-                    + "or omit the folder to search only the file stores."
-            );
-    }
 
     private static async Task<int> GiveUpAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {

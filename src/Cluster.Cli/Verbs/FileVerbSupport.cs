@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
+using ActorCluster.Cli.Files;
 using ActorCluster.Common;
 using ActorCluster.Files;
 using ActorCluster.Storage;
@@ -37,10 +38,12 @@ internal static class FileVerbSupport
     /// <param name="verb">The verb, to which the <c>--store</c> option is added.</param>
     /// <param name="run">Runs the verb and returns the exit code.</param>
     /// <param name="describeForAudit">Returns the text for the audit log, or null if this run changes nothing.</param>
+    /// <param name="awaitsNewStore">See <see cref="NewStoreWait"/>.</param>
     public static Command WithFileAction(
         Command verb,
         Func<ParseResult, FileContents, CancellationToken, Task<int>> run,
-        Func<ParseResult, string?>? describeForAudit = null
+        Func<ParseResult, string?>? describeForAudit = null,
+        bool awaitsNewStore = false
     )
     {
         verb.Add(StoreOption.Store);
@@ -58,6 +61,10 @@ internal static class FileVerbSupport
                         throw new RejectionException(
                             "no node of this database has used the secret in Cluster__Secret. Correct or unset it."
                         );
+                    if (awaitsNewStore)
+                        await NewStoreWait
+                            .RunAsync(contents, text => NoteAsync(parseResult, text), cancel)
+                            .ConfigureAwait(false);
                     if (!parseResult.GetValue(SameStore))
                         await CheckForStaleCopiesAsync(verb, parseResult, contents).ConfigureAwait(false);
                     var exitCode = await run(parseResult, contents, cancel).ConfigureAwait(false);
@@ -107,7 +114,7 @@ internal static class FileVerbSupport
             .Show(json, printer =>
             {
                 var size = json.ContainsKey("bytes") ? $", {ByteSize.Describe(tally.Bytes)}" : "";
-                printer.Line($"{doneLabel}: {tally.Files:N0} files{size}");
+                printer.Line($"{doneLabel}: {Output.Count(tally.Files, "file")}{size}");
                 foreach (var note in tally.Notes)
                     printer.Line(note);
                 if (tally.Unreached > 0)
@@ -117,6 +124,21 @@ internal static class FileVerbSupport
                     printer.Line($"{tally.Skipped:N0} {skippedText}");
             });
         return tally.Skipped + tally.Unreached == 0 ? 0 : 1;
+    }
+
+    /// <summary>Like <see cref="Report"/>, for a verb whose work ends warnings of the nodes.</summary>
+    public static int ReportRepair(
+        ParseResult parseResult,
+        FileProgress tally,
+        JsonObject json,
+        string doneLabel,
+        string skippedText
+    )
+    {
+        var exitCode = Report(parseResult, tally, json, doneLabel, skippedText);
+        if (tally.Files > 0 && !parseResult.GetValue(Output.Json))
+            Output.For(parseResult).Line(WarningsLagNote);
+        return exitCode;
     }
 
     private static async Task CheckForStaleCopiesAsync(Command verb, ParseResult parseResult, FileContents contents)

@@ -40,8 +40,8 @@ internal static class FilesVerb
             WithFileAction(
                 new(
                     "adopt",
-                    "Lets this cluster delete the files of the cluster that it was moved or copied from. "
-                        + "Use it only if that cluster is retired."
+                    "Confirms that this database replaces the one that it was moved, upgraded or copied from, "
+                        + "so that it may delete that one's files. Use it only if the original will not run again."
                 )
                 {
                     Yes,
@@ -65,6 +65,7 @@ internal static class FilesVerb
                 parseResult => $"forget {parseResult.GetValue(s_store)}"
             )
         );
+        verb.Add(PutBackVerb.Create());
         foreach (var repair in FileRepairVerbs.Create())
             verb.Add(repair);
         return verb;

@@ -17,6 +17,7 @@ internal static class NodeVerbs
     public static IEnumerable<Command> Create() =>
         new[]
         {
+            ViewVerb("conditions", "Shows what needs attention: each problem with its severity, code and nodes."),
             ViewVerb("nodes", "Shows each node's mode, health and load, the controllers, and the moves between nodes."),
             ViewVerb(
                 "usage",
@@ -103,12 +104,21 @@ internal static class NodeVerbs
             Limit()
         );
         verb.Add(
-            ActionVerb(
+            Verb(
                 "submit",
                 "Queues a job, and prints its id.",
-                Operand("kind", "A kind of job that a node has registered."),
-                Operand("input", "The text that the job gets.", isRequired: false),
-                Flag("--id", "A UUID as the job's id. Submitting the same id again queues nothing.")
+                [
+                    Operand("kind", "A kind of job that a node has registered."),
+                    Operand("input", "The text that the job gets.", isRequired: false),
+                    Flag("--id", "A UUID as the job's id. Submitting the same id again queues nothing."),
+                    Flag("--delay", "How long the job waits before it starts, such as 10m; up to 366 days."),
+                ],
+                // A node of 0.4.0 would ignore the delay, but rejects an action that it does not know.
+                (parseResult, arguments) =>
+                    new NodeClient(parseResult).RunActionAsync(
+                        arguments["delay"] is null ? "submit" : "submit-later",
+                        arguments
+                    )
             )
         );
         verb.Add(
@@ -119,7 +129,21 @@ internal static class NodeVerbs
                 Flag("--kind", "Cancels all waiting jobs of this kind, instead of one job.")
             )
         );
-        verb.Add(ActionVerb("retry", "Queues a failed or cancelled job again.", Operand("id", JobId)));
+        verb.Add(
+            ActionVerb(
+                "retry",
+                "Queues a failed or cancelled job again.",
+                Operand("id", JobId, isRequired: false),
+                Flag("--kind", "Retries all failed jobs of this kind, except those whose workflow has gone on.")
+            )
+        );
+        verb.Add(
+            ActionVerb(
+                "dismiss",
+                "Marks the failed jobs of a kind as cancelled, which ends the warning about them.",
+                Operand("kind", "The kind of job.")
+            )
+        );
         return verb;
     }
 

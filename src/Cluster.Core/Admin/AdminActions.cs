@@ -23,14 +23,16 @@ internal sealed class AdminActions(
     IDrains drains,
     IControllers controllers,
     IJobs jobs,
+    JobClient jobClient,
     IMediaRooms mediaRooms,
     UserDataClient users
 )
 {
     private const int MoveAttempts = 25;
-    private const int CancelBatchSize = 2_000;
 
     private static readonly TimeSpan s_moveRetryDelay = TimeSpan.FromMilliseconds(200);
+
+    private readonly JobOperations _jobs = new(node, jobs, jobClient);
 
     private MembershipSnapshot Snapshot => node.Membership?.Snapshot ?? MembershipSnapshot.Empty;
 
@@ -63,25 +65,18 @@ internal sealed class AdminActions(
                 FindMember(arguments, "to")
             ),
             "move" => MoveRoom(ChatNames.ValidateRoom(arguments.Required("room")), FindMember(arguments, "to")),
-            "submit" => Submit(
-                arguments.Required("kind"),
-                arguments.Values.GetValueOrDefault("input") ?? "",
-                arguments["id"].Length > 0 ? arguments.Id("id") : Guid.CreateVersion7()
-            ),
-            "cancel" when arguments["id"].Length == 0 && arguments["kind"] is { Length: > 0 } kind => (
-                $"cancel jobs {kind}",
-                () => CancelAllAsync(kind.ToLowerInvariant())
-            ),
-            "cancel" => ChangeJob(action, arguments.Id("id"), jobs.CancelAsync),
+            "submit" or "submit-later" => _jobs.PrepareSubmit(arguments),
+            "cancel" => _jobs.PrepareCancel(arguments),
+            "retry" => _jobs.PrepareRetry(arguments),
+            "dismiss" => _jobs.PrepareDismiss(arguments),
             "erase" => users.PrepareErasure(arguments.Exact("user")),
-            "retry" => ChangeJob(action, arguments.Id("id"), jobs.RetryAsync),
             "feed-retry" => new FeedOperations(node).Prepare(StuckRequest.Retry, arguments),
             "feed-skip" => new FeedOperations(node).Prepare(StuckRequest.Skip, arguments),
             "effect-retry" => new EffectOperations(node).PrepareRetry(arguments),
             "effect-skip" => new EffectOperations(node).PrepareSkip(arguments),
             _ => throw new ArgumentException(
                 $"There is no action '{action}'; the actions are drain, undrain, forget, mode, settings, switch, move, "
-                    + "submit, cancel, retry, erase, feed-retry, feed-skip, effect-retry and effect-skip."
+                    + "submit, cancel, retry, dismiss, erase, feed-retry, feed-skip, effect-retry and effect-skip."
             ),
         };
 
@@ -264,29 +259,6 @@ internal sealed class AdminActions(
         }
         return new(false, $"Conference {conference} has not moved yet; check where it is before you try again.");
     }
-
-    private PreparedAction Submit(string kind, string input, Guid id) =>
-        ($"submit {kind}", async () => new(true, $"{await jobs.SubmitAsync(kind, input, id).ConfigureAwait(false)}"));
-
-    private async Task<Outcome> CancelAllAsync(string kind)
-    {
-        var total = 0;
-        for (var batchCount = CancelBatchSize; batchCount == CancelBatchSize; total += batchCount)
-            batchCount = await node
-                .AdminConnection.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelBatchSize))
-                .ConfigureAwait(false);
-        return new(total > 0, $"{total} waiting jobs were cancelled.");
-    }
-
-    private PreparedAction ChangeJob(string action, Guid id, Func<Guid, CancellationToken, Task<bool>> change) =>
-        ($"{action} job {id}", async () =>
-            new(
-                await change(id, default).ConfigureAwait(false),
-                await jobs.FindAsync(id).ConfigureAwait(false) is { } job
-                    ? $"The job is {$"{job.State}".ToLowerInvariant()}."
-                    : "There is no such job."
-            )
-        );
 
     private static KeyValuePair<string, string?> Pair(string key, string value) => new(key, value);
 }

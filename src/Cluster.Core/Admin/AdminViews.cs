@@ -22,6 +22,7 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
         view switch
         {
             "nodes" => await new NodeViews(node, sources, db).ReadAsync().ConfigureAwait(false),
+            "conditions" => await new ConditionViews(node, sources, db).ReadAsync().ConfigureAwait(false),
             "load" => await new NodeViews(node, sources, db)
                 .ReadLoadAsync(arguments.Required("node"))
                 .ConfigureAwait(false),
@@ -43,8 +44,8 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
             },
             "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
             _ => throw new ArgumentException(
-                $"There is no view '{view}'; the views are overview, nodes, usage, history, tasks, rooms, conferences, "
-                    + "jobs, feed, effects, events, settings, audit, erasures and bundle."
+                $"There is no view '{view}'; the views are overview, conditions, nodes, usage, history, tasks, rooms, "
+                    + "conferences, jobs, feed, effects, events, settings, audit, erasures and bundle."
             ),
         };
 

@@ -23,7 +23,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     public static JsonArray FromSnapshot(NodeState node) =>
         ViewFormat.Table(Incarnations(node), incarnation => Row(node, incarnation, []));
 
-    /// <summary>The control centre would count each restart of a replica as one more node that is not well.</summary>
+    /// <summary>Each restart of a replica would show as one more node that is not well.</summary>
     public static void RemoveRetiredReplicas(NodeState node, JsonArray rows)
     {
         var retired = Incarnations(node).Where(row => row.IsRetiredReplica).Select(row => row.Name).ToHashSet();
@@ -67,7 +67,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 row["jobs"] = jobs.GetValueOrDefault(incarnation.Id);
                 return row;
             }),
-            ["controllers"] = ViewFormat.Table(sources.Controllers.Host?.Status() ?? [], status =>
+            ["controllers"] = ViewFormat.Table(await ControllersAsync().ConfigureAwait(false), status =>
                 Row(status, controllerHomes.GetValueOrDefault(status.Name))
             ),
             ["moves"] = ViewFormat.Table(
@@ -176,6 +176,20 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         return incarnation.DrainBy == Drains.CheckerDeadline ? "by a checker" : ViewFormat.Time(incarnation.DrainBy);
     }
 
+    /// <summary>Returns this node's controllers, and those that only other nodes have, such as <c>backup</c>.</summary>
+    private async Task<IEnumerable<SingletonStatus>> ControllersAsync() =>
+        (sources.Controllers.Host?.Status() ?? []).UnionBy(
+            await db.ReadAsync(
+                    row => new SingletonStatus(row.GetString(0), row.GetString(1), row.GetInt64(2), []),
+                    $"""
+                    SELECT name, node, token FROM {node.Store.Table("ac_controller")}
+                    WHERE life IN (SELECT id FROM {node.Store.Table("ac_life")} WHERE state = 'In') ORDER BY name
+                    """
+                )
+                .ConfigureAwait(false),
+            status => status.Name
+        );
+
     /// <summary>
     /// Returns a controller's row. <c>term</c> is its fencing token, <c>since</c> the time at which it started on its
     /// node, <c>before</c> its previous node, <c>why</c> the reason why it moved or is waiting, and <c>next</c> the
@@ -183,13 +197,18 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
     /// </summary>
     private JsonObject Row(SingletonStatus status, Home? home)
     {
-        var row = sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name)
-            ?? new ControllerRow(status.Name);
         var snapshot = node.Membership!.Snapshot;
+        var row = sources.Controllers.Host?.Rows.FirstOrDefault(r => r.Name == status.Name)
+            ?? new ControllerRow(
+                status.Name,
+                status.Holder,
+                snapshot.Members.LastOrDefault(m => m.Name == status.Holder)?.Id ?? 0,
+                status.Term
+            );
         var isRunning = snapshot.Find(row.IncarnationId) is { State: IncarnationState.Up };
         var waitsForItsNode =
             !isRunning
-            && sources.Controllers.Setups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, snapshot);
+            && sources.Controllers.Setups.Any(s => s.Plan.Name == status.Name && s.Plan.WaitsForItsNode(row, snapshot));
         if (!isRunning || home?.IncarnationId != row.IncarnationId)
             home = null;
         return new()

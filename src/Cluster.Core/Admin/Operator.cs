@@ -16,6 +16,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
 {
     private static readonly string[] s_overviewParts =
     [
+        "conditions",
         "nodes",
         "usage",
         "conferences",
@@ -55,7 +56,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
             // Operators need the list of nodes most during an outage, so fall back to the last snapshot.
             Add(new JsonObject { ["storeFault"] = cause.Message, ["nodes"] = NodeViews.FromSnapshot(node) });
         }
-        if (view == "overview")
+        if (view is "overview" or "nodes")
             NodeViews.RemoveRetiredReplicas(node, result["nodes"]!.AsArray());
         if (view != "bundle")
             return result;

@@ -1,5 +1,6 @@
 using ActorCluster.Background;
 using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
 using ActorCluster.Files;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
@@ -42,14 +43,13 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     /// The warnings for the diagnostics. The warning about vanished backups stays until the node restarts, because the
     /// next backup would otherwise hide the loss.
     /// </summary>
-    public IEnumerable<string?> Warnings =>
+    public IEnumerable<Finding?> Warnings =>
         [
-            _incompleteWarning,
-            _lostEventsWarning,
-            _unreadableWarning,
-            _pruning.Warning,
-            _vanishedWarning,
-            _sameDiskWarning,
+            .. Finding.Warnings(Codes.BackupIncomplete, [_incompleteWarning, _lostEventsWarning]),
+            Finding.Warning(Codes.BackupKept, _pruning.Warning),
+            Finding.Warning(Codes.BackupFolder, _unreadableWarning, "unusable"),
+            Finding.Warning(Codes.BackupFolder, _vanishedWarning, "vanished"),
+            Finding.Warning(Codes.BackupFolder, _sameDiskWarning, "disk"),
         ];
 
     /// <summary>Creates the controller for one term, which is one run of it on this node.</summary>

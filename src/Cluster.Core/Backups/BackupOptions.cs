@@ -35,6 +35,13 @@ public sealed class BackupOptions
     /// </remarks>
     public bool Files { get; set; } = true;
 
+    /// <summary>
+    /// Nodes warn if the last backup is older than this. Set it on all nodes if the tool makes your backups, such as to
+    /// <c>26h</c> for daily ones. With 0, nodes do not warn that backups have stopped.
+    /// </summary>
+    /// <value>None, so nodes warn only if scheduled backups stop</value>
+    public TimeSpan? MaxAge { get; set; }
+
     /// <summary>Returns the first scheduled time after a moment, or null if there is none.</summary>
     internal DateTimeOffset? DueAfter(DateTimeOffset moment) =>
         new Calendar(Schedule, TimeZoneInfo.Local).After(moment);
@@ -43,6 +50,8 @@ public sealed class BackupOptions
     {
         if (Keep is < 1 or > 10_000)
             yield return $"Cluster:Backup:Keep is {Keep}; give 1 to 10,000.";
+        if (MaxAge < TimeSpan.Zero)
+            yield return $"Cluster:Backup:MaxAge is {MaxAge}; give a duration such as 26h, or 0.";
         if (Folder.Length > 0 && Calendar.Validate(Schedule, now) is { } error)
             yield return $"Cluster:Backup:Schedule is {error}";
     }

@@ -1,6 +1,8 @@
 using ActorCluster.Background;
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Files;
+using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -21,12 +23,14 @@ internal sealed class BackupsFeature : NodeFeature
     ];
 
     private readonly BackupController? _backups;
+    private readonly Calendar? _calendar;
     private TaskRunner? _tasks;
 
     public BackupsFeature(NodeState node, ControllerRegistry controllers, BackupOptions options, FileContents files)
     {
         if (options.Folder.Length == 0)
             return;
+        _calendar = new Calendar(options.Schedule, TimeZoneInfo.Local);
         _backups = new BackupController(node.Store, options, node.Clock) { Files = options.Files ? files : null };
         controllers.Add(BackupController.Name, null, services =>
             _backups.NewTerm(_tasks!, services.GetRequiredService<ILogger<BackupController>>())
@@ -35,7 +39,11 @@ internal sealed class BackupsFeature : NodeFeature
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => _backups?.Warnings ?? [];
+    public override IEnumerable<Finding?> Warnings => _backups?.Warnings ?? [];
 
-    public override void Configure(NodeContext context) => _tasks = context.Tasks;
+    public override void Configure(NodeContext context)
+    {
+        _tasks = context.Tasks;
+        _calendar?.LogNumberedDays(context.Log, "Cluster:Backup:Schedule", TimeProvider.System.GetUtcNow());
+    }
 }

@@ -17,6 +17,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
     [
         new("findings", 1, FindingTable.Statements),
         new("findings", 2, FindingTable.ReplicaIdentity),
+        new("findings", 3, FindingTable.CodedStatements),
     ];
 
     private volatile NodeDiagnostics? _diagnostics;
@@ -60,6 +61,11 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
         return _diagnostics.StartAsync(node.Times.DiagnosticsInterval);
     }
 
-    public override void Serve(NodeContext context, MembershipAgent membership) =>
+    public override void Serve(NodeContext context, MembershipAgent membership)
+    {
         node.Meters.ObserveCount(Metrics.NodeFindings, () => Findings.Length);
+        node.Meters.ObserveFlags(Metrics.Condition, () =>
+            Findings.Select(f => (f.Code, f.Severity)).Distinct().Select(f => new[] { f.Code, f.Severity })
+        );
+    }
 }

@@ -16,6 +16,21 @@ internal static class FindingTable
 {
     public const string Name = "ac_finding";
 
+    /// <summary>
+    /// The same findings with their codes, and those about the database itself. Nodes of release 0.4.0 and older do not
+    /// write it.
+    /// </summary>
+    public const string CodedName = "ac_finding_code";
+
+    public static IReadOnlyList<string> CodedStatements(StoreAddress store) =>
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(CodedName)}(
+                    life BIGINT NOT NULL, place INTEGER NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL,
+                    said TEXT NOT NULL, code TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(life, place))
+                """,
+        ];
+
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"CREATE TABLE IF NOT EXISTS {store.Table(Name)}"
@@ -33,20 +48,39 @@ internal static class FindingTable
     /// Replaces the findings of this incarnation, and deletes those of incarnations that are not members. The result is
     /// always true.
     /// </summary>
+    /// <param name="db">The session.</param>
+    /// <param name="store">The database.</param>
+    /// <param name="incarnationId">This node's incarnation.</param>
+    /// <param name="findings">The findings about the node.</param>
+    /// <param name="all">Those and the findings about the database.</param>
     public static async Task<bool> WriteAsync(
         StoreSession db,
         StoreAddress store,
         long incarnationId,
-        IEnumerable<Finding> findings
+        IEnumerable<Finding> findings,
+        IEnumerable<Finding> all
     )
     {
         await db.RunAllAsync([
-                new(
+                .. ((string[])[Name, CodedName]).Select(table => new StoreStatement(
                     $"""
-                    DELETE FROM {store.Table(Name)}
+                    DELETE FROM {store.Table(table)}
                     WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')
                     """,
                     ("life", incarnationId)
+                )),
+                .. all.Select(
+                    (f, place) =>
+                        new StoreStatement(
+                            $"INSERT INTO {store.Table(CodedName)} VALUES(@life, @place, @kind, @fault, @said, @code, @subject)",
+                            ("life", incarnationId),
+                            ("place", place),
+                            ("kind", f.Kind),
+                            ("fault", f.IsFault ? 1 : 0),
+                            ("said", f.Text.Replace('\0', ' ')),
+                            ("code", f.Code),
+                            ("subject", f.Subject)
+                        )
                 ),
                 .. findings.Select(f => new StoreStatement(
                     $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)",
@@ -79,6 +113,19 @@ internal static class FindingTable
             JOIN {store.Table("ac_life")} ON id = life
             WHERE state = 'In'
             ORDER BY kind, said
+            """
+        );
+
+    /// <summary>Returns the findings of all current members that record codes, each with its node's name.</summary>
+    public static Task<List<(string Node, Finding Finding)>> ReadCodedAsync(StoreSession db, StoreAddress store) =>
+        db.ReadAsync(
+            row => (row.GetString(5), Read(row) with { Code = row.GetString(3), Subject = row.GetString(4) }),
+            $"""
+            SELECT kind, is_fault, said, code, subject, name
+            FROM {store.Table(CodedName)} f
+            JOIN {store.Table("ac_life")} ON id = life
+            WHERE state = 'In'
+            ORDER BY name, f.place
             """
         );
 

@@ -30,7 +30,7 @@ internal sealed class NodeDiagnostics(
     MembershipAgent membership,
     StoreAddress store,
     ImmutableArray<string> ownTypes,
-    Func<IEnumerable<string>> warnings,
+    Func<IEnumerable<Finding>> warnings,
     TaskRunner tasks,
     TimeProvider clock,
     ILogger log
@@ -65,7 +65,7 @@ internal sealed class NodeDiagnostics(
 
     /// <summary>The findings of the last round and the current write failures, with errors before warnings.</summary>
     public ImmutableArray<Finding> Findings =>
-        [.. WriteFindings.Union(_findings.Where(f => f.Kind != Finding.WritesFail)).OrderByDescending(f => f.IsFault)];
+        [.. WriteFindings.Union(_findings.Where(f => f.Kind != Codes.WritesFail)).OrderByDescending(f => f.IsFault)];
 
     /// <summary>
     /// The findings about failing writes. There are none while the database is unavailable, which the node reports
@@ -125,29 +125,26 @@ internal sealed class NodeDiagnostics(
             if (membership.StoreError is null && !StoreErrors.IsOutage(cause))
                 log.DiagnosticsSkipped(cause.Message);
         }
+        var logged = Finding.Warnings(Codes.Configuration, LoggedWarnings).ToList();
         ImmutableArray<Finding> nodeFindings =
         [
             .. WriteFindings,
             .. regionFindings,
             .. tasks.Findings,
-            .. warnings().Concat(LoggedWarnings).Select(Finding.ForSettings),
+            .. warnings(),
+            .. logged,
         ];
-        foreach (
-            var finding in _databaseFindings
-                .Concat(nodeFindings)
-                .Except(_findings)
-                .Where(f => !LoggedWarnings.Contains(f.Text))
-        )
+        foreach (var finding in _databaseFindings.Concat(nodeFindings).Except(_findings).Except(logged))
             log.FindingReported(finding.IsFault ? LogLevel.Error : LogLevel.Warning, finding.Text);
         _findings = [.. _databaseFindings, .. nodeFindings];
-        if (nodeFindings.SequenceEqual(_storedFindings))
+        if (_findings.SequenceEqual(_storedFindings))
             return;
         try
         {
             await connection
-                .WriteAsync(db => FindingTable.WriteAsync(db, store, membership.Self.Id, nodeFindings))
+                .WriteAsync(db => FindingTable.WriteAsync(db, store, membership.Self.Id, nodeFindings, _findings))
                 .ConfigureAwait(false);
-            _storedFindings = nodeFindings;
+            _storedFindings = _findings;
             _failedWrites = 0;
         }
         catch (StoreUnavailableException cause)
@@ -287,11 +284,14 @@ internal sealed class NodeDiagnostics(
             advice =
                 "Start the region on every node of its role. If they all run it, restart the oldest of those nodes.";
         return new(
-            Finding.NoCoordinator,
+            Codes.NoCoordinator,
             isOwn,
             $"The region {type} on {membership.Self.Name} cannot find a coordinator, "
                 + $"so its shards cannot start. {advice}"
-        );
+        )
+        {
+            Subject = type,
+        };
     }
 
     /// <summary>
@@ -300,7 +300,7 @@ internal sealed class NodeDiagnostics(
     /// </summary>
     private static Finding DescribeDuplicate(RegionChecks.DuplicateEntity duplicate, List<Incarnation> members) =>
         new(
-            Finding.AliveTwice,
+            Codes.AliveTwice,
             IsFault: true,
             $"Entities of {duplicate.Type} are running twice, on {members.Find(m => m.Id == duplicate.First)!.Name} "
                 + $"and on {members.Find(m => m.Id == duplicate.Second)!.Name}. "

@@ -18,7 +18,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
     private Task<List<Finding>> CheckSettingsAsync() =>
         Db.ReadAsync(
             row =>
-                Finding.ForSettings(
+                Finding.Warning(
+                    row.GetString(0) == "connections" ? Codes.DatabaseConnections : Codes.DatabaseUnsafe,
                     row.GetString(0) switch
                     {
                         "recovery" => PostgresHosts.ReadOnlyMessage,
@@ -48,7 +49,8 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
             return [];
         return
         [
-            Finding.ForSettings(
+            Finding.Warning(
+                Codes.DatabaseUnsafe,
                 "The journal's sequence is behind its rows, and nodes of releases before 0.3.0 do not raise it. "
                     + sequence.Fix
             ),

@@ -91,7 +91,8 @@ internal sealed class RegionChecks(ActorSystem system)
             return [];
         return
         [
-            Finding.ForSettings(
+            Finding.Warning(
+                Codes.Configuration,
                 "A shard region without a role remembers its entities in distributed data, "
                     + "which forgets them when all nodes restart. "
                     + "Set its RememberEntitiesStore to Eventsourced, or give it a role."

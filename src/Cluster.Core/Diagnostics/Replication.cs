@@ -60,7 +60,8 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
         {
             { Standbys: null } =>
             [
-                Finding.ForSettings(
+                Finding.Warning(
+                    Codes.DatabaseUnsafe,
                     "The standbys' state is hidden from the database role. Run: GRANT pg_read_all_stats TO the role"
                 ),
             ],
@@ -68,7 +69,7 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
             _ =>
             [
                 new Finding(
-                    Finding.OneCopy,
+                    Codes.OneCopy,
                     IsFault: false,
                     "Commits have only one copy, so they are lost with the primary's disk. "
                         + (

@@ -22,7 +22,8 @@ internal sealed class SqliteStoreChecks(StoreSession db, StoreAddress store) : S
         };
 
     private static Finding NotChecked(string table) =>
-        Finding.ForSettings(
+        Finding.Warning(
+            Codes.Configuration,
             $"The table {OneLine.Sanitize(table)} was not checked, because it may need a collation, function or module "
                 + "of your application. Run PRAGMA integrity_check on the application's connection."
         );

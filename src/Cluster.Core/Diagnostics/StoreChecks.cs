@@ -61,7 +61,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
             .. s_requiredKeys
                 .Where(required => tables.Contains(required.Table) && !existingKeys.Contains(required))
                 .Select(required => new Finding(
-                    Finding.NoUniqueKey,
+                    Codes.NoUniqueKey,
                     IsFault: true,
                     $"{required.Table} has no unique key, so two owners could both write. "
                         + $"Run: CREATE UNIQUE INDEX {required.Table}_key "
@@ -100,7 +100,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
     public Task<List<Finding>> FindDuplicateEventsAsync(long newest = long.MaxValue) =>
         Db.ReadAsync(
             row => new Finding(
-                Finding.TwoWriters,
+                Codes.TwoWriters,
                 IsFault: true,
                 $"Two owners have written {row.GetString(0)}, from event {row.GetInt64(1)} on. "
                     + $"Stop all nodes, keep one row for each number, and give {JournalSchema.Journal} its key."
@@ -124,7 +124,7 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
     public Task<List<Finding>> FindGapsAsync() =>
         Db.ReadAsync(
             row => new Finding(
-                Finding.LostEvents,
+                Codes.LostEvents,
                 IsFault: true,
                 $"{row.GetString(0)} has lost events: there are {row.GetInt64(3)} from {row.GetInt64(1)} "
                     + $"to {row.GetInt64(2)}, and its snapshot holds {row.GetInt64(4)}. Restore a backup."

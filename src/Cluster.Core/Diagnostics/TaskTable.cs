@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorCluster.Backups;
 using ActorCluster.Hosting;
 using ActorCluster.Storage;
 
@@ -22,7 +23,6 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
     public const string Unhosted = "unhosted";
 
     private readonly string _tasks = store.Table(Name);
-    private readonly string _controllerHosts = store.Table("ac_controller_host");
 
     /// <summary>A subquery for the incarnation ids of the current members, from the membership table.</summary>
     private readonly string _members = $"SELECT id FROM {store.Table("ac_life")} WHERE state = 'In'";
@@ -83,10 +83,7 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
                     FROM {_tasks}
                     WHERE life IN ({_members})
                     UNION ALL
-                    SELECT name, '', 0, 0, 0, '', 0
-                    FROM {store.Table("ac_controller")}
-                    WHERE name = 'backup'
-                        AND name NOT IN (SELECT name FROM {_controllerHosts} WHERE life IN ({_members}))
+                    SELECT '{BackupController.Name}', '', 0, 0, 0, '', 0 WHERE {BackupWatch.IsUnhosted(store)}
                     ORDER BY 1, 2
                     """
                 )

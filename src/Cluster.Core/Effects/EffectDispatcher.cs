@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Entities;
@@ -55,6 +56,8 @@ internal sealed class EffectDispatcher
     /// <summary>The warning about the oldest stuck effect. It is public, so it names only kinds.</summary>
     public string? Warning { get; private set; }
 
+    public DroppedEffects Dropped { get; } = new();
+
     public void Wake(string lane) =>
         _queues.GetValueOrDefault(EffectAddress.GroupOf(EffectAddress.ReceiverIn(lane)), _otherLanes).Wake(lane);
 
@@ -86,8 +89,7 @@ internal sealed class EffectDispatcher
 
     private async Task<string?> ReadWarningAsync() =>
         await _rows.OldestStuckAsync().ConfigureAwait(false) is [var (id, sender, receiver)]
-            ? $"Effect {id} ({EffectAddress.GroupOf(sender).TrimEnd(':')} to "
-                + $"{EffectAddress.GroupOf(receiver).TrimEnd(':')}) is stuck. "
+            ? $"Effect {id} ({DroppedEffects.RouteOf(sender, receiver)}) is stuck. "
                 + "Only the later effects and outcomes from that one sender to that one receiver wait. "
                 + "'actorcluster effects' shows all stuck effects with their causes, and can retry or skip them."
             : null;
@@ -124,7 +126,7 @@ internal sealed class EffectDispatcher
             {
                 if (_isStopped || (IsTransient(cause) && tries < TriesPerAttempt && effect.Attempts == 0))
                     continue;
-                var text = OneLine.Sanitize(cause.Message, CauseCharactersMax);
+                var text = OneLine.Sanitize(Causes.MessageOf(cause), CauseCharactersMax);
                 _log.Failed(effect, text, cause.InnerException);
                 await WriteAsync(_rows.Postpone(effect, text, PauseAfter(effect.Attempts, IsTransient(cause))))
                     .ConfigureAwait(false);
@@ -139,6 +141,10 @@ internal sealed class EffectDispatcher
     {
         if (_placement.OutdatedNode is { } outdated)
             throw EntityKindsFeature.OutdatedFailure(outdated);
+
+        // The lane runs in the context of whoever woke it, which must not become the effect's parent.
+        Activity.Current = null;
+        using var span = Spans.HasListeners ? StartSpan(effect) : null;
         if (await _handover.AttemptAsync(effect).ConfigureAwait(false) is not { } outcome)
             return;
         var claim = effect.Claim;
@@ -146,7 +152,24 @@ internal sealed class EffectDispatcher
         if (claim.WantsOutcome)
             Wake(EffectAddress.Reverse(claim.Lane));
         else if (outcome.Rejection is { } reason)
-            _log.Rejected(effect, reason);
+            Drop(effect, reason);
+    }
+
+    private static Activity? StartSpan(WaitingEffect effect) =>
+        Spans.StartJob(
+            "process",
+            effect.OutcomeBytes is null ? "effect" : "outcome",
+            effect.Place.Id,
+            ActivityKind.Consumer,
+            effect.Body.Trace ?? ""
+        );
+
+    /// <summary>A rule that has seen an outcome has decided itself to do nothing, so that is no lost work.</summary>
+    private void Drop(WaitingEffect effect, string reason)
+    {
+        _log.Rejected(effect, reason);
+        if (effect.OutcomeBytes is null)
+            Dropped.Add(effect);
     }
 
     private Task WriteAsync(StoreStatement statement) =>

@@ -1,7 +1,9 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
+using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Effects;
@@ -84,6 +86,12 @@ internal sealed class EffectHandover(
 
         if (answer is not { } command)
             return outcome;
+        if (effect.AwaitsJob && outcome.Rejection is not null)
+            await kinds
+                .Journal.WriteAsync(
+                    new StatementWork(FailedJobs.MarkAnswered(_journal.Store, effect.Place.Id), CancellationToken.None)
+                )
+                .ConfigureAwait(false);
         var reply = await SendAsync(effect, command, user: null).ConfigureAwait(false);
         // A deleted sender drops the outcome, so the log must tell what the receiver has said.
         return reply?.Rejection == JsonResult.Deleted ? outcome : reply;
@@ -108,7 +116,7 @@ internal sealed class EffectHandover(
     private async Task<StoredOutcome?> QueueJobAsync(WaitingEffect effect)
     {
         var id = effect.Place.Id;
-        var job = new NewJob(id, EffectAddress.NameOf(effect.Receiver), effect.Body.Text!)
+        var job = new NewJob(id, EffectAddress.NameOf(effect.Receiver), effect.Body.Text!, Spans.Current ?? "")
         {
             Condition = _journal.Effects.Settle(effect.Claim, new(), $"{EffectAddress.JobLanePrefix}{id}"),
         };

@@ -1,6 +1,7 @@
 using ActorCluster.Background;
 using ActorCluster.Chat;
 using ActorCluster.Commands;
+using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
@@ -32,8 +33,13 @@ internal sealed class EffectsFeature(
     private volatile EffectDispatcher? _dispatcher;
     private int _expected;
 
-    public override IEnumerable<string?> Warnings =>
-        _placement?.SweepsFor(EffectAddress.Jobs) == true ? [_dispatcher?.Warning] : [];
+    public override IEnumerable<Finding?> Warnings =>
+        [
+            _placement?.SweepsFor(EffectAddress.Jobs) == true
+                ? Finding.Warning(Codes.EffectStuck, _dispatcher?.Warning)
+                : null,
+            .. _dispatcher?.Dropped.Warnings ?? [],
+        ];
 
     public override void Configure(NodeContext context) =>
         _placement = new EffectPlacement(node, [.. kinds.Kinds], hasRooms: chat.Plan is not null);

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -90,7 +91,8 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
             throw new ArgumentException(cause.Message, nameof(effects), cause);
         }
 
-        return new ChainClock().Number(written, cause: null);
+        var traced = written.ConvertAll(effect => effect with { Body = effect.Body with { Trace = Spans.Current } });
+        return new ChainClock().Number(traced, cause: null);
     }
 
     /// <summary>A role that may not read the server's id gets an identity without that first part.</summary>

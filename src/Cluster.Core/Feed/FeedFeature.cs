@@ -1,6 +1,7 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -46,7 +47,8 @@ internal sealed class FeedFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => _controllers.Values.Select(controller => controller.Warning);
+    public override IEnumerable<Finding?> Warnings =>
+        _controllers.Select(named => Finding.Warning(Codes.FeedStuck, named.Value.Warning, named.Key));
 
     /// <exception cref="ClusterStartException">The handler's name or options are invalid.</exception>
     public void Add(FeedSetup setup)

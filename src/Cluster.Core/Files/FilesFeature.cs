@@ -1,4 +1,5 @@
 using ActorCluster.Background;
+using ActorCluster.Diagnosis;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,15 +20,17 @@ internal sealed class FilesFeature(
     private static readonly TimeSpan s_usageCheckInterval = TimeSpan.FromHours(1);
 
     private volatile string?[] _strayWarnings = [];
-    private volatile string[] _usageWarnings = [];
+    private volatile Finding[] _usageWarnings = [];
     private long? _usageCheckedAt;
 
-    public override IEnumerable<string?> Warnings =>
+    public override IEnumerable<Finding?> Warnings =>
         [
-            .. contents.Stores.External.Select(store => store.Warning),
-            contents.Lost.Warning,
+            .. contents.Stores.External.Select(store =>
+                Finding.Warning(Codes.FileStoreFails, store.Warning, store.Name)
+            ),
+            Finding.Warning(Codes.FilesLost, contents.Lost.Warning),
             .. _usageWarnings,
-            .. SearchesForStrays() ? _strayWarnings : [],
+            .. Finding.Warnings(Codes.FilesUnknown, SearchesForStrays() ? _strayWarnings : []),
         ];
 
     public override void Configure(NodeContext context)
@@ -61,6 +64,7 @@ internal sealed class FilesFeature(
     /// </remarks>
     public override async Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
+        await CheckAdoptionAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (contents.Stores.External.Count > 0)
             await ((Task)contents.Owners.ClaimAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -97,6 +101,7 @@ internal sealed class FilesFeature(
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
+        await CheckAdoptionAsync().ConfigureAwait(false);
         if (contents.Stores.External.Count > 0)
             await contents.Owners.ClaimAsync().ConfigureAwait(false);
         if (
@@ -114,6 +119,13 @@ internal sealed class FilesFeature(
         return NextStep.AfterPeriod;
     }
 
+    /// <summary>Ends the warning that the database has moved, once <c>files adopt</c> has confirmed the move.</summary>
+    private async Task CheckAdoptionAsync()
+    {
+        if (node.Origin is { HasMoved: true } origin && await contents.Owners.HasAdoptedAsync().ConfigureAwait(false))
+            node.Origin = origin with { RecordedIdentity = origin.CurrentIdentity };
+    }
+
     private async Task ProbeAsync(GuardedFileStore store)
     {
         await store.ProbeAsync().ConfigureAwait(false);
@@ -128,9 +140,11 @@ internal sealed class FilesFeature(
         _usageWarnings =
         [
             .. usage
-                .Select(store => contents.Stores.DescribeIfMissing(store.Store))
-                .Append(FileInventory.BorrowedWarning(usage))
-                .OfType<string>(),
+                .Select(store =>
+                    Finding.Warning(Codes.FileStoreFails, contents.Stores.DescribeIfMissing(store.Store), store.Store)
+                )
+                .Append(Finding.Warning(Codes.FilesBorrowed, FileInventory.BorrowedWarning(usage)))
+                .OfType<Finding>(),
         ];
         _usageCheckedAt = node.Clock.GetTimestamp();
     }

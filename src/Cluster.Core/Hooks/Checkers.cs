@@ -1,3 +1,4 @@
+using ActorCluster.Diagnosis;
 using ActorCluster.Events;
 using ActorCluster.Membership;
 
@@ -11,8 +12,10 @@ internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, Eve
     private static readonly TimeSpan s_drainUpdateInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>A warning for each failing checker, for the node's diagnostics.</summary>
-    public IEnumerable<string> Warnings =>
-        checkers.Where(c => c.Failure is not null).Select(c => Describe(c, c.Failure));
+    public IEnumerable<Finding> Warnings =>
+        checkers
+            .Where(c => c.Failure is not null)
+            .Select(c => Finding.Warning(Codes.CheckerFails, Describe(c, c.Failure), $"{c.Name} on {node}"));
 
     private IEnumerable<Checker> DrainingCheckers => checkers.Where(c => c.Options.Does == CheckerDeed.Drain);
 

@@ -1,6 +1,7 @@
 using ActorCluster.Common;
 using ActorCluster.Controller;
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Events;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
@@ -47,7 +48,8 @@ internal sealed class HooksFeature : NodeFeature
         };
     }
 
-    public override IEnumerable<string?> Warnings => [.. _checkers.Warnings, _hooks?.Warning];
+    public override IEnumerable<Finding?> Warnings =>
+        [.. _checkers.Warnings, Finding.Warning(Codes.CheckerFails, _hooks?.Warning)];
 
     public override void Configure(NodeContext context)
     {

@@ -36,6 +36,9 @@ public interface IJobs
     /// </summary>
     Task<bool> CancelAsync(Guid id, CancellationToken cancel = default);
 
-    /// <summary>Queues a failed or cancelled job again. Returns false for any other job.</summary>
+    /// <summary>
+    /// Queues a failed or cancelled job again. Returns false for any other job. If an entity has already reacted to the
+    /// job's failure, it does not learn the new result, and the node logs a warning.
+    /// </summary>
     Task<bool> RetryAsync(Guid id, CancellationToken cancel = default);
 }

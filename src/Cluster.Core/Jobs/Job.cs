@@ -26,7 +26,7 @@ public enum JobState
 /// <param name="Node">The node that runs the job or ran it last; empty if none has.</param>
 /// <param name="Attempts">How many times the job was started.</param>
 /// <param name="Progress">The job's progress, 0 to 1.</param>
-/// <param name="DueAt">The scheduled time that the job stands for, or the time it was submitted.</param>
+/// <param name="DueAt">The scheduled time that the job stands for, or the time it was submitted plus its delay.</param>
 /// <param name="Since">
 /// When the job entered this state; for a job that waits for its next attempt, when that may start.
 /// </param>

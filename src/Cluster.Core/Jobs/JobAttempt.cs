@@ -16,13 +16,13 @@ internal sealed class JobAttempt
 
     public JobAttempt(
         TakenJob job,
-        JobOptions options,
+        RetryPolicy policy,
         TimeProvider clock,
         Func<JobRun, CancellationToken, Task<string>> run
     )
     {
         Job = job;
-        Ended = RunAsync(options, clock, run);
+        Ended = RunAsync(policy, clock, run);
     }
 
     public TakenJob Job { get; }
@@ -49,7 +49,7 @@ internal sealed class JobAttempt
     public void Stop() => _ = _stop.CancelAsync();
 
     private async Task<JobOutcome> RunAsync(
-        JobOptions options,
+        RetryPolicy policy,
         TimeProvider clock,
         Func<JobRun, CancellationToken, Task<string>> run
     )
@@ -68,8 +68,7 @@ internal sealed class JobAttempt
             )
             .Unwrap();
         Work = work;
-        await Work.WaitAsync(options.Timeout, clock, _stop.Token)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Work.WaitAsync(policy.Timeout, clock, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var wasStopped = _stop.IsCancellationRequested;
         var isUnfinished = !work.IsCompleted;
         if (isUnfinished)
@@ -85,7 +84,10 @@ internal sealed class JobAttempt
         else if (wasStopped)
             outcome = JobOutcome.Requeued;
         else
-            outcome = JobOutcome.Failed(DescribeFailure(isUnfinished, Cause, options), Job.Failures, options);
+            outcome = JobOutcome.Failed(
+                DescribeFailure(isUnfinished, Cause, policy),
+                Cause is PermanentJobException ? null : policy.PauseAfter(Job.Failures)
+            );
 
         if (outcome.IsFailure)
             span?.Fail(Cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for an unknown error type.
@@ -106,8 +108,8 @@ internal sealed class JobAttempt
         }
     }
 
-    private static string DescribeFailure(bool isUnfinished, Exception? cause, JobOptions options) =>
+    private static string DescribeFailure(bool isUnfinished, Exception? cause, RetryPolicy policy) =>
         isUnfinished || cause is null
-            ? $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout)."
-            : $"{cause.GetType().Name}: {cause.Message}";
+            ? $"It did not end within {policy.Timeout} ({policy.TimeoutKey})."
+            : $"{cause.GetType().Name}: {Causes.MessageOf(cause)}";
 }

@@ -3,16 +3,32 @@ using ActorCluster.Common;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Jobs;
 
 /// <summary>Implements <see cref="IJobs"/> with this node's database connection.</summary>
-internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan askTimeout) : IJobs
+internal sealed partial class JobClient(
+    NodeState node,
+    Task<JobIntake> intake,
+    TimeSpan askTimeout,
+    ILogger<JobClient> log
+) : IJobs, IDelayedJobs
 {
+    public static readonly TimeSpan DelayMax = TimeSpan.FromDays(366);
+
     private const int FirstPollMs = 10;
     private const int MaxPollMs = 1_000;
 
-    public async Task<Guid> SubmitAsync(
+    public Task<Guid> SubmitAsync(
+        string kind,
+        string input = "",
+        Guid? id = null,
+        CancellationToken cancel = default
+    ) => SubmitAfterAsync(TimeSpan.Zero, kind, input, id, cancel);
+
+    public async Task<Guid> SubmitAfterAsync(
+        TimeSpan delay,
         string kind,
         string input = "",
         Guid? id = null,
@@ -23,7 +39,11 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
         ArgumentNullException.ThrowIfNull(input);
         if (StoredText.Validate(input) is { } error)
             throw new ArgumentException($"The input {error}");
-        var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input);
+        if (delay < TimeSpan.Zero || delay > DelayMax)
+            throw new ArgumentException(
+                $"The delay is {delay}; give 0 to start at once, or up to {DelayMax.Days} days."
+            );
+        var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input) { Delay = delay };
         return await SubmitAsync(job, cancel).ConfigureAwait(false);
     }
 
@@ -75,8 +95,21 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     public Task<bool> CancelAsync(Guid id, CancellationToken cancel = default) =>
         CallAsync(writes: true, table => table.CancelAsync(id), cancel);
 
-    public Task<bool> RetryAsync(Guid id, CancellationToken cancel = default) =>
-        CallAsync(writes: true, table => table.RetryAsync(id), cancel);
+    public async Task<bool> RetryAsync(Guid id, CancellationToken cancel = default)
+    {
+        var isAnswered = await IsAnsweredAsync(id, cancel).ConfigureAwait(false);
+        var isQueued = await CallAsync(writes: true, table => table.RetryAsync(id), cancel).ConfigureAwait(false);
+        if (isQueued && isAnswered)
+            LogAnsweredJobRetried(log, id, FailedJobs.AnsweredWarning);
+        return isQueued;
+    }
+
+    /// <summary>Returns whether a job's workflow has gone on; see <see cref="FailedJobs"/>.</summary>
+    public Task<bool> IsAnsweredAsync(Guid id, CancellationToken cancel = default) =>
+        CallAsync(writes: false, table => table.Failed.IsAnsweredAsync(id), cancel);
+
+    [LoggerMessage(1703, LogLevel.Warning, "Job {Id} is queued again. {Warning}", EventName = "AnsweredJobRetried")]
+    private static partial void LogAnsweredJobRetried(ILogger log, Guid id, string warning);
 
     /// <summary>
     /// Waits until this node has joined the cluster, for at most <c>askTimeout</c>, and returns its intake for jobs.

@@ -6,14 +6,12 @@ namespace ActorCluster.Jobs;
 /// <summary>The outcome of one attempt of a job.</summary>
 /// <param name="State">The job's next state.</param>
 /// <param name="Text">The result, or the reason why the attempt ended.</param>
-/// <param name="IsFailure">Whether the attempt counts against <see cref="JobOptions.Attempts"/>.</param>
+/// <param name="IsFailure">Whether the attempt counts against the job's attempts.</param>
 /// <param name="Pause">The delay before the next attempt.</param>
 internal sealed record JobOutcome(JobState State, string Text, bool IsFailure = false, TimeSpan Pause = default)
 {
     /// <summary>The node has stopped the attempt. The job is queued again, and no failure is counted.</summary>
     public static readonly JobOutcome Requeued = new(JobState.Queued, "Its node returned it to the queue.");
-
-    private const int MaxPauseSeconds = 600;
 
     /// <summary>
     /// Returns the outcome of an attempt that returned a result. A result that cannot be stored fails the job without a
@@ -24,17 +22,12 @@ internal sealed record JobOutcome(JobState State, string Text, bool IsFailure = 
             ? new(JobState.Failed, $"Its result {error}", IsFailure: true)
             : new(JobState.Done, result);
 
-    /// <summary>
-    /// Returns the outcome of a failed attempt: a retry with exponential backoff, or a failed job if no attempts are
-    /// left.
-    /// </summary>
-    public static JobOutcome Failed(string reason, int failuresBefore, JobOptions options) =>
-        failuresBefore + 1 >= options.Attempts
-            ? new(JobState.Failed, OneLine.Sanitize(reason), IsFailure: true)
-            : new(
-                JobState.Queued,
-                OneLine.Sanitize(reason),
-                IsFailure: true,
-                TimeSpan.FromSeconds(Math.Min(Math.Pow(4, failuresBefore), MaxPauseSeconds))
-            );
+    /// <summary>Returns the outcome of a failed attempt: a retry after a pause, or without one a failed job.</summary>
+    public static JobOutcome Failed(string reason, TimeSpan? pause) =>
+        new(
+            pause is null ? JobState.Failed : JobState.Queued,
+            OneLine.Sanitize(reason),
+            IsFailure: true,
+            pause ?? default
+        );
 }

@@ -16,7 +16,7 @@ public sealed class JobRun(Guid id, string input)
     /// <summary>The number of this attempt, starting at 1.</summary>
     public int Attempt { get; init; } = 1;
 
-    /// <summary>The scheduled time that the job stands for, or the time it was submitted.</summary>
+    /// <summary>The scheduled time that the job stands for, or the time it was submitted plus its delay.</summary>
     public DateTimeOffset DueAt { get; init; }
 
     /// <summary>The job's progress, 0 to 1. Other nodes see it within a second.</summary>

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.Background;
+using ActorCluster.Diagnosis;
 using ActorCluster.Events;
 using ActorCluster.Storage;
 
@@ -43,15 +44,24 @@ internal sealed class JobScheduler(
     public long Queued { get; private set; }
 
     /// <summary>The warnings for the diagnostics.</summary>
-    public IEnumerable<string?> Warnings =>
+    public IEnumerable<Finding?> Warnings =>
         [
             Queued < options().QueueMax
                 ? null
-                : "The job queue is full, so scheduled jobs are not queued. "
-                    + "Start a node that runs the queued kinds, or run: actorcluster jobs cancel --kind KIND",
+                : Finding.Warning(
+                    Codes.JobQueueFull,
+                    "The job queue is full, so scheduled jobs are not queued. "
+                        + "Start a node that runs the queued kinds, or run: actorcluster jobs cancel --kind KIND"
+                ),
             .. _schedules
                 .Where(s => s.Calendar.After(clock.GetUtcNow()) is null)
-                .Select(s => $"Cluster:Schedules:{s.Name}:Cron matches no future time. Correct it, or remove it."),
+                .Select(s =>
+                    Finding.Warning(
+                        Codes.ScheduleEnded,
+                        $"Cluster:Schedules:{s.Name}:Cron matches no future time. Correct it, or remove it.",
+                        s.Name
+                    )
+                ),
         ];
 
     public BackgroundTask AsTask() =>
@@ -129,14 +139,17 @@ internal sealed class JobScheduler(
             if (
                 await connection
                     .ReadAsync(db => new JobTable(connection.Store, db).CountAsync(state))
-                    .ConfigureAwait(false) > keep
+                    .ConfigureAwait(false) <= keep
             )
-                isDone &=
-                    await connection
-                        .WriteAsync(db =>
-                            new JobTable(connection.Store, db).TrimAsync(state, keep, MaxDeletionsPerStep)
-                        )
-                        .ConfigureAwait(false) < MaxDeletionsPerStep;
+                continue;
+            var deleted = await connection
+                .WriteAsync(db => new JobTable(connection.Store, db).TrimAsync(state, keep, MaxDeletionsPerStep))
+                .ConfigureAwait(false);
+            isDone &= deleted < MaxDeletionsPerStep;
+            if (state != JobState.Done)
+                await connection
+                    .WriteAsync(db => new FailedJobs(connection.Store, db).TrimAsync())
+                    .ConfigureAwait(false);
         }
         return isDone;
     }

@@ -13,6 +13,9 @@ internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace =
 {
     /// <summary>A statement for the same transaction. The job is queued only if that changes a row.</summary>
     public StoreStatement? Condition { get; init; }
+
+    /// <summary>How long the job must wait before it may start.</summary>
+    public TimeSpan Delay { get; init; }
 }
 
 /// <summary>
@@ -59,6 +62,8 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     /// </summary>
     private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
 
+    public FailedJobs Failed => new(store, db);
+
     /// <summary>
     /// Returns the SQL condition that a job of a kind may start. For a queued job, <c>since</c> is the earliest time at
     /// which it may start; <c>due</c> is only its original time.
@@ -66,31 +71,39 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public static string IsDue(StoreAddress store, string kind) =>
         $"state = 'Queued' AND kind = {kind} AND since <= {store.Sql.NowMs}";
 
+    /// <summary>Returns the SQL assignments that give an ended job a fresh start.</summary>
+    public static string Requeue(StoreAddress store) =>
+        $"state = 'Queued', since = {store.Sql.NowMs}, failures = 0, losses = 0";
+
     public Task AddAsync(IEnumerable<NewJob> jobs) =>
         db.RunAllAsync(
             jobs.Select(job => new StoreStatement(
                 $"""
                 INSERT INTO {_jobs}(id, kind, state, since, due, trace, input)
                 VALUES(
-                    @id, @kind, 'Queued', {store.Sql.NowMs}, coalesce(nullif(@due, 0), {store.Sql.NowMs}),
-                    @trace, @input)
+                    @id, @kind, 'Queued', {store.Sql.NowMs} + @delay,
+                    coalesce(nullif(@due, 0), {store.Sql.NowMs} + @delay), @trace, @input)
                 ON CONFLICT DO NOTHING
                 """,
                 ("id", $"{job.Id}"),
                 ("kind", job.Kind),
                 ("due", job.DueAt?.ToUnixTimeMilliseconds() ?? 0),
+                ("delay", (long)job.Delay.TotalMilliseconds),
                 ("trace", job.Trace),
                 ("input", job.Input)
             ))
         );
 
-    /// <summary>Returns whether any job is queued or running.</summary>
+    /// <summary>Returns whether any job is running, or may start.</summary>
     public async Task<bool> IsAnyOpenAsync() =>
-        (
-            // Only 'Queued' and 'Running' sort at or after 'Queued', so one range of the index on state covers both.
-            await db.ReadAsync(_ => true, $"SELECT 1 FROM {_jobs} WHERE state >= 'Queued' ORDER BY state LIMIT 1")
-                .ConfigureAwait(false)
-        ).Count > 0;
+        await db.CountAsync(
+                $"""
+                SELECT count(*)
+                WHERE (SELECT min(since) FROM {_jobs} WHERE state = 'Running') IS NOT NULL
+                    OR (SELECT min(since) FROM {_jobs} WHERE state = 'Queued') <= {store.Sql.NowMs}
+                """
+            )
+            .ConfigureAwait(false) > 0;
 
     /// <summary>
     /// Takes the oldest due jobs of a claim. An incarnation that is no longer a member gets none.
@@ -206,7 +219,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public async Task<bool> RetryAsync(Guid id) =>
         await db.RunAsync(
                 $"""
-                UPDATE {_jobs} SET state = 'Queued', since = {store.Sql.NowMs}, failures = 0, losses = 0
+                UPDATE {_jobs} SET {Requeue(store)}
                 WHERE id = @id AND state IN ('Failed', 'Cancelled')
                 """,
                 ("id", $"{id}")
@@ -219,12 +232,12 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public static async Task<Job?> FindAsync(StoreAddress store, StoreReader reader, Guid id) =>
         (await reader.ReadAsync(new(FindSql(store), ("id", $"{id}")), Read).ConfigureAwait(false)).FirstOrDefault();
 
-    /// <summary>Reads the newest jobs in a state. Their results and errors are truncated to 200 code points.</summary>
+    /// <summary>Reads the newest jobs in a state. Results are cut at 200 code points, and errors at 400.</summary>
     public Task<List<Job>> NewestAsync(JobState state, int limit) =>
         db.ReadAsync(
             Read,
             $"""
-            SELECT {Columns}, substr(said, 1, 200) FROM {_jobs}
+            SELECT {Columns}, substr(said, 1, CASE WHEN state = 'Done' THEN 200 ELSE 400 END) FROM {_jobs}
             WHERE state = '{state}'
             ORDER BY since DESC LIMIT {limit}
             """

@@ -71,6 +71,9 @@ internal sealed partial class JobWorker(
     /// <inheritdoc cref="JobsFeature.Parts" />
     public IReadOnlyList<JobLane> Parts { get; init; } = [];
 
+    /// <summary>The options of the kinds that have their own.</summary>
+    public required IReadOnlyDictionary<string, JobKindOptions> KindOptions { get; init; }
+
     public void Wake()
     {
         if (_wake.CurrentCount == 0)
@@ -252,7 +255,9 @@ internal sealed partial class JobWorker(
 
     private void StartAttempt(TakenJob job)
     {
-        var attempt = new JobAttempt(job, membership.Snapshot.Live.Options.Jobs, clock, async (run, stop) =>
+        var shared = membership.Snapshot.Live.Options.Jobs;
+        var policy = new RetryPolicy(job.Kind, KindOptions.GetValueOrDefault(job.Kind), shared);
+        var attempt = new JobAttempt(job, policy, clock, async (run, stop) =>
         {
             await using var scope = services.CreateAsyncScope();
             await using var instance = new ScopedInstance(scope.ServiceProvider, kinds[job.Kind]);
@@ -280,10 +285,27 @@ internal sealed partial class JobWorker(
         meters.JobEnded(kind, $"{outcome.State}".ToLowerInvariant(), attempt.Duration);
         if (outcome.State == JobState.Failed)
             LogJobFailed(log, attempt.Cause, kind, attempt.Key.Id, outcome.Text);
+        else if (outcome.IsFailure)
+            LogAttemptFailed(log, attempt.Key.Attempt, kind, attempt.Key.Id, outcome.Pause, outcome.Text);
     }
 
     private JobTable Table(StoreSession db) => new(connection.Store, db);
 
     [LoggerMessage(1701, LogLevel.Warning, "Job {Kind} {Id} has failed: {Why}", EventName = "Failed")]
     private static partial void LogJobFailed(ILogger log, Exception? cause, string kind, Guid id, string why);
+
+    [LoggerMessage(
+        1702,
+        LogLevel.Warning,
+        "Attempt {Attempt} of job {Kind} {Id} has failed, and is repeated in {Pause}: {Why}",
+        EventName = "AttemptFailed"
+    )]
+    private static partial void LogAttemptFailed(
+        ILogger log,
+        int attempt,
+        string kind,
+        Guid id,
+        TimeSpan pause,
+        string why
+    );
 }

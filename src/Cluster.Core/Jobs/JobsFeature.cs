@@ -1,6 +1,7 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -17,13 +18,15 @@ namespace ActorCluster.Jobs;
 internal sealed class JobsFeature(
     NodeState node,
     ControllerRegistry controllers,
-    Dictionary<string, ScheduleOptions> schedules
+    Dictionary<string, ScheduleOptions> schedules,
+    Dictionary<string, JobKindOptions> configuredKinds
 ) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("jobs", 1, store => JobSchema.Statements(store)),
         new("jobs", 2, JobSchema.ForTurns),
+        new("jobs", 3, FailedJobs.Statements),
     ];
 
     private readonly StoreConnection _connection = new(node.Store);
@@ -37,6 +40,9 @@ internal sealed class JobsFeature(
 
     /// <summary>The application's job classes by kind. Kinds can be added until the actor system starts.</summary>
     public Dictionary<string, Type> Kinds { get; } = [];
+
+    /// <summary>The options that the application's code gives its kinds. The configuration's are added at the start.</summary>
+    public Dictionary<string, JobKindOptions> KindOptions { get; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The lanes of those kinds that are divided into parts.</summary>
     public List<JobLane> Parts { get; } = [];
@@ -57,7 +63,18 @@ internal sealed class JobsFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => [.. _scheduler?.Warnings ?? [], _worker?.Warning];
+    public override IEnumerable<Finding?> Warnings =>
+        [
+            .. _scheduler?.Warnings ?? [],
+            Finding.Warning(Codes.JobsHang, _worker?.Warning),
+            .. Finding.Warnings(Codes.Configuration, UnknownKinds),
+        ];
+
+    /// <summary>A node without any kind, such as a front end, may share the other nodes' configuration.</summary>
+    private IEnumerable<string> UnknownKinds =>
+        from kind in configuredKinds.Keys
+        where Kinds.Count > 0 && !Kinds.ContainsKey(kind.ToLowerInvariant())
+        select $"Cluster:JobKinds:{kind} has no effect on {node.Name}, whose kinds are: {string.Join(", ", Kinds.Keys)}.";
 
     public override void Configure(NodeContext context)
     {
@@ -69,6 +86,17 @@ internal sealed class JobsFeature(
                 $"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program registers: {known}."
             );
         }
+
+        foreach (var (name, schedule) in schedules)
+            new Calendar(schedule.Cron, ZoneNames.Find(schedule.Zone)!).LogNumberedDays(
+                context.Log,
+                $"Cluster:Schedules:{name}:Cron",
+                node.Clock.GetUtcNow()
+            );
+        foreach (var (kind, configured) in configuredKinds)
+            KindOptions[kind] = configured.Over(KindOptions.GetValueOrDefault(kind));
+        if (KindOptions.SelectMany(kind => kind.Value.Validate(kind.Key)).ToList() is [_, ..] errors)
+            throw new ClusterStartException(string.Join(' ', errors));
     }
 
     public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
@@ -96,6 +124,7 @@ internal sealed class JobsFeature(
         )
         {
             Parts = Parts,
+            KindOptions = KindOptions,
             OnRecorded = id => AttemptRecorded?.Invoke(id),
         };
         context.WhileServing.Start(

@@ -23,7 +23,7 @@ internal sealed class MailChannel(MailOptions options) : IChannel
         using var mail = new MimeMessage
         {
             MessageId = $"{id}@actorcluster",
-            Subject = $"[ActorCluster] {OneLine.Sanitize(events[0].Text, 100)}{more}",
+            Subject = $"[ActorCluster] {OneLine.Sanitize(events.MaxBy(e => e.Urgency)!.Text, 100)}{more}",
             Body = new TextPart("plain")
             {
                 Text = string.Concat(events.Select(e => $"{e.At:u}  {e.Kind}  {OneLine.Sanitize(e.Text)}\n")),

@@ -1,16 +1,21 @@
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 
 /// <summary>Starts the <see cref="Notifier"/> if notifications by mail or webhook are configured.</summary>
-internal sealed class NotificationsFeature(NodeState node, ControllerRegistry controllers, NotifyOptions options)
-    : NodeFeature
+internal sealed class NotificationsFeature(
+    NodeState node,
+    ControllerRegistry controllers,
+    NotifyOptions options,
+    string dataFolder
+) : NodeFeature
 {
     private Notifier? _notifier;
 
-    public override IEnumerable<string?> Warnings => _notifier?.Warnings ?? [];
+    public override IEnumerable<Finding?> Warnings => _notifier?.Warnings ?? [];
 
     public override void Configure(NodeContext context)
     {
@@ -22,11 +27,11 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (_notifier is not null)
-            context.WhileServing.Start(
-                stop => _notifier.WatchStoreAsync(membership, IsOldestReachableHost, node.Events, stop),
-                context.Log
-            );
+        if (_notifier is null)
+            return;
+        var file = Path.GetFullPath(Path.Combine(dataFolder, node.Name, "outage"));
+        var watch = new OutageWatch(node, _notifier, options, file, context.Log);
+        context.WhileServing.Start(stop => watch.RunAsync(membership, IsOldestReachableHost, stop), context.Log);
 
         // The notifier is a controller (a cluster singleton), and none runs while the database is unavailable. So the
         // outage is reported by the oldest reachable node among those that can host the notifier.

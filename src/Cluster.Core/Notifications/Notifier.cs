@@ -1,12 +1,11 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Controller;
+using ActorCluster.Diagnosis;
 using ActorCluster.Events;
-using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Notifications;
@@ -36,7 +35,8 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
     ];
 
     /// <summary>A warning for each failing channel, for the node's diagnostics.</summary>
-    public IEnumerable<string> Warnings => _failures.Select(f => $"Cluster:Notify:{f.Key} fails: {f.Value}");
+    public IEnumerable<Finding> Warnings =>
+        _failures.Select(f => Finding.Warning(Codes.NotifyFails, $"Cluster:Notify:{f.Key} fails: {f.Value}", f.Key));
 
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
@@ -45,74 +45,13 @@ internal sealed class Notifier(NotifyOptions options, StoreConnection connection
             .ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// Watches the database, and notifies operators directly of an outage. It runs on every node, because without the
-    /// database there is no controller and no event table.
-    /// </summary>
-    /// <param name="membership">This node's membership agent.</param>
-    /// <param name="isOldestReachableHost">
-    /// Returns true if this is the oldest reachable node that can send notifications.
-    /// </param>
-    /// <param name="eventWriter">Records an event when the database is available again.</param>
-    /// <param name="stop">Stops the watch.</param>
-    public async Task WatchStoreAsync(
-        MembershipAgent membership,
-        Func<bool> isOldestReachableHost,
-        EventWriter eventWriter,
-        CancellationToken stop
-    )
+    /// <summary>Sends an event that cannot be stored. It is retried until it has arrived or is outdated.</summary>
+    public async Task SendDirectlyAsync(ClusterEvent unstored, CancellationToken outdated)
     {
-        var node = membership.Self.Name;
-        for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(s_pollInterval, stop).ConfigureAwait(false))
-        {
-            if (DescribeDatabaseProblem() is not { } problem)
-            {
-                since = Stopwatch.GetTimestamp();
-                continue;
-            }
-
-            // Date an outage from the last successful database heartbeat. Report it once it has lasted for
-            // options.Gather.
-            if (membership.StoreError is not null)
-                since = Math.Min(since, membership.ReadAt);
-            if (
-                Stopwatch.GetElapsedTime(since) < options.Gather
-                || (membership.StoreError is not null && !isOldestReachableHost())
-            )
-                continue;
-            var outage = ClusterEvent.New(ClusterEvent.Store, node, problem) with { At = time.GetUtcNow() };
-            using var recovered = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            var sending = Task.WhenAll(
-                _channels
-                    .Where(c => KindsOf(c).Contains(ClusterEvent.Store))
-                    .Select(c => SendWithRetriesAsync(c, [outage], recovered.Token))
-            );
-            while (DescribeDatabaseProblem() is not null)
-                await Task.Delay(s_pollInterval, stop).ConfigureAwait(false);
-            await recovered.CancelAsync().ConfigureAwait(false);
-            await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _failures.Clear();
-            eventWriter.Report(
-                ClusterEvent.New(
-                    ClusterEvent.Store,
-                    node,
-                    $"The database is available to {node} again, "
-                        + $"after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"
-                )
-            );
-            await Task.Delay(options.Pause, stop).ConfigureAwait(false);
-            since = Stopwatch.GetTimestamp();
-        }
-
-        // Failed writes and corruption are visible only to the nodes that encounter them, so each such node reports
-        // them.
-        string? DescribeDatabaseProblem() =>
-            membership.StoreError is { } error
-                ? $"The database is unavailable to {node}: {OneLine.Sanitize(error)}"
-                : connection
-                    .Store.Health.Findings()
-                    .Select(finding => $"{node}: {OneLine.Sanitize(finding.Text)}")
-                    .FirstOrDefault();
+        var channels = _channels.Where(channel => KindsOf(channel).Contains(unstored.Kind));
+        await Task.WhenAll(channels.Select(channel => SendWithRetriesAsync(channel, [unstored], outdated)))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _failures.Clear();
     }
 
     private BackgroundTask CreateSendTask(IChannel channel)

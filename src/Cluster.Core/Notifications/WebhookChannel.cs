@@ -14,18 +14,28 @@ internal sealed class WebhookChannel(WebhookOptions options, TimeProvider time) 
 
     public async Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
     {
-        var entries = events.Select(e => new JsonObject
+        var body = new JsonObject { ["events"] = new JsonArray([.. events.Select(ToJson)]) }.ToJsonString();
+        await StandardWebhook
+            .PostAsync(options.Url, [options.Secret], id, body, time.GetUtcNow(), cancel)
+            .ConfigureAwait(false);
+        return null;
+    }
+
+    private static JsonObject ToJson(ClusterEvent e)
+    {
+        var json = new JsonObject
         {
             ["id"] = e.Id,
             ["at"] = e.At,
             ["kind"] = e.Kind,
             ["node"] = e.Node,
             ["text"] = e.Text,
-        });
-        var body = new JsonObject { ["events"] = new JsonArray([.. entries]) }.ToJsonString();
-        await StandardWebhook
-            .PostAsync(options.Url, [options.Secret], id, body, time.GetUtcNow(), cancel)
-            .ConfigureAwait(false);
-        return null;
+        };
+        if (e.Change is not { } change)
+            return json;
+        json["code"] = change.Code;
+        json["severity"] = change.Severity;
+        json["state"] = change.State;
+        return json;
     }
 }

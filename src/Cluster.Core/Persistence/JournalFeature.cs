@@ -1,3 +1,4 @@
+using ActorCluster.Diagnosis;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -27,14 +28,17 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings
+    public override IEnumerable<Finding?> Warnings
     {
         get
         {
             const string Key = $"{JournalSetup.Journal}.replay-filter.mode";
             if (node.System?.Settings.Config.GetString(Key, "off") is not (null or "off") and var mode)
-                yield return $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that "
-                    + "returns to a node. Set it to off.";
+                yield return Finding.Warning(
+                    Codes.Configuration,
+                    $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that "
+                        + "returns to a node. Set it to off."
+                );
         }
     }
 

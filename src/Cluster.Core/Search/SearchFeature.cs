@@ -1,5 +1,6 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
@@ -42,12 +43,15 @@ internal sealed class SearchFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings =>
+    public override IEnumerable<Finding?> Warnings =>
         Backlog > search.Sizes.BacklogMax
             ?
             [
-                $"The search index is being built: {PercentDone} % done. "
-                    + "Until then, searches are slower and take more pages.",
+                Finding.Warning(
+                    Codes.SearchIndexing,
+                    $"The search index is being built: {PercentDone} % done. "
+                        + "Until then, searches are slower and take more pages."
+                ),
             ]
             : [];
 

@@ -19,15 +19,18 @@ internal sealed class BackgroundFailure
     );
     private readonly CancellationToken _stopping;
 
-    /// <summary>Begins to watch a host that has not started yet.</summary>
-    public BackgroundFailure(IServiceProvider services, CancellationToken stopping)
+    /// <summary>Begins to watch a host that has not started yet, and passes a failure on as soon as it stops the host.</summary>
+    public BackgroundFailure(IServiceProvider services, CancellationToken stopping, Action<Exception> report)
     {
         _stopping = stopping;
         stopping.Register(() =>
         {
             try
             {
-                _found.SetResult(Find(services, stopping));
+                var failure = Find(services, stopping);
+                if (failure is not null)
+                    report(failure.SourceException);
+                _found.SetResult(failure);
             }
             catch (Exception cause)
             {

@@ -125,6 +125,7 @@ internal static class ClusterOptionsValidator
             .. options.Notify.Validate(),
             .. options.Inbox.Validate(),
             .. options.Webhooks.SelectMany(w => w.Value.Validate(w.Key, options.Secrets)),
+            .. options.JobKinds.SelectMany(kind => kind.Value.Validate(kind.Key)),
             .. options.Schedules.SelectMany(s => s.Value.Validate(s.Key)),
             .. options.Checkers.SelectMany(c => c.Value.Validate(c.Key)),
             .. options

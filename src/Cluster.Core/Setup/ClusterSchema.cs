@@ -37,6 +37,7 @@ internal static class ClusterSchema
         .. FeedFeature.Tables,
         .. EntityKindsFeature.Tables,
         .. TaskReportFeature.Tables,
+        .. ConditionsFeature.Tables,
     ];
 
     /// <summary>Prepares a database in the same way as a starting node.</summary>

@@ -121,10 +121,12 @@ public static class ClusterServices
     private static void AddOperations(IServiceCollection services) =>
         services
             .AddSingleton<IJobs>(provider => provider.GetRequiredService<JobClient>())
+            .AddSingleton<IDelayedJobs>(provider => provider.GetRequiredService<JobClient>())
             .AddSingleton(provider => new JobClient(
                 provider.Node(),
                 provider.GetRequiredService<JobsFeature>().Intake,
-                provider.Options().Limits.AskTimeout
+                provider.Options().Limits.AskTimeout,
+                provider.GetRequiredService<ILogger<JobClient>>()
             ))
             .AddSingleton<IGatewayNode>(provider =>
                 ActivatorUtilities.CreateInstance<GatewayNode>(provider, provider.Options())

@@ -52,7 +52,7 @@ internal static class CoreFeatures
 
         // Features stop in reverse order, so adding the hooks early makes the stop hook run after the others have
         // stopped.
-        var jobs = new JobsFeature(state, node.Controllers, options.Schedules);
+        var jobs = new JobsFeature(state, node.Controllers, options.Schedules, options.JobKinds);
         node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
         node.Add(jobs);
 
@@ -83,7 +83,7 @@ internal static class CoreFeatures
         var kinds = node.Add(new EntityKindsFeature(state, host.Entities, journal.Store, regions));
         node.Add(new EffectsFeature(state, kinds, chat, host, jobs));
 
-        node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
+        node.Add(new NotificationsFeature(state, node.Controllers, options.Notify, options.Data));
         var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence, options.Inbox));
         foreach (var (name, webhook) in options.Webhooks)
             feed.AddWebhook(name, webhook);
@@ -91,6 +91,7 @@ internal static class CoreFeatures
         node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences], kinds));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
+        node.Add(new ConditionsFeature(state, options.Backup));
         node.Add(new TaskReportFeature(state));
         node.Add(new UsageFeature(state, options.Data));
         node.Add(new AdminFeature(state, options.Secrets));
@@ -111,6 +112,7 @@ internal static class CoreFeatures
             Thumbnail.Capability,
         ]);
         state.Capabilities.UnionWith([
+            ConditionsFeature.Capability,
             FileStores.Capability,
             ConferenceWire.StagesCapability,
             TaskPlacement.Capability,

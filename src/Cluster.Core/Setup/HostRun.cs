@@ -1,5 +1,6 @@
 using System.Runtime.ExceptionServices;
 using ActorCluster.Common;
+using ActorCluster.Events;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using Akka.Actor;
@@ -47,7 +48,7 @@ internal sealed class HostRun
             var host = build();
             Prepare(host.Services);
             started = host;
-            background = new BackgroundFailure(host.Services, _lifetime!.ApplicationStopping);
+            background = new BackgroundFailure(host.Services, _lifetime!.ApplicationStopping, ReportFailure);
             await host.StartAsync(stop).ConfigureAwait(false);
             await host.WaitForShutdownAsync(stop).ConfigureAwait(false);
         }
@@ -62,7 +63,13 @@ internal sealed class HostRun
         }
         catch (Exception cause) when (!_isTest && StartFailure.Describe(cause) is { } message)
         {
+            ReportFailure(cause);
             return new ClusterStartException(message, cause);
+        }
+        catch (Exception cause)
+        {
+            ReportFailure(cause);
+            throw;
         }
         finally
         {
@@ -135,6 +142,19 @@ internal sealed class HostRun
                 : (nodeOptions.LinkKey, nodeOptions.Link);
         if (_node.State.OwnsCluster && NodeLink.FindListenError(key, address) is { } addressError)
             throw new ClusterStartException(addressError);
+    }
+
+    /// <summary>
+    /// Tells operators why the node is about to leave. The event has the id of the one for a graceful stop, and so
+    /// replaces it. It names only the type, because the message may quote users' data.
+    /// </summary>
+    private void ReportFailure(Exception cause)
+    {
+        if (_node?.State is not { End: null, Membership: { Joined.IsCompletedSuccessfully: true } membership } node)
+            return;
+        var text =
+            $"{node.Name} is down: its application has failed with {cause.GetType().Name}. The log has the details.";
+        node.Events.Report(new($"out-{membership.Self.Id}", ClusterEvent.Left, node.Name, text));
     }
 
     private bool IsCausedByStop(Exception cause) =>

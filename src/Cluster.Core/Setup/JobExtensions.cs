@@ -32,4 +32,26 @@ public static class JobExtensions
             ? akka
             : throw new ClusterStartException($"WithJob: there are two kinds named '{kind}'; rename one.");
     }
+
+    /// <summary>
+    /// Like <see cref="WithJob"/>, with the kind's own attempts, back-off and timeout. An operator can override them
+    /// under <c>Cluster:JobKinds</c>.
+    /// </summary>
+    /// <typeparam name="T">The job's implementation. Its constructor gets services of the application.</typeparam>
+    /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
+    /// <param name="options">How the jobs are retried. An invalid value keeps the node from starting.</param>
+    /// <param name="kind">The kind's name. If null, it is derived from the type.</param>
+    /// <inheritdoc cref="WithJob" path="/exception" />
+    public static AkkaConfigurationBuilder WithRetriedJob<T>(
+        this AkkaConfigurationBuilder akka,
+        JobKindOptions options,
+        string? kind = null
+    )
+        where T : class, IJob
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        kind ??= ControllerNames.FromType(typeof(T));
+        CoreFeatures.Of(akka.WithJob<T>(kind)).Get<JobsFeature>().KindOptions[kind] = options;
+        return akka;
+    }
 }

@@ -1,3 +1,4 @@
+using ActorCluster.Diagnosis;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
@@ -29,7 +30,7 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
     /// <summary>A warning if the feature is enabled and no member has its role; otherwise null.</summary>
     public string? NoHostsWarning => Node.System is { } system ? Plan?.NoHostsWarning(system) : null;
 
-    public override IEnumerable<string?> Warnings => [NoHostsWarning];
+    public override IEnumerable<Finding?> Warnings => [Finding.Warning(Codes.NoHost, NoHostsWarning, Plan?.Name ?? "")];
 
     protected NodeState Node { get; } = node;
 

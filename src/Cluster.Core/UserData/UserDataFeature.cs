@@ -1,6 +1,7 @@
 using System.Runtime.ExceptionServices;
 using ActorCluster.Background;
 using ActorCluster.Commands;
+using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -56,8 +57,8 @@ internal sealed class UserDataFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings =>
-        _waitingWarning is { } warning && RunsErasuresHere() ? [warning] : [];
+    public override IEnumerable<Finding?> Warnings =>
+        _waitingWarning is { } warning && RunsErasuresHere() ? [Finding.Warning(Codes.ErasureWaits, warning)] : [];
 
     public override void Configure(NodeContext context)
     {

@@ -12,6 +12,7 @@ internal static class CentreFiles
         "centre-table.js",
         "centre-actions.js",
         "centre-usage.js",
+        "centre-attention.js",
         "look.css",
         "language.js",
         "centre-de.json",

@@ -44,6 +44,9 @@ export const DEEDS = {
   kinds: ({ kind }) => [{
     label: t('Submit'), question: t('Queue a job {kind}?', { kind }),
     action: 'submit', body: { kind }, field: { name: 'input', label: t('Input') },
+  }, {
+    label: t('Retry failed'), question: t('Queue all failed jobs {kind} again?', { kind }),
+    follows: t('Those whose workflow has gone on are left out.'), action: 'retry', body: { kind },
   }],
   jobs: ({ id, kind, state }) => state === 'Done' ? [] : [['Queued', 'Running'].includes(state)
     ? {

@@ -44,7 +44,7 @@ function newLine(body, columns) {
 }
 
 function fillCell(cell, column, value) {
-  const mark = ['health', 'state'].includes(column) && MARKS[value];
+  const mark = ['health', 'state', 'severity'].includes(column) && MARKS[value];
   const text = mark ? `${mark} ${value}`
     : TIMES.includes(column) && /^\d{4}-/.test(value) ? clock.format(new Date(value))
     : SHARES.includes(column) && value !== '' ? `${Math.round(value * 100)} %`

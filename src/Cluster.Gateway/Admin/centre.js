@@ -1,6 +1,7 @@
 // The control centre: what the node pushes, put on the page. Rooms and conferences are asked for a page at a time.
 
 import { DEEDS, erasureOf, isMember } from './centre-actions.js';
+import { absentNodes, backupAge } from './centre-attention.js';
 import { element, fill, write } from './centre-table.js';
 import { drawCharts } from './centre-usage.js';
 import { t, translatePage } from './language.js';
@@ -86,6 +87,9 @@ function draw() {
   const unwell = overview.nodes.filter(node => node.health !== 'up').length;
   write($('summary'), overview.node ? t('{well} of {all} nodes are well', { well: overview.nodes.length - unwell, all: overview.nodes.length }) : '');
   write($('version'), t('Shared by all nodes, version {version}', { version: overview.version ?? '' }));
+  write($('absent'), absentNodes(overview.nodes));
+  write($('backup-age'), overview.backup ? backupAge(overview.backup[0], Date.now()) : '');
+  $('backup-age').className = overview.backup?.length === 0 ? 'bad' : '';
   offer($('filter').node, ['', ...members]);
   $('back').disabled = trail.length === 1;
   $('further').disabled = !page.next;

@@ -67,7 +67,7 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
                     ? $"{consequence}, because the background task {name} hangs on {node.Name}: "
                         + $"a step began at {_step!.Value.At:u}."
                     : Description;
-                return new Finding(Finding.TaskFails, IsFault: false, text);
+                return new Finding(Codes.TaskFails, IsFault: false, text) { Subject = name };
             }
         }
     }

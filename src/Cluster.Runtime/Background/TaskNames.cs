@@ -14,6 +14,10 @@ internal static class TaskNames
     /// <value>One node</value>
     public const string Mentions = "mentions";
 
+    /// <summary>Opens and closes conditions, and looks for failed jobs and for backups that have stopped.</summary>
+    /// <value>One node</value>
+    public const string Conditions = "conditions";
+
     /// <summary>Indexes the replies to each message.</summary>
     /// <value>One node</value>
     public const string Threads = "threads";

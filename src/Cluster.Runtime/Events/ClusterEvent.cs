@@ -38,21 +38,59 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
     /// <summary>A background task has begun to fail, or works again.</summary>
     public const string Task = "task";
 
+    /// <summary>A condition has opened or closed; see <see cref="Change"/>.</summary>
+    public const string Condition = "condition";
+
     /// <summary>
-    /// The kinds that are sent to operators' notification channels by default. <see cref="Task"/> is left out, because
-    /// receivers that were written for earlier releases may not expect it.
+    /// The kinds that are sent to operators' notification channels by default. The others are left out, because
+    /// receivers that were written for earlier releases may not expect them.
     /// </summary>
     public static readonly string[] SentKinds = [Joined, Left, Lost, Link, Failover, Store, Checker, Schedule];
 
-    public static readonly string[] Kinds = [.. SentKinds, Task];
+    public static readonly string[] Kinds = [.. SentKinds, Task, Condition];
+
+    /// <summary>The kinds from least to most urgent. A condition is as urgent as its severity.</summary>
+    private static readonly string[] s_byUrgency =
+    [
+        Joined,
+        Store,
+        Left,
+        Failover,
+        Schedule,
+        Link,
+        Task,
+        Checker,
+        "warning",
+        Lost,
+        "fault",
+    ];
 
     /// <summary>When the event was stored, by the database's clock.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>The observations on which the decision was based; empty if the event is not a decision.</summary>
+    /// <summary>The observations on which a decision was based, or the stored <see cref="Change"/>, or empty.</summary>
     public string Inputs { get; init; } = "";
+
+    /// <summary>What has happened to a condition; null for the other kinds.</summary>
+    public ConditionChange? Change =>
+        Kind == Condition && Inputs.Split(' ') is [var code, var severity, var state]
+            ? new(code, severity, state)
+            : null;
+
+    /// <summary>Is higher for worse news. A stored event of the kind <see cref="Store"/> is always a recovery.</summary>
+    public int Urgency =>
+        Change is { State: ConditionChange.Closed } ? 1 : Array.IndexOf(s_byUrgency, Change?.Severity ?? Kind);
 
     /// <summary>Creates an event with a random id. Use it for events that only one node can report.</summary>
     public static ClusterEvent New(string kind, string node, string text) =>
         new($"{kind}-{Guid.NewGuid():n}", kind, node, text);
+}
+
+/// <summary>A condition's code, severity and new state, in the words that operators see.</summary>
+internal sealed record ConditionChange(string Code, string Severity, string State)
+{
+    public const string Open = "open";
+    public const string Closed = "closed";
+
+    public string Stored => $"{Code} {Severity} {State}";
 }

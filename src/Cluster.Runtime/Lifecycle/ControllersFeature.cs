@@ -1,5 +1,6 @@
 using ActorCluster.Common;
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -11,7 +12,8 @@ namespace ActorCluster.Lifecycle;
 /// </summary>
 internal sealed class ControllersFeature(NodeState node, ControllerRegistry controllers) : NodeFeature
 {
-    public override IEnumerable<string?> Warnings => controllers.Host?.Warnings ?? [];
+    public override IEnumerable<Finding?> Warnings =>
+        Finding.Warnings(Codes.ControllerWaits, controllers.Host?.Warnings ?? []);
 
     /// <summary>
     /// Checks the controllers' settings. It runs after <see cref="NodeFeature.Configure"/>, in which other features add

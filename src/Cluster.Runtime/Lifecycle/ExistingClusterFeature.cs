@@ -1,4 +1,5 @@
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Standalone;
@@ -17,7 +18,8 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
     /// <summary>Akka.Remote's default frame size, for which ActorCluster's messages are sized.</summary>
     private const int FrameBytesMin = 128_000;
 
-    public override IEnumerable<string?> Warnings => [FrameSizeWarning(), .. base.Warnings];
+    public override IEnumerable<Finding?> Warnings =>
+        [Finding.Warning(Codes.Configuration, FrameSizeWarning()), .. base.Warnings];
 
     public override async Task<MembershipAgent> CreateAsync(NodeContext context)
     {

@@ -1,4 +1,5 @@
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 
@@ -16,8 +17,11 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
 
     public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
 
-    public override IEnumerable<string?> Warnings =>
-        [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.RejectionReason(hasMembers: true)];
+    public override IEnumerable<Finding?> Warnings =>
+        [
+            Finding.Warning(Codes.DatabaseMoved, Node.Origin?.Warning),
+            Finding.Warning(Codes.Configuration, Node.Membership?.Snapshot.Live.RejectionReason(hasMembers: true)),
+        ];
 
     /// <summary>Whether the node has merged its settings with the cluster's.</summary>
     public bool HasSharedSettings { get; private set; }

@@ -1,5 +1,6 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using Akka.Actor;
 using Microsoft.Extensions.Logging;
@@ -28,7 +29,7 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     public required IReadOnlyList<string> SettingWarnings { get; init; }
 
     /// <summary>The current warnings of all features.</summary>
-    public required Func<IEnumerable<string>> Warnings { get; init; }
+    public required Func<IEnumerable<Finding>> Warnings { get; init; }
 
     /// <summary>Ends this incarnation gracefully, for a reason that a restart may fix.</summary>
     public required Action<string> Restart { get; init; }

@@ -1,3 +1,4 @@
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -20,7 +21,7 @@ internal abstract class NodeFeature
     public virtual IReadOnlyList<Migration> Migrations => [];
 
     /// <summary>The current warnings for operators. Null entries are ignored.</summary>
-    public virtual IEnumerable<string?> Warnings => [];
+    public virtual IEnumerable<Finding?> Warnings => [];
 
     /// <summary>
     /// Runs after the application has made all its configuration calls. It validates what depends on several of them,

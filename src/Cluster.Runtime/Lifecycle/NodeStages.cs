@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -50,7 +51,7 @@ internal sealed class NodeStages
         _stopped = new(StopFeaturesAsync);
     }
 
-    public IEnumerable<string> Warnings => _features.SelectMany(feature => feature.Warnings).OfType<string>();
+    public IEnumerable<Finding> Warnings => _features.SelectMany(feature => feature.Warnings).OfType<Finding>();
 
     private bool IsApplicationStopping => _host?.ApplicationStopping.IsCancellationRequested == true;
 

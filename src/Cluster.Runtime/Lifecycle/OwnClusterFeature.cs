@@ -1,4 +1,5 @@
 using ActorCluster.Controllers;
+using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;
 using ActorCluster.Links;
@@ -48,8 +49,12 @@ internal sealed class OwnClusterFeature : MembershipFeature
     /// </summary>
     public RelayedLinks? RelayedLinks { get; private set; }
 
-    public override IEnumerable<string?> Warnings =>
-        [.. CheckSettings(), .. RelayedLinks?.Warnings ?? [], .. base.Warnings];
+    public override IEnumerable<Finding?> Warnings =>
+        [
+            .. Finding.Warnings(Codes.Configuration, CheckSettings()),
+            .. Finding.Warnings(Codes.LinkRelayed, RelayedLinks?.Warnings ?? []),
+            .. base.Warnings,
+        ];
 
     private DowningOptions Downing => Node.Options.Downing;
 

@@ -448,9 +448,12 @@ internal sealed class MembershipAgent : IAsyncDisposable
         );
         foreach (var incarnation in newlyDown)
         {
+            var isNameTaken =
+                _snapshot.Find(incarnation.Id) is { State: not IncarnationState.Up }
+                && snapshot.Members.Any(member => member.Name == incarnation.Name);
             _log.NodeDown(
                 incarnation.DownReason == LeftGracefully ? LogLevel.Information : LogLevel.Warning,
-                incarnation.Name,
+                isNameTaken ? $"A second process with the name {incarnation.Name}" : incarnation.Name,
                 incarnation.DownReason
             );
             Decisions =

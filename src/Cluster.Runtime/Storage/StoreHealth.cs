@@ -46,7 +46,7 @@ internal sealed class StoreHealth
         if (WriteError is { } error)
         {
             yield return new Finding(
-                Finding.WritesFail,
+                Codes.WritesFail,
                 IsFault: true,
                 $"Messages cannot be stored: {error}. Check the database's free disk space, and that it accepts writes."
             );

@@ -18,9 +18,10 @@ internal sealed record StoreOrigin(string CurrentIdentity, string? RecordedIdent
 
     public string? Warning =>
         HasMoved
-            ? "The database is a copy, or was moved: nodes last used it in another location. "
-                + "If the original still runs, these are two clusters, "
-                + "and both run the jobs that were queued. Stop this node unless that is intended."
+            ? "The database is a copy, or was moved or upgraded: nodes last used it in another location. "
+                + "If the original will not run again, confirm that with 'actorcluster files adopt --yes'. "
+                + "If the original still runs, these are two clusters, and both run the jobs that were queued. "
+                + "Then stop this node, unless that is intended."
             : null;
 
     /// <summary>

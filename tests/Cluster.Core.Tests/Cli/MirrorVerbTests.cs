@@ -66,6 +66,52 @@ public sealed class MirrorVerbTests : IDisposable
         Assert.Empty(_folder.GetFileSystemInfos());
     }
 
+    [Theory]
+    [InlineData("farm --store postgres://chat:pw@db/chat", "balance leastconn", "10.0.0.2:8080 cookie server2\n")]
+    [InlineData("farm --store postgres://chat:pw@db/chat --balance Address", "balance source", "10.0.0.2:8080\n")]
+    [InlineData("mirror --witness 10.0.0.3 --balance address", "balance source", "10.0.0.2:8080\n")]
+    public async Task A_balancer_on_each_server_spreads_the_clients_and_keeps_the_guards_of_the_example(
+        string words,
+        string balance,
+        string server
+    )
+    {
+        var (code, said) = await ToolTests.RunAsync([
+            .. words.Split(' '),
+            At(""),
+            "--servers",
+            "10.0.0.1,10.0.0.2",
+            "--address",
+            "10.0.0.9",
+        ]);
+
+        Assert.True(code == 0, said);
+        var config = Read("server1/haproxy.cfg");
+        Assert.Equal(
+            [$"    {balance}", $"    {balance}"],
+            config.Split('\n').Where(line => line.StartsWith("    balance", StringComparison.Ordinal))
+        );
+        Assert.All([server, "http-request deny", "/etc/actorcluster/balancer/site.pem"], text =>
+            Assert.Contains(text, config, StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain("node1", config, StringComparison.Ordinal);
+        Assert.Contains("SignIn__Proxy__From=10.0.0.1,10.0.0.2", Read("server2/node.env"), StringComparison.Ordinal);
+        Assert.Equal(words.StartsWith("mirror", StringComparison.Ordinal), File.Exists(At("server1/patroni.yml")));
+    }
+
+    [Theory]
+    [InlineData("--servers 10.0.0.1 --store postgres://db/chat", "a farm has 2 to 32")]
+    [InlineData("--servers 10.0.0.1,10.0.0.2 --store sqlite:chat.db", "cannot share SQLite")]
+    [InlineData("--servers 10.0.0.1,10.0.0.2 --store postgres://db/chat --balance random", "connection or address")]
+    public async Task A_farm_that_cannot_work_is_rejected(string words, string cause)
+    {
+        var (code, said) = await ToolTests.RunAsync(["farm", At(""), "--address", "10.0.0.9", .. words.Split(' ')]);
+
+        Assert.Equal(ExitCodes.Rejected, code);
+        Assert.Contains(cause, said, StringComparison.Ordinal);
+        Assert.Empty(_folder.GetFileSystemInfos());
+    }
+
     private string At(string path) => Path.Combine(_folder.FullName, "mirror", path);
 
     private string Read(string path) => File.ReadAllText(At(path));

@@ -182,8 +182,8 @@ public sealed class TimerTests(ITestOutputHelper output)
 
         await net.NotedAsync("stays due");
 
-        Assert.Contains(feature!.Warnings, text =>
-            $"{text}".StartsWith("A timer of the kind clock", StringComparison.Ordinal)
+        Assert.Contains(feature!.Warnings, warning =>
+            $"{warning?.Text}".StartsWith("A timer of the kind clock", StringComparison.Ordinal)
         );
         Assert.InRange((await clocks.SendAsync("c", new Tick(0))).Seq, 1_000, 6_000);
         Assert.Equal(0, (await clocks.GetAsync("c")).State);

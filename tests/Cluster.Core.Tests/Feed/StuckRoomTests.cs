@@ -297,9 +297,9 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
     private static async Task<string> WarningAsync(TestNode node)
     {
         string? Warning() =>
-            node.Features.Stages.Warnings.FirstOrDefault(warning =>
-                $"{warning}".StartsWith("Feed handler bot", StringComparison.Ordinal)
-            );
+            node
+                .Features.Stages.Warnings.Select(finding => finding.Text)
+                .FirstOrDefault(warning => $"{warning}".StartsWith("Feed handler bot", StringComparison.Ordinal));
 
         await TestCluster.UntilAsync("the node warns", () => Warning(), found => found is not null);
         return Warning()!;

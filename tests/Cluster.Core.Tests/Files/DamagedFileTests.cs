@@ -35,7 +35,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.ExpectToolAsync(
             ["files", "move", "--to", store == "folder" ? "database" : "folder"],
             1,
-            ": 1 files",
+            ": 1 file",
             file.Id
         );
         await site.ExpectToolAsync(
@@ -69,7 +69,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
             $"kept: {whole}",
             $"{file.Id} in the store 'folder' is damaged"
         );
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 file");
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -149,7 +149,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
 
         Assert.Equal(2, await site.CountAsync("ac_file_part"));
         await site.WarnsAsync("check --contents");
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
         await site.ExpectAsync(file.Id, 300_000);
     }
 
@@ -283,7 +283,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var sound = await site.SendAsync(6);
         await site.ExpectToolAsync(["backup", site.Backups], 1, "files give-up");
 
-        await site.ExpectToolAsync(["files", "give-up", lost.Id], ExitCodes.Rejected, "1 files", "--yes");
+        await site.ExpectToolAsync(["files", "give-up", lost.Id], ExitCodes.Rejected, "1 file", "--yes");
         await site.ExpectToolAsync(["files", "give-up", lost.Id, sound.Id, "--yes"], ExitCodes.Rejected, sound.Id);
         await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 0 files");
         await using (File.Open(OnlyObject, FileMode.Open, FileAccess.Read, FileShare.None))
@@ -292,7 +292,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.ExpectToolAsync(
             ["files", "give-up", $" {lost.Id.ToUpperInvariant()}", "--yes"],
             0,
-            "given up: 1 files"
+            "given up: 1 file"
         );
 
         await site.RunAsync("backup", site.Backups);
@@ -364,7 +364,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.ExpectToolAsync(
             ["files", "put-back", site.Backups, "--replace-changed", "all"],
             0,
-            "put back: 1 files"
+            "put back: 1 file"
         );
 
         await site.ExpectAsync(file.Id, 5);

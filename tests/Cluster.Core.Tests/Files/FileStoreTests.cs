@@ -283,7 +283,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "put-back");
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1", "--without-files"], 0, $"kept: {whole}");
         Assert.Equal(2, Directory.GetDirectories(site.Backups).Length);
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 file");
 
         await site.ExpectAsync(lost.Id, 5);
         Assert.Single(await ObjectsAsync());

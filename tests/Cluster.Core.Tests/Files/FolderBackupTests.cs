@@ -332,7 +332,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.ExpectToolAsync(
             ["files", "put-back", site.Backups],
             0,
-            "put back: 1 files",
+            "put back: 1 file",
             $"{bare} was not searched",
             damaged
         );

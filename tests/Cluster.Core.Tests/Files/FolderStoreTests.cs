@@ -484,7 +484,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.TidyLaterAsync();
 
         await site.WarnsAsync("has lost the content of a file");
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
         await site.TidyLaterAsync();
         await site.ExpectAsync(file.Id, 300_000);
         Assert.Equal((1, 0), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));

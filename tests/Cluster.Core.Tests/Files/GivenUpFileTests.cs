@@ -27,7 +27,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 0, "no newer backup has 1 of its files");
 
         await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 0 files", file.Id);
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 file");
 
         await site.ExpectAsync(file.Id, 5);
         await site.TidyLaterAsync();
@@ -95,7 +95,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         await site.TidyLaterAsync();
 
         Assert.Equal((0, 0), (Objects.Length, await site.CountAsync("ac_file_object")));
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 file");
         await site.ExpectAsync(file.Id, 5);
     }
 
@@ -142,7 +142,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
 
         await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, id, "put-back");
 
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
 
         await site.ExpectToolAsync(["files", "put-back"], 1, "put back: 0 files", file.Id);
         await site.ExpectToolAsync(["files", "put-back", site.Backups], ExitCodes.Rejected, "has no backup");
-        await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 files");
+        await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 file");
         await site.RunAsync("backup", site.Backups);
     }
 
@@ -83,7 +83,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
             Assert.Equal(FileSite.Content(300_000)[^1], rest!.ReadByte());
         options.Folder = Share;
         await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "put-back");
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
         await site.RunAsync("check", "--contents");
     }
 
@@ -165,7 +165,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
 
         await restored.RunAsync("restore", backup, "--adopt");
 
-        await restored.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
+        await restored.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 file");
     }
 
     [Fact]

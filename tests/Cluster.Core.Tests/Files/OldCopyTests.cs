@@ -43,7 +43,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
             await site.ExpectToolAsync(words, 1, "old copy");
 
         Assert.Empty(ObjectsIn(OldCopy));
-        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--same-store"], 0, "given up: 1 files");
+        await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--same-store"], 0, "given up: 1 file");
     }
 
     [Theory]

@@ -23,7 +23,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "--adopt", "--despite-earlier-use");
         await site.ExpectToolAsync(["check"], 0, "had objects before this database");
 
-        await site.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
+        await site.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 file");
         await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 0 files");
         await site.ExpectAsync(own.Id, 6);
     }
@@ -143,7 +143,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
 
         await live.RunAsync("backup", live.Backups);
         var backup = await unrelated.BackUpAsync();
-        await unrelated.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 files");
+        await unrelated.ExpectToolAsync(["files", "prune", "--yes", "--despite-earlier-use"], 0, "pruned: 1 file");
         await unrelated.RunAsync("files", "prune", "--yes");
         await NewSite().RunAsync("restore", backup, "--adopt");
         await unrelated.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "has adopted");

@@ -25,12 +25,12 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
         await site.ExpectToolAsync(
             ["files", "put-back", site.Backups],
             1,
-            "put back: 1 files",
+            "put back: 1 file",
             "cannot reach",
             "'mine'"
         );
-        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
-        await site.ExpectToolAsync(["files", "move", "--to", "database"], 1, "moved to database: 1 files", "'mine'");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 file");
+        await site.ExpectToolAsync(["files", "move", "--to", "database"], 1, "moved to database: 1 file", "'mine'");
 
         await site.ExpectAsync(inFolder, 5);
         await site.ExpectAsync(inMine, 6);
@@ -89,7 +89,7 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
 
         _options.Store = "folder";
         File.Move(Path.Combine(site.Folder, inMine), Path.Combine(backup, "files", inMine));
-        await restored.ExpectToolAsync(["files", "put-back", backup], 1, "put back: 1 files");
+        await restored.ExpectToolAsync(["files", "put-back", backup], 1, "put back: 1 file");
         await restored.ExpectAsync(inMine, 6);
     }
 

@@ -109,7 +109,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         );
         options.Store = "database";
 
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 1 files", "'folder'");
+        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 1 file", "'folder'");
 
         await site.ExpectAsync(inDatabase.Id, 5);
     }
@@ -124,7 +124,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await copy.StartAsync();
         File.Delete(OnlyObject);
 
-        await copy.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await copy.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
 
         Assert.Empty(Objects);
         await copy.TidyLaterAsync();
@@ -147,7 +147,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes"], ExitCodes.Rejected, "put-back");
 
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
     }
 
     [Fact]
@@ -163,10 +163,10 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         using (File.OpenHandle(unknown, share: FileShare.None))
         {
             await site.ExpectToolAsync(["files", "put-back"], 1, Path.GetFileName(unknown));
-            await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 files");
+            await site.ExpectToolAsync(["files", "give-up", "all", "--yes"], 0, "given up: 1 file");
         }
 
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
     }
 
     [Theory]
@@ -196,7 +196,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectToolAsync(
             ["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"],
             0,
-            "put back: 1 files"
+            "put back: 1 file"
         );
         await site.ExpectAsync(file.Id, 5);
         await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={key}"], 1, "is not lost");
@@ -236,7 +236,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         var copy = Path.Combine(options.Folder, Path.GetRelativePath(Share, OnlyObject));
         Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
         File.Copy(OnlyObject, copy);
-        await restored.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await restored.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
     }
 
     [Fact]
@@ -254,7 +254,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
             await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, file.Id);
 
         await site.RunAsync("files", "put-back");
-        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
+        await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 file");
         await site.ExpectAsync(file.Id, 5);
     }
 
@@ -300,7 +300,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         await site.ExpectAsync(id, 5);
         await site.WarnsAsync("put-back");
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files", "warnings");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file", "warnings");
         await site.TidyLaterAsync();
         Assert.Equal((0, 1), (Objects.Length, await site.CountAsync("ac_file_part")));
     }
@@ -331,7 +331,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         await site.ExpectToolAsync(["files", "move", "--to", "database"], 1, id);
 
-        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
         await site.ExpectAsync(id, 5);
     }
 

@@ -41,7 +41,7 @@ public sealed class MailRelayTests(ITestOutputHelper output)
         var ann = (await net.StartInOrderAsync("ann"))[0];
 
         await TestCluster.UntilAsync("a mail, or a warning", () =>
-            !inbox.Mails.IsEmpty || ann.Features.Stages.Warnings.Any(warning => warning is not null)
+            !inbox.Mails.IsEmpty || ann.Features.Stages.Warnings.Any()
         );
         Assert.Equal(isItsAuthority, !inbox.Mails.IsEmpty);
     }

@@ -43,7 +43,7 @@ public sealed class NotifierTests(ITestOutputHelper output)
         await TestNet.UntilAsync(
             "ann warns",
             () => nodes[0].Features.Stages.Warnings,
-            found => found.Any(w => $"{w}".StartsWith("Cluster:Notify:Mail fails", StringComparison.Ordinal))
+            found => found.Any(w => w.Text.StartsWith("Cluster:Notify:Mail fails", StringComparison.Ordinal))
         );
 
         await nodes[0].CrashAsync();

@@ -105,7 +105,7 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
         await TestNet.UntilAsync(
             "ann warns",
             () => node.Features.Stages.Warnings,
-            found => found.Any(w => $"{w}".Contains("webhook-crm", StringComparison.Ordinal))
+            found => found.Any(w => w.Text.Contains("webhook-crm", StringComparison.Ordinal))
         );
         Assert.False(_receiver.HasCaller);
     }

@@ -29,7 +29,8 @@ internal sealed class Crowd : IAsyncDisposable
         IReadOnlyList<Uri> hosts,
         int users,
         TimeSpan pause,
-        bool isImpatient = true
+        bool isImpatient = true,
+        string? userHeader = null
     )
     {
         var crowd = new Crowd();
@@ -39,7 +40,8 @@ internal sealed class Crowd : IAsyncDisposable
                 i,
                 [.. hosts.Select((_, n) => hosts[(i + n) % hosts.Count])],
                 crowd,
-                isImpatient ? SilenceLimit : null
+                isImpatient ? SilenceLimit : null,
+                userHeader
             );
             crowd._users.Add(user);
             await user.JoinAsync();
@@ -68,6 +70,9 @@ internal sealed class Crowd : IAsyncDisposable
             await Task.Delay(10);
         }
     }
+
+    /// <summary>The names of the nodes to which users are connected.</summary>
+    public HashSet<string> Nodes => [.. _users.Select(u => u.Node)];
 
     public void ForgetWaits() => _users.ForEach(u => u.LongestWait = TimeSpan.Zero);
 
@@ -113,18 +118,20 @@ internal sealed class Crowd : IAsyncDisposable
         private readonly Crowd _crowd;
         private long _answeredAt;
 
-        public User(int number, IReadOnlyList<Uri> hosts, Crowd crowd, TimeSpan? silenceLimit)
+        public User(int number, IReadOnlyList<Uri> hosts, Crowd crowd, TimeSpan? silenceLimit, string? userHeader)
         {
             _crowd = crowd;
             var name = string.Create(CultureInfo.InvariantCulture, $"user{number}");
             _rooms = ["all", string.Create(CultureInfo.InvariantCulture, $"pair{number / 2}"), $"of-{name}"];
-            History = new(name, crowd.Observed);
-            _client = new(name, hosts, History, static _ => { }, silenceLimit);
+            History = new(userHeader is null ? name : $"@{name}", crowd.Observed); // As the sample names a proxy's users.
+            _client = new(name, hosts, History, static _ => { }, silenceLimit, userHeader);
         }
 
         public ClientHistory History { get; }
 
         public TimeSpan LongestWait { get; set; }
+
+        public string Node => _client.Node;
 
         public async Task JoinAsync()
         {

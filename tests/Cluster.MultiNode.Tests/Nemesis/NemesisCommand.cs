@@ -21,7 +21,8 @@ internal static class NemesisCommand
             );
             var report = options.Scenario switch
             {
-                MirrorRun.Scenario => await MirrorRun.RunAsync(options, folder, network),
+                FarmRun.Scenario => await FarmRun.RunAsync(options, folder, network),
+                MirrorRun.Scenario or MirrorRun.BalancedScenario => await MirrorRun.RunAsync(options, folder, network),
                 ReplicasRun.Scenario => await ReplicasRun.RunAsync(options, folder, network),
                 _ => await NemesisRun.RunAsync(options, folder, network),
             };

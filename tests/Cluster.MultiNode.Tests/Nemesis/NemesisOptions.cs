@@ -13,6 +13,14 @@ internal sealed record NemesisOptions
         "usage: ./test.sh --nemesis TIME (90s, 20m, 1h; at most 24h) [--nodes 2..30] [--seed S] [--users 2..64] [--pause MS] "
         + "[--only KIND[,KIND]] [--scenario NAME [--runs R]] [--before SERVER.dll] [--existing-cluster akka|store] [--set KEY=VALUE] [--keep] [--json]";
 
+    private static readonly string[] s_ofGeneratedFiles =
+    [
+        MirrorRun.Scenario,
+        MirrorRun.BalancedScenario,
+        FarmRun.Scenario,
+        ReplicasRun.Scenario,
+    ];
+
     /// <summary>How long faults are injected, 10 s to 24 h; starting, healing and checking come on top.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
 
@@ -100,15 +108,13 @@ internal sealed record NemesisOptions
                 {
                     AuctionHouse.Scenario => options with { HasAuctions = true },
                     Shop.Scenario => options with { HasOrders = true },
-                    var name
-                        when name is MirrorRun.Scenario or ReplicasRun.Scenario || Scenarios.All.ContainsKey(name) =>
-                        options with
-                        {
-                            Scenario = name,
-                        },
+                    var name when s_ofGeneratedFiles.Contains(name) || Scenarios.All.ContainsKey(name) => options with
+                    {
+                        Scenario = name,
+                    },
                     var name => throw new FormatException(
                         $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, "
-                            + $"{AuctionHouse.Scenario}, {Shop.Scenario}, {MirrorRun.Scenario}, {ReplicasRun.Scenario}."
+                            + $"{AuctionHouse.Scenario}, {Shop.Scenario}, {string.Join(", ", s_ofGeneratedFiles)}."
                     ),
                 },
                 "--existing-cluster" => options with
@@ -141,9 +147,8 @@ internal sealed record NemesisOptions
         if (options is { Scenario: Switchover.Name, ExistingCluster: not null })
             throw new FormatException("The scenario switchover needs the sample server.");
         if (
-            options
-            is { Scenario: MirrorRun.Scenario or ReplicasRun.Scenario }
-                and not { Nodes: 3, ExistingCluster: null, Settings: [] }
+            s_ofGeneratedFiles.Contains(options.Scenario)
+            && options is not { Nodes: 3, ExistingCluster: null, Settings: [] }
         )
             throw new FormatException(
                 $"The scenario {options.Scenario} runs the generated files, so it takes no --nodes, --set or --existing-cluster."

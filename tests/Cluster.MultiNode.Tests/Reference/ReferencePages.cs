@@ -1,6 +1,7 @@
 using ActorCluster.Background;
 using ActorCluster.Client;
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Gateway;
 
 namespace ActorCluster.MultiNode.Tests.Reference;
@@ -18,6 +19,7 @@ internal static class ReferencePages
         ["commands.md"] = Commands,
         ["errors.md"] = Errors,
         ["tasks.md"] = Tasks,
+        ["conditions.md"] = Conditions,
         ["metrics.md"] = MetricsPage,
     };
 
@@ -77,6 +79,17 @@ internal static class ReferencePages
                     CodeDocs.Summary(task.Field),
                     CodeDocs.Part(task.Field, "value"),
                 }
+            );
+
+    private static Page Conditions() =>
+        new Page("Conditions", "Codes.cs")
+            .Paragraph(
+                $"{CodeDocs.Summary(typeof(Codes))} [Monitoring](../monitoring.md#conditions) says where they appear."
+            )
+            .Table(
+                ["Code", "Severity", "Meaning"],
+                from code in CodeDocs.Constants(typeof(Codes))
+                select new[] { $"`{code.Value}`", CodeDocs.Part(code.Field, "value"), CodeDocs.Summary(code.Field) }
             );
 
     private static Page MetricsPage() =>

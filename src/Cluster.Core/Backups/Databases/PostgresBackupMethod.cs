@@ -41,7 +41,11 @@ internal sealed class PostgresBackupMethod : BackupMethod
     }
 
     public override Task VerifyAsync(Backup backup, CancellationToken cancel) =>
-        PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.DatabaseCopyPath], cancel);
+        ExplainFailureAsync(
+            backup,
+            PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.DatabaseCopyPath], cancel),
+            cancel
+        );
 
     /// <summary>
     /// Parses the output of <c>pg_restore</c>, which prints the table in the text format of <c>COPY</c>: one row on
@@ -53,20 +57,42 @@ internal sealed class PostgresBackupMethod : BackupMethod
         Action<FilePiece> found,
         CancellationToken cancel
     ) =>
-        PostgresTools.ReadAsync(
-            "pg_restore",
-            ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.DatabaseCopyPath],
-            async output =>
-            {
-                using var lines = new StreamReader(output);
-                while (await lines.ReadLineAsync(cancel).ConfigureAwait(false) is { } line)
+        ExplainFailureAsync(
+            backup,
+            PostgresTools.ReadAsync(
+                "pg_restore",
+                ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.DatabaseCopyPath],
+                async output =>
                 {
-                    if (line.Split('\t') is [var file, var part, var data] && files.Contains(file))
-                        found(
-                            new FilePiece(file, int.Parse(part, CultureInfo.InvariantCulture), ByteaText.Decode(data))
-                        );
-                }
-            },
+                    using var lines = new StreamReader(output);
+                    while (await lines.ReadLineAsync(cancel).ConfigureAwait(false) is { } line)
+                    {
+                        if (line.Split('\t') is [var file, var part, var data] && files.Contains(file))
+                            found(
+                                new FilePiece(
+                                    file,
+                                    int.Parse(part, CultureInfo.InvariantCulture),
+                                    ByteaText.Decode(data)
+                                )
+                            );
+                    }
+                },
+                cancel
+            ),
             cancel
         );
+
+    /// <summary>The version is checked only after a failure, because an older program can read some newer dumps.</summary>
+    private static async Task ExplainFailureAsync(Backup backup, Task reading, CancellationToken cancel)
+    {
+        try
+        {
+            await reading.ConfigureAwait(false);
+        }
+        catch (BackupException)
+        {
+            await PostgresTools.EnsureReadableAsync(backup, cancel).ConfigureAwait(false);
+            throw;
+        }
+    }
 }

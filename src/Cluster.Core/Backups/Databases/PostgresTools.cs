@@ -23,22 +23,29 @@ internal static partial class PostgresTools
     )
     {
         var server = VersionOf(store);
-        using var versionOutput = new MemoryStream();
-        await ReadAsync(
-                ResolveProgram(store, program),
-                ["--version"],
-                output => output.CopyToAsync(versionOutput, cancel),
-                cancel
-            )
-            .ConfigureAwait(false);
-        var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(versionOutput.ToArray())).Groups[1].Value;
-        return found == server.ToString(CultureInfo.InvariantCulture)
+        var found = await VersionOfAsync(ResolveProgram(store, program), cancel).ConfigureAwait(false);
+        return found == server
             ? server
-            : throw new BackupException(
+            : throw new MissingProgramException(
                 $"{program} has version {found} and the server has version {server}, "
                     + "so the backup could not be restored. "
                     + $"Put the programs of version {server} first on the PATH: "
                     + $"apt-get install postgresql-client-{server}"
+            );
+    }
+
+    /// <summary>Checks that <c>pg_restore</c> is new enough to read a backup.</summary>
+    /// <exception cref="MissingProgramException">It is older than the server from which the backup was made.</exception>
+    public static async Task EnsureReadableAsync(Backup backup, CancellationToken cancel)
+    {
+        var (found, needed) = (
+            await VersionOfAsync("pg_restore", cancel).ConfigureAwait(false),
+            backup.Manifest.PostgresVersion
+        );
+        if (found < needed)
+            throw new MissingProgramException(
+                $"pg_restore has version {found}, and cannot read a backup of PostgreSQL {needed}. "
+                    + $"Put the programs of version {needed} first on the PATH: apt-get install postgresql-client-{needed}"
             );
     }
 
@@ -116,6 +123,15 @@ internal static partial class PostgresTools
         CancellationToken cancel
     ) => RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
 
+    private static async Task<int> VersionOfAsync(string program, CancellationToken cancel)
+    {
+        using var printed = new MemoryStream();
+        await ReadAsync(program, ["--version"], output => output.CopyToAsync(printed, cancel), cancel)
+            .ConfigureAwait(false);
+        var major = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(printed.ToArray())).Groups[1].Value;
+        return int.TryParse(major, CultureInfo.InvariantCulture, out var version) ? version : 0;
+    }
+
     private static int VersionOf(BulkConnection store) =>
         ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
 
@@ -144,7 +160,7 @@ internal static partial class PostgresTools
         }
         catch (Win32Exception)
         {
-            throw new BackupException(
+            throw new MissingProgramException(
                 $"{program} is not on the PATH. Install PostgreSQL's client programs, in the server's version: "
                     + "apt-get install postgresql-client"
             );

@@ -1,4 +1,5 @@
 using ActorCluster.Background;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -72,15 +73,17 @@ internal sealed partial class EntityKindFeature : RegionFeature
 
     public override IReadOnlyList<WireType> WireTypes => [];
 
-    public override IEnumerable<string?> Warnings =>
+    public override IEnumerable<Finding?> Warnings =>
         [
             .. base.Warnings,
-            .. Kind.Changes.Warnings,
-            Kind.IgnoredRule,
-            _hosts.FindMissing(Node.Snapshot.Members),
-            _rebuild?.Warning,
-            _poller?.Warning,
-            Kind.InitialWarning,
+            .. Finding.Warnings(
+                Codes.EntityData,
+                [.. Kind.Changes.Warnings, Kind.IgnoredRule, Kind.InitialWarning],
+                Kind.Name
+            ),
+            Finding.Warning(Codes.NoHost, _hosts.FindMissing(Node.Snapshot.Members), Kind.Name),
+            Finding.Warning(Codes.EntityKeys, _rebuild?.Warning, Kind.Name),
+            Finding.Warning(Codes.TimerFails, _poller?.Warning, Kind.Name),
         ];
 
     public override void Configure(NodeContext context)

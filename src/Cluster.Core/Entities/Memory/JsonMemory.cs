@@ -216,9 +216,19 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         var timer = KeepsState(call) ? kind.TimerOf(next.State) : null;
         var keys = kind.HasKeys && KeepsState(call) ? kind.KeysOf(next.State) : null;
         var owners = next.Effects.Count > 0 || call?.Claim is { WantsOutcome: true } ? OwnersUpTo(next.State) : null;
-        var effects = owners is null
-            ? next.Effects
-            : [.. next.Effects.Select(effect => effect with { Body = effect.Body with { Owners = owners } })];
+        var trace = call?.Trace is { Length: > 0 } parent ? parent : null;
+        var effects =
+            owners is null && trace is null
+                ? next.Effects
+                :
+                [
+                    .. next.Effects.Select(effect =>
+                        effect with
+                        {
+                            Body = effect.Body with { Owners = owners, Trace = trace },
+                        }
+                    ),
+                ];
         var rows = Array.ConvertAll(next.Events, written => new JsonEvent(written, nowUnixMs, call?.User));
         rows[^1] = _known.Mark(rows[^1], call);
         if (!next.IsExact)

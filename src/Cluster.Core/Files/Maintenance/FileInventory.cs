@@ -39,7 +39,7 @@ internal sealed class FileInventory(FileContents contents)
         stores.Sum(usage => usage.Borrowed) is > 0 and var count
             ? $"{count} files were stored by the cluster of which this database is a copy, "
                 + "so deletion and erasure leave their contents alone. "
-                + "If that cluster is gone for good, run: actorcluster files adopt"
+                + "If that cluster is gone for good, run: actorcluster files adopt --yes"
             : null;
 
     /// <summary>Returns the usage figures of each store that has files or leftovers.</summary>

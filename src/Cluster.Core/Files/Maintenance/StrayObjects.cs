@@ -78,7 +78,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
 
     /// <summary>
     /// Returns a warning if the store has strays or this database must not change it, and otherwise null. The result of
-    /// a search is cached for a day, or until the stray that it found is gone or the store gets a new marker.
+    /// a search is cached for a day, or until the stray that it found is gone, or the store's marker or owner changes.
     /// </summary>
     public async Task<string?> WarningAsync(GuardedFileStore store, CancellationToken cancel)
     {
@@ -89,13 +89,14 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
         if (
             !_lastSearches.TryGetValue(store.Name, out var search)
             || Stopwatch.GetElapsedTime(search.At) > s_cacheDuration
-            || search.Marker != marker
+            || (search.Marker, search.Status) != (marker, status)
             || (search.Example is { } example && !await ExistsAsync(store, example, cancel).ConfigureAwait(false))
         )
         {
             search = _lastSearches[store.Name] = new SearchResult(
                 await FindAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false),
                 marker,
+                status,
                 Stopwatch.GetTimestamp()
             );
         }
@@ -183,6 +184,7 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     /// <summary>The result of one search of a store.</summary>
     /// <param name="Example">The key of one stray, or null if there was none.</param>
     /// <param name="Marker">The store's marker at that time.</param>
+    /// <param name="Status">The database's standing in the store at that time.</param>
     /// <param name="At">The <see cref="Stopwatch"/> timestamp of the search.</param>
-    private sealed record SearchResult(string? Example, string? Marker, long At);
+    private sealed record SearchResult(string? Example, string? Marker, FileStoreStatus Status, long At);
 }

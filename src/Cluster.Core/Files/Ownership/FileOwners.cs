@@ -20,6 +20,9 @@ namespace ActorCluster.Files;
 /// </remarks>
 internal sealed class FileOwners(FileTables tables)
 {
+    /// <summary>The row in <see cref="FileTables.Markers"/> with the origin that has last adopted the objects.</summary>
+    private const string AdopterRow = "adopted by";
+
     private volatile OwnerIdentity? _self;
 
     /// <summary>
@@ -161,13 +164,33 @@ internal sealed class FileOwners(FileTables tables)
             : self.IsCertain ? tables.Store.Sql.NowMs
             : "0";
         await tables
-            .WriteAsync(
-                $"UPDATE {tables.Owners} SET origin = @origin, seal = @seal, at = {at}",
-                ("origin", self.Origin),
-                ("seal", self.Seals[0])
-            )
+            .WriteAsync([
+                new(
+                    $"UPDATE {tables.Owners} SET origin = @origin, seal = @seal, at = {at}",
+                    ("origin", self.Origin),
+                    ("seal", self.Seals[0])
+                ),
+                new(
+                    $"""
+                    INSERT INTO {tables.Markers}(store, marker) VALUES('{AdopterRow}', @origin)
+                    ON CONFLICT (store) DO UPDATE SET marker = @origin
+                    """,
+                    ("origin", self.Origin)
+                ),
+            ])
             .ConfigureAwait(false);
     }
+
+    /// <summary>Returns whether an operator has confirmed that the database, where it is now, replaces its original.</summary>
+    public async Task<bool> HasAdoptedAsync() =>
+        await tables
+            .ReadAsync(
+                $"SELECT 1 FROM {tables.Markers} WHERE store = '{AdopterRow}' AND marker = @origin",
+                _ => true,
+                ("origin", (await GetIdentityAsync().ConfigureAwait(false)).Origin)
+            )
+            .ConfigureAwait(false)
+            is [_];
 
     /// <summary>
     /// Derives the seal of a secret. The derivation is deliberately slow, so that the table does not help an attacker

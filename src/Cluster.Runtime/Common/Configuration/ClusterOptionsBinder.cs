@@ -113,6 +113,10 @@ internal sealed class ClusterOptionsBinder
     private object? Read(Type type, object? current, IConfigurationSection section, string key)
     {
         var children = section.GetChildren().ToList();
+        if (Nullable.GetUnderlyingType(type) is { } valueType)
+            return children.Count == 0 && string.IsNullOrWhiteSpace(section.Value)
+                ? null
+                : Read(valueType, current, section, key);
         if (type == typeof(IReadOnlyList<string>))
         {
             if (children.Count == 0)
@@ -126,7 +130,7 @@ internal sealed class ClusterOptionsBinder
         // retention period.
         if (
             type == typeof(TimeSpan)
-            && key.Split(':')[0].ToUpperInvariant() is "JOBS" or "SCHEDULES" or "CHECKERS"
+            && key.Split(':')[0].ToUpperInvariant() is "JOBS" or "JOBKINDS" or "SCHEDULES" or "CHECKERS"
             && section.Value?.Split(':') is [var first, _, _]
             && int.TryParse(first, out var hours)
             && hours >= 24

@@ -6,9 +6,10 @@ namespace ActorCluster.Common;
 /// <summary>Flattens an options object into the configuration keys and values that would produce it.</summary>
 internal static class OptionValues
 {
-    public static IEnumerable<KeyValuePair<string, string>> Flatten(object options, string key = "Cluster") =>
+    public static IEnumerable<KeyValuePair<string, string>> Flatten(object? options, string key = "Cluster") =>
         options switch
         {
+            null => [],
             bool isOn => [new(key, isOn ? "true" : "false")],
             string or ValueType => [new(key, Convert.ToString(options, CultureInfo.InvariantCulture)!)],
             IDictionary dictionary => dictionary
@@ -20,6 +21,6 @@ internal static class OptionValues
                 .GetType()
                 .GetProperties()
                 .Where(p => p.CanWrite)
-                .SelectMany(p => Flatten(p.GetValue(options)!, $"{key}:{p.Name}")),
+                .SelectMany(p => Flatten(p.GetValue(options), $"{key}:{p.Name}")),
         };
 }

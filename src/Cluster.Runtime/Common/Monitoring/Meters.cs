@@ -86,6 +86,20 @@ internal sealed class Meters : IDisposable
             metric.Description
         );
 
+    /// <summary>Registers a gauge that is 1 for each list of values, which are those of the metric's tags.</summary>
+    public void ObserveFlags(Metric metric, Func<IEnumerable<string[]>> read) =>
+        _meter.CreateObservableGauge(
+            metric.Name,
+            () =>
+                read()
+                    .Select(values => new Measurement<int>(
+                        1,
+                        metric.Tags.Zip(values, KeyValuePair.Create<string, object?>)
+                    )),
+            metric.Unit,
+            metric.Description
+        );
+
     public void Dispose() => _meter.Dispose();
 
     private void ObserveTotal(Metric metric, Func<long> read) =>

@@ -36,6 +36,14 @@ internal static class Metrics
         "Errors and warnings that diagnostics report, including those about backups, email and checkers."
     );
 
+    public static readonly Metric Condition = new(
+        "actorcluster.condition",
+        "{condition}",
+        "1 for each code among this node's findings. The severity is fault or warning.",
+        "actorcluster.condition.code",
+        "actorcluster.condition.severity"
+    );
+
     public static readonly Metric TaskFailing = new(
         "actorcluster.task.failing",
         "s",

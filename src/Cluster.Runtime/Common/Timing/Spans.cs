@@ -18,6 +18,10 @@ internal static class Spans
 
     public static bool HasListeners => Source.HasListeners();
 
+    /// <summary>The <c>traceparent</c> of the current span, for work that is stored; null if nobody traces.</summary>
+    public static string? Current =>
+        HasListeners && Activity.Current is { IdFormat: ActivityIdFormat.W3C } span ? span.Id : null;
+
     public static Activity? StartJob(
         string operation,
         string kind,

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Npgsql;
@@ -23,6 +24,14 @@ internal sealed class PostgresSources(
     Action<string, SessionKind, NpgsqlDataSourceBuilder> initializePooled
 ) : IDisposable
 {
+    /// <summary>
+    /// Npgsql prefers GSS encryption, and .NET prints an error if its library is missing, as it is in the .NET images.
+    /// </summary>
+    private static readonly bool s_lacksKerberos =
+        OperatingSystem.IsLinux()
+        && Environment.GetEnvironmentVariable("PGGSSENCMODE") is null
+        && !NativeLibrary.TryLoad("libgssapi_krb5.so.2", out _);
+
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Host, SessionKind Kind), (string? User, NpgsqlDataSource Source)> _sources = [];
 
@@ -147,6 +156,9 @@ internal sealed class PostgresSources(
         if (kind != SessionKind.Application)
             settings.Enlist = false; // The node never takes part in a TransactionScope of its caller.
         settings.Multiplexing = false; // Each connection has settings of its own.
+        if (s_lacksKerberos && !settings.ShouldSerialize("GSS Encryption Mode"))
+            settings.GssEncryptionMode = GssEncryptionMode.Disable;
+
         // The search path is set in the session, because PgBouncer rejects it as a startup parameter.
         settings.Remove("Search Path");
 

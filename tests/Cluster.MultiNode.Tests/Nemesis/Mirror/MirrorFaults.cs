@@ -121,7 +121,8 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
     {
         const string Renew =
             "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=renewed -keyout web.key -out web.crt";
-        const string Shown = "curl -vksm 2 --noproxy \"*\" https://127.0.0.1/health/live 2>&1 || true";
+        const string Shown =
+            "curl -vksm 2 --retry 3 --retry-connrefused --noproxy \"*\" https://127.0.0.1/health/live 2>&1 || true";
         await _standby.RunAsync($"cp -r {_standby.Files} /run/renewed; cd /run/renewed; {Renew} 2>&1");
         ExpectIn(await _standby.RunAsync("sh /run/renewed/install.sh 2>&1"), "--certificate");
         await HealAsync("certificate", async () =>

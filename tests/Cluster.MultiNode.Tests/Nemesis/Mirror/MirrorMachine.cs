@@ -4,7 +4,7 @@ using ActorCluster.MultiNode.Tests.Nodes;
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
 /// <summary>
-/// A host of the mirror: a network namespace, and while it is on, its own processes, <c>/etc</c> and <c>/var/lib</c>.
+/// A host of a mirror or farm: a network namespace, and while it is on, its own processes, <c>/etc</c> and <c>/var/lib</c>.
 /// </summary>
 /// <param name="index">Its place in the network.</param>
 /// <param name="name">Its name in the mirror.</param>
@@ -113,6 +113,9 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
               DOTNET={Environment.ProcessPath} bash -ec '{command}'
             """
         );
+
+    public async Task<bool> HasAddressAsync() =>
+        (await Shell.RunAsync($"{Within} ip -o address show to {MirrorSite.Address}/32")).Length > 0;
 
     public async Task<bool> IsReadyAsync() =>
         (await Shell.TryAsync($"{Within} curl -fsm 2 --noproxy '*' http://127.0.0.1:8080/health/ready")).Code == 0;

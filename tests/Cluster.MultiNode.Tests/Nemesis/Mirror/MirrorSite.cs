@@ -6,7 +6,7 @@ using Npgsql;
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
 /// <summary>Three hosts that run the files of <c>actorcluster mirror</c>, set up by the steps of the manual.</summary>
-internal sealed class MirrorSite(string folder, NemesisNetwork network)
+internal sealed class MirrorSite(string folder, NemesisNetwork network, bool isBalanced = false)
 {
     /// <summary>
     /// The sample believes the users' names only at a loopback address, which <see cref="NemesisNetwork"/> routes.
@@ -14,6 +14,9 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
     public const string Address = "127.77.0.100";
 
     public const string Patronictl = "patronictl -c /etc/actorcluster/patroni/patroni.yml";
+
+    /// <summary>Names a user behind a balancer, where the sample believes no query.</summary>
+    public const string UserHeader = "X-Test-User";
 
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(120);
 
@@ -28,7 +31,7 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
     public NemesisNetwork Network => network;
 
     /// <summary>Which the users must trust.</summary>
-    public static string AuthorityIn(string folder) => Path.Combine(folder, "mirror", "witness", "ca.crt");
+    public static string AuthorityIn(string folder) => Path.Combine(folder, "mirror", "server1", "ca.crt");
 
     public async Task BuildAsync()
     {
@@ -42,6 +45,7 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
             Witness.Address,
             "--address",
             Address,
+            .. isBalanced ? ["--balance", "connection"] : Array.Empty<string>(),
         ];
         if (await Tool.RunAsync(words, TextWriter.Null, Console.Error) != 0)
             throw new InvalidOperationException("The tool wrote no files.");
@@ -50,16 +54,17 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
             await server.InstallAsync();
         await Await.UntilAsync("Patroni lists a synchronous standby", Limit, IsMirroredAsync, ListAsync);
         foreach (var server in Servers)
-            await StartNodeAsync(server);
+            await StartNodeAsync(server, isBalanced);
         await WholeAsync();
     }
 
-    public static async Task StartNodeAsync(MirrorMachine server)
+    public static async Task StartNodeAsync(MirrorMachine server, bool isBalanced = false)
     {
         var settings = string.Join(
             ' ',
             FeedWitness
-                .Settings.Select(setting => setting[2..].Split('=', 2))
+                .Settings.Concat(isBalanced ? [$"--SignIn:Proxy:Header={UserHeader}"] : [])
+                .Select(setting => setting[2..].Split('=', 2))
                 .Select(pair => $"{pair[0].Replace(":", "__", StringComparison.Ordinal)}=\\\"{pair[1]}\\\"")
         );
         await server.RunAsync($"echo \"{settings}\" >/etc/actorcluster/cluster.env");

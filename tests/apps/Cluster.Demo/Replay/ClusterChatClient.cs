@@ -21,16 +21,20 @@ internal sealed class ClusterChatClient : IChatClient
     /// <param name="history">Takes what it is delivered.</param>
     /// <param name="delivered">Told the number of delivered items, for the progress line.</param>
     /// <param name="silenceLimit">Silence after which a node is given up; null: the client's default.</param>
+    /// <param name="userHeader">The header that names the user, as a proxy's would; null for the query.</param>
     public ClusterChatClient(
         string user,
         IReadOnlyList<Uri> hosts,
         ClientHistory history,
         Action<int> delivered,
-        TimeSpan? silenceLimit = null
+        TimeSpan? silenceLimit = null,
+        string? userHeader = null
     )
     {
         (_history, _delivered) = (history, delivered);
-        var options = new ClusterClientOptions { Hosts = hosts, User = user };
+        var options = userHeader is null
+            ? new ClusterClientOptions { Hosts = hosts, User = user }
+            : new() { Hosts = hosts, ConfigureSocket = socket => socket.SetRequestHeader(userHeader, user) };
         _client = new(silenceLimit is { } limit ? options with { SilenceLimit = limit } : options);
         _client.ItemsReceived += Deliver;
         _client.ConnectionChanged += Follow;

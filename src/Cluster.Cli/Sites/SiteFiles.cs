@@ -1,31 +1,32 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 
-namespace ActorCluster.Cli.Mirror;
+namespace ActorCluster.Cli.Sites;
 
 /// <summary>
-/// Generates the files for each host of a mirror, a pair of servers that replicate the database (see
-/// <see cref="MirrorPlan"/>). A host gets its certificates and the embedded templates, filled with its values. The
-/// witness, the third host that only breaks ties, gets no passwords.
+/// Generates the files for each host of a <see cref="SitePlan"/>. A host gets its certificates and the embedded
+/// templates, filled with its values. A mirror's witness gets no passwords.
 /// </summary>
 /// <param name="plan">The hosts and addresses.</param>
 /// <param name="authority">Issues the hosts' certificates.</param>
 /// <param name="secret">The value of <c>Cluster:Secret</c>.</param>
-internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority authority, string secret)
+internal sealed partial class SiteFiles(SitePlan plan, SiteAuthority authority, string secret)
 {
-    private static readonly string[] s_templatesForAllHosts = ["install.sh", "etcd.env", "actorcluster-etcd.service"];
+    private static readonly string[] s_forVoters = ["etcd.env", "actorcluster-etcd.service"];
 
-    private static readonly string[] s_templatesForServers =
+    private static readonly string[] s_forDatabases =
     [
         "patroni.yml",
         "create.sql",
         "copy.sh",
         "actorcluster-patroni.service",
+        "postgres",
+    ];
+
+    private static readonly string[] s_forServers =
+    [
         "keepalived.conf",
         "actorcluster-address.service",
-        "node.env",
-        "node.conf",
-        "postgres",
         "actorcluster@.service",
     ];
 
@@ -36,12 +37,13 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
     {
         ["address"] = $"{plan.Address}",
         ["site"] = plan.Site,
-        // keepalived's virtual router id, which must differ between the mirrors in one network. It is the last byte of
+        // keepalived's virtual router id, which must differ between the sites in one network. It is the last byte of
         // the virtual IP address, and must not be 0.
         ["router"] = $"{Math.Max(1, (int)plan.Address.GetAddressBytes()[^1])}",
         ["servers"] = string.Join(',', plan.Servers.Select(host => host.Address)),
         ["members"] = string.Join(',', plan.Hosts.Select(host => $"{host.Name}=https://{host.Address}:2380")),
-        ["witness"] = $"{plan.Witness.Address}",
+        ["witness"] = $"{plan.Witness?.Address}",
+        ["check"] = plan.Balance is null ? "http://127.0.0.1:8080/CAMServer/healthcheck" : BalancerConfig.CheckUrl,
         ["database_password"] = NewSecret(),
         ["replicator_password"] = NewSecret(),
         ["rewinder_password"] = NewSecret(),
@@ -50,40 +52,59 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
     public static string NewSecret() => RandomNumberGenerator.GetHexString(48, lowercase: true);
 
     /// <summary>Returns the contents of a host's files, by file name.</summary>
-    public Dictionary<string, string> GenerateFor(MirrorHost host)
+    public Dictionary<string, string> GenerateFor(SiteHost host)
     {
         var values = new Dictionary<string, string>(_shared)
         {
             ["name"] = host.Name,
             ["host"] = $"{host.Address}",
             ["other"] = $"{plan.Servers.First(server => server != host).Address}",
+            ["others"] = string.Join(
+                "\n    ",
+                plan.Servers.Where(server => server != host).Select(server => server.Address)
+            ),
             ["peers"] = string.Join(
                 ',',
                 plan.Hosts.Where(peer => peer != host).Select(peer => $"https://{peer.Address}:2379")
             ),
         };
-        var files = (
-            host == plan.Witness ? s_templatesForAllHosts : [.. s_templatesForAllHosts, .. s_templatesForServers]
-        ).ToDictionary(
-            name => name,
-            name => Placeholder().Replace(ReadTemplate(name), match => values[match.Groups[1].Value])
-        );
-        var hostCredentials = authority.IssueForHost(host.Address);
-        files["ca.crt"] = authority.Certificate;
-        files["host.crt"] = hostCredentials.Certificate;
-        files["host.key"] = hostCredentials.Key;
+        Dictionary<string, string> files = new() { ["ca.crt"] = authority.Certificate };
+        Add("install.sh");
+        if (plan.Witness is not null)
+        {
+            Add(s_forVoters);
+            (files["host.crt"], files["host.key"]) = authority.IssueForHost(host.Address);
+        }
+
         if (host == plan.Witness)
             return files;
-        files["web.crt"] = _web.Certificate;
-        files["web.key"] = _web.Key;
+        Add(s_forServers);
+        (files["web.crt"], files["web.key"]) = _web;
         files["secret"] = secret;
+        if (plan.Postgres is { } postgres)
+            files["postgres"] = postgres;
+        else
+            Add(s_forDatabases);
+        if (plan.Balance is not { } balance)
+        {
+            Add("node.env", "node.conf");
+            return files;
+        }
+
+        Add("actorcluster-balancer.service");
+        files["node.env"] = Fill("balanced-node.env");
+        files["haproxy.cfg"] = BalancerConfig.From(ReadTemplate("haproxy.cfg"), plan.Servers, balance);
         return files;
+
+        string Fill(string name) => Placeholder().Replace(ReadTemplate(name), match => values[match.Groups[1].Value]);
+
+        void Add(params string[] names) => Array.ForEach(names, name => files[name] = Fill(name));
     }
 
     /// <summary>Reads an embedded template with Linux line endings, even if the tool was built on Windows.</summary>
     private static string ReadTemplate(string name)
     {
-        using var reader = new StreamReader(typeof(MirrorFiles).Assembly.GetManifestResourceStream($"mirror/{name}")!);
+        using var reader = new StreamReader(typeof(SiteFiles).Assembly.GetManifestResourceStream($"sites/{name}")!);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 

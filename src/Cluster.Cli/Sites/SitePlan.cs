@@ -2,52 +2,74 @@ using System.Net;
 using System.Net.Sockets;
 using ActorCluster.Common;
 
-namespace ActorCluster.Cli.Mirror;
+namespace ActorCluster.Cli.Sites;
 
-/// <summary>A machine of a mirror. A server's name is also the name of its node and of its database instance.</summary>
-internal sealed record MirrorHost(string Name, IPAddress Address);
+/// <summary>A machine of a site. A server's name is also the name of its node and of its database instance.</summary>
+internal sealed record SiteHost(string Name, IPAddress Address);
+
+/// <summary>How HAProxy chooses a node for a client.</summary>
+internal enum Balance
+{
+    /// <summary>The node with the fewest connections. A cookie keeps a browser there.</summary>
+    Connection,
+
+    /// <summary>By the client's IP address.</summary>
+    Address,
+}
 
 /// <summary>
-/// The machines and addresses of a mirror: two servers that replicate the database, and a witness that breaks ties.
+/// The machines that share one address. In a <i>mirror</i>, two servers replicate the database, and a witness breaks
+/// ties. The servers of a <i>farm</i> use a database elsewhere.
 /// </summary>
-/// <param name="Servers">The two servers, each with a node and PostgreSQL.</param>
-/// <param name="Witness">The third machine, which only votes in etcd.</param>
+/// <param name="Servers">The servers, each with a node.</param>
+/// <param name="Witness">A mirror's third machine, which only votes in etcd; null in a farm.</param>
 /// <param name="Address">The virtual IP address to which clients connect. It moves between the servers.</param>
 /// <param name="Site">
 /// The host name that users enter: a DNS name of <paramref name="Address"/>, or the address itself.
 /// </param>
-internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost Witness, IPAddress Address, string Site)
+internal sealed record SitePlan(IReadOnlyList<SiteHost> Servers, SiteHost? Witness, IPAddress Address, string Site)
 {
-    public IReadOnlyList<MirrorHost> Hosts => [.. Servers, Witness];
+    private const int FarmServersMax = 32;
+
+    public IReadOnlyList<SiteHost> Hosts => Witness is null ? Servers : [.. Servers, Witness];
+
+    /// <summary>Null if the node on the server with the address gets all clients.</summary>
+    public Balance? Balance { get; init; }
+
+    /// <summary>The connection string of a farm's database; null in a mirror.</summary>
+    public string? Postgres { get; init; }
 
     /// <summary>Parses and validates the values from the command line.</summary>
     /// <param name="servers">
-    /// Each server as <c>ADDRESS</c> or <c>NAME=ADDRESS</c>. One value may contain both servers, separated by a comma.
+    /// Each server as <c>ADDRESS</c> or <c>NAME=ADDRESS</c>. One value may contain several, separated by commas.
     /// </param>
-    /// <param name="witness">The witness, in the same form as a server.</param>
+    /// <param name="witness">The witness, in the same form as a server; null for a farm.</param>
     /// <param name="address">The virtual IP address. A prefix length after it is ignored.</param>
     /// <param name="site">A DNS name or its URL; null for none.</param>
     /// <exception cref="RejectionException">A value is invalid.</exception>
-    public static MirrorPlan Parse(IEnumerable<string> servers, string witness, string address, string? site)
+    public static SitePlan Parse(IEnumerable<string> servers, string? witness, string address, string? site)
     {
         var serverHosts = servers
             .SelectMany(text => CommaList.Split(text))
             .Select((text, i) => ParseHost("--servers", text, $"server{i + 1}"))
             .ToList();
-        if (serverHosts.Count != 2)
+        var (most, rule) = witness is null
+            ? (FarmServersMax, $"a farm has 2 to {FarmServersMax}")
+            : (2, "a mirror has two");
+        if (serverHosts.Count < 2 || serverHosts.Count > most)
             throw new RejectionException(
-                $"--servers names {serverHosts.Count} servers, but a mirror has two: --servers 10.0.0.1,10.0.0.2"
+                $"--servers names {Output.Count(serverHosts.Count, "server")}, but {rule}: --servers 10.0.0.1,10.0.0.2"
             );
         var virtualAddress = ParseAddress("--address", address);
-        var plan = new MirrorPlan(
+        var plan = new SitePlan(
             serverHosts,
-            ParseHost("--witness", witness, "witness"),
+            witness is null ? null : ParseHost("--witness", witness, "witness"),
             virtualAddress,
             site is null ? $"{virtualAddress}" : ParseSite(site)
         );
         if (FindDuplicate(plan.Hosts.Select(host => $"{host.Address}").Append($"{virtualAddress}")) is { } duplicate)
             throw new RejectionException(
-                $"{duplicate} is named twice. A mirror needs three machines, and an address that none of them has."
+                $"{duplicate} is named twice. Each machine needs its own address, and --address one that none of them has."
             );
         return FindDuplicate(plan.Hosts.Select(host => host.Name)) is { } name
             ? throw new RejectionException($"two hosts are called {name}. Give each its own name.")
@@ -57,7 +79,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
     private static string? FindDuplicate(IEnumerable<string> texts) =>
         texts.CountBy(text => text).FirstOrDefault(text => text.Value > 1).Key;
 
-    private static MirrorHost ParseHost(string flag, string text, string defaultName)
+    private static SiteHost ParseHost(string flag, string text, string defaultName)
     {
         var parts = text.Split('=', 2, StringSplitOptions.TrimEntries);
         var name = parts.Length == 2 ? parts[0].ToLowerInvariant() : defaultName;
@@ -68,7 +90,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
         var address = ParseAddress(flag, parts[^1]);
         return IPAddress.IsLoopback(address)
             ? throw new RejectionException($"{flag} has {address}, which other machines cannot reach.")
-            : new MirrorHost(name, address);
+            : new SiteHost(name, address);
     }
 
     /// <summary>
@@ -81,7 +103,7 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
         if (IPAddress.TryParse(withoutPrefix, out var address) && $"{address}" == withoutPrefix && IsUnicastV4(address))
             return address;
         throw new RejectionException(
-            $"{flag} has '{text}'; give a host's IPv4 address, such as 10.0.0.1. A mirror does not depend on DNS."
+            $"{flag} has '{text}'; give a host's IPv4 address, such as 10.0.0.1. A failover must not depend on DNS."
         );
     }
 

@@ -2,14 +2,13 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace ActorCluster.Cli.Mirror;
+namespace ActorCluster.Cli.Sites;
 
 /// <summary>
-/// The certificate authority of one mirror, a pair of servers that replicate the database (see
-/// <see cref="MirrorPlan"/>). The authority's private key is never stored, so no further certificate can be issued
-/// later.
+/// The certificate authority of one <see cref="SitePlan"/>. Its private key is never stored, so no further certificate
+/// can be issued later.
 /// </summary>
-internal sealed class MirrorAuthority : IDisposable
+internal sealed class SiteAuthority : IDisposable
 {
     public const int ValidYears = 20;
 
@@ -18,11 +17,11 @@ internal sealed class MirrorAuthority : IDisposable
 
     private readonly X509Certificate2 _root;
 
-    public MirrorAuthority(DateTimeOffset now)
+    public SiteAuthority(DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = CreateRequest(
-            $"ActorCluster mirror {RandomNumberGenerator.GetHexString(8)}",
+            $"ActorCluster site {RandomNumberGenerator.GetHexString(8)}",
             key,
             X509KeyUsageFlags.KeyCertSign
         );

@@ -1,15 +1,15 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Cli.Mirror;
+using ActorCluster.Cli.Sites;
 using ActorCluster.Common;
 
 namespace ActorCluster.Cli.Verbs;
 
 /// <summary>
-/// The verb <c>mirror</c>. It writes the configuration for two replicating servers and their witness (see
-/// <see cref="MirrorPlan"/>). It contacts no machine.
+/// The verbs <c>mirror</c> and <c>farm</c>. They write the configuration for servers that share one address (see
+/// <see cref="SitePlan"/>), and contact no machine.
 /// </summary>
-internal static class MirrorVerb
+internal static class SiteVerbs
 {
     private static readonly Argument<string> s_folder = new("FOLDER")
     {
@@ -18,7 +18,7 @@ internal static class MirrorVerb
 
     private static readonly Option<string[]> s_servers = new("--servers")
     {
-        Description = "The two servers, each as ADDRESS or NAME=ADDRESS, separated by a comma.",
+        Description = "The servers, each as ADDRESS or NAME=ADDRESS, separated by commas.",
         Required = true,
         AllowMultipleArgumentsPerToken = true,
     };
@@ -44,9 +44,16 @@ internal static class MirrorVerb
         Description = "A file with the secret of an existing cluster.",
     };
 
-    public static Command Create()
+    private static readonly Option<string> s_balance = new("--balance")
     {
-        var verb = new Command(
+        Description =
+            "Spreads clients over the nodes by 'connection' or by their 'address'. "
+            + "A farm's default is connection; a mirror's is that one node gets all.",
+    };
+
+    public static IEnumerable<Command> Create()
+    {
+        var mirror = new Command(
             "mirror",
             "Writes the configuration for two servers that mirror the database, and their witness."
         )
@@ -57,22 +64,61 @@ internal static class MirrorVerb
             s_address,
             s_site,
             s_secret,
+            s_balance,
         };
-        verb.SetAction(Run);
-        return verb;
+        mirror.SetAction(parseResult =>
+            Run(parseResult, ParsePlan(parseResult, parseResult.GetRequiredValue(s_witness)))
+        );
+        var farm = new Command(
+            "farm",
+            "Writes the configuration for two or more servers that share one address and use one PostgreSQL."
+        )
+        {
+            s_folder,
+            s_servers,
+            s_address,
+            StoreOption.Store,
+            s_site,
+            s_secret,
+            s_balance,
+        };
+        farm.SetAction(parseResult =>
+        {
+            var plan = ParsePlan(parseResult, witness: null);
+            Run(
+                parseResult,
+                plan with
+                {
+                    Balance = plan.Balance ?? Balance.Connection,
+                    Postgres = StoreOption.GetPostgres(parseResult),
+                }
+            );
+        });
+        return [mirror, farm];
     }
 
-    private static void Run(ParseResult parseResult)
-    {
-        var plan = MirrorPlan.Parse(
+    private static SitePlan ParsePlan(ParseResult parseResult, string? witness) =>
+        SitePlan.Parse(
             parseResult.GetRequiredValue(s_servers),
-            parseResult.GetRequiredValue(s_witness),
+            witness,
             parseResult.GetRequiredValue(s_address),
             parseResult.GetValue(s_site)
-        );
+        ) with
+        {
+            Balance = parseResult.GetValue(s_balance)?.Trim().ToLowerInvariant() switch
+            {
+                null => null,
+                "connection" => Balance.Connection,
+                "address" => Balance.Address,
+                var other => throw new RejectionException($"--balance is '{other}'; give connection or address."),
+            },
+        };
+
+    private static void Run(ParseResult parseResult, SitePlan plan)
+    {
         var secret = parseResult.GetValue(s_secret) is { } file
             ? SecretFiles.Read("--secret-file", file)
-            : MirrorFiles.NewSecret();
+            : SiteFiles.NewSecret();
         var folder = parseResult.GetRequiredValue(s_folder);
         try
         {
@@ -101,14 +147,14 @@ internal static class MirrorVerb
             });
     }
 
-    private static void Write(MirrorPlan plan, string secret, string folder)
+    private static void Write(SitePlan plan, string secret, string folder)
     {
         if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
             throw new RejectionException(
                 $"{folder} is not empty. Specify a new folder, because each run makes new passwords and keys."
             );
-        using var authority = new MirrorAuthority(DateTimeOffset.UtcNow);
-        var files = new MirrorFiles(plan, authority, secret);
+        using var authority = new SiteAuthority(DateTimeOffset.UtcNow);
+        var files = new SiteFiles(plan, authority, secret);
         foreach (var host in plan.Hosts)
         {
             var hostFolder = PrivateFolder.Create(Path.Combine(folder, host.Name));

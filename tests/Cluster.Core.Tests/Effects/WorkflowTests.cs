@@ -1,0 +1,112 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorCluster.Effects;
+using ActorCluster.Entities;
+using ActorCluster.Jobs;
+using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Persistence;
+using ActorCluster.Tests.Shared;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Effects;
+
+public sealed class SqliteWorkflowTests(ITestOutputHelper output) : WorkflowTests(output, null);
+
+[Trait(Needs.Name, Needs.Postgres)]
+public sealed class PostgresWorkflowTests(ITestOutputHelper output, PostgresWriterTests.Server server)
+    : WorkflowTests(output, server.Postgres),
+        IClassFixture<PostgresWriterTests.Server>;
+
+/// <summary>What operators see of effects, jobs and outcomes, and what they may do with them.</summary>
+public abstract class WorkflowTests(ITestOutputHelper output, PostgresServer? server) : AgentNodes(output, server)
+{
+    [Fact]
+    public async Task A_job_whose_workflow_has_gone_on_is_retried_only_by_its_id_and_with_a_warning()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        var jobs = Node.Get<IJobs>();
+        await SendAsync("a", new("", "job shout fail"));
+        await DeliveredAsync();
+        var answered = Guid.Parse((string)Store.Execute("SELECT id FROM ac_job")!);
+        var plain = await jobs.SubmitAsync("shout", "fail");
+        await jobs.WaitAsync(plain);
+
+        var all = await Node.TryAsync("retry", "kind=shout");
+
+        Assert.Matches("^Failed jobs that are queued again: 1. Left out, because .*: 1\\.", all.Reason);
+        Assert.Equal((1, 2), ((await jobs.WaitAsync(answered))!.Attempts, (await jobs.WaitAsync(plain))!.Attempts));
+        Assert.DoesNotContain(
+            "Warning",
+            (await Node.TryAsync("retry", $"id={plain}")).Reason,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "Warning: Its workflow has gone on",
+            (await Node.TryAsync("retry", $"id={answered}")).Reason,
+            StringComparison.Ordinal
+        );
+        await Net.NotedAsync($"Job {answered} is queued again.");
+        Assert.Equal(2, (await jobs.WaitAsync(answered))!.Attempts);
+    }
+
+    [Fact]
+    public async Task A_rejected_effect_of_a_transaction_is_a_warning()
+    {
+        await StartAsync();
+
+        await CommitAsync(Effect.Send("agent", "b", new Say("no")));
+
+        var warning = await TestCluster.UntilAsync(
+            "the node warns",
+            () => Node.Get<EffectsFeature>().Warnings.FirstOrDefault(w => w is not null),
+            w => w is not null
+        );
+        Assert.Equal(("effects-dropped", "application to agent"), (warning!.Code, warning.Subject));
+    }
+
+    [Fact]
+    public async Task One_trace_follows_a_transaction_through_effects_a_job_and_their_outcomes()
+    {
+        Rules = new AskingAgents();
+        await StartAsync();
+        var spans = new ConcurrentQueue<Activity>();
+        using var request = new Activity("request") { ActivityTraceFlags = ActivityTraceFlags.Recorded };
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "ActorCluster",
+            Sample = (ref options) =>
+                options.TraceId == request.TraceId
+                    ? ActivitySamplingResult.AllDataAndRecorded
+                    : ActivitySamplingResult.None,
+            ActivityStopped = spans.Enqueue,
+        };
+        request.Start();
+        ActivitySource.AddActivityListener(listener);
+
+        await CommitAsync(Effect.Send("agent", "a", new Say("", "agent b one", "job shout loud")));
+        request.Stop();
+
+        await TestCluster.UntilAsync(
+            "the trace has three effects, the job, and a call for each of two commands and two outcomes",
+            () =>
+                spans
+                    .Select(span => span.Kind == ActivityKind.Client ? "call" : span.DisplayName)
+                    .CountBy(name => name)
+                    .ToDictionary(),
+            counts =>
+                counts.GetValueOrDefault("process effect") >= 3
+                && counts.ContainsKey("process shout")
+                && counts.GetValueOrDefault("call") >= 4
+        );
+        Assert.All(spans, span => Assert.Equal(request.TraceId, span.TraceId));
+    }
+
+    private async Task CommitAsync(Effect effect)
+    {
+        await using var connection = Store.Open();
+        await using var transaction = await connection.BeginTransactionAsync();
+        await Node.Get<IEffects>().AddAsync(transaction, [effect]);
+        await transaction.CommitAsync();
+    }
+}

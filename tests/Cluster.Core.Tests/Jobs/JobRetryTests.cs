@@ -1,0 +1,181 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorCluster.Common;
+using ActorCluster.Hosting;
+using ActorCluster.Jobs;
+using ActorCluster.Tests.Admin;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Shared;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+
+namespace ActorCluster.Tests.Jobs;
+
+public sealed class JobRetryTests(ITestOutputHelper output)
+{
+    /// <summary>The options that docs/jobs.md shows.</summary>
+    private static readonly JobKindOptions s_patient = new()
+    {
+        Attempts = 100,
+        Backoff = TimeSpan.FromSeconds(5),
+        BackoffMax = TimeSpan.FromMinutes(5),
+    };
+
+    private readonly Provider _provider = new();
+
+    [Fact]
+    public void The_defaults_are_three_attempts_in_five_seconds_and_a_kind_can_have_its_own()
+    {
+        Assert.Equal([1, 4, null], Pauses(own: null, 3));
+        Assert.Equal([5, 20, 80, 300, 300], Pauses(s_patient, 5));
+        Assert.Equal([1_800, 1_800, null], Pauses(new() { Backoff = TimeSpan.FromMinutes(30) }, 3));
+
+        static IEnumerable<double?> Pauses(JobKindOptions? own, int count) =>
+            Enumerable
+                .Range(0, count)
+                .Select(failures => new RetryPolicy("mail", own, new()).PauseAfter(failures)?.TotalSeconds);
+    }
+
+    [Theory]
+    [InlineData("Backoff", "0", "Cluster:JobKinds:mail:Backoff is 00:00:00; give 1s to 24h.")]
+    [InlineData("Backoff", "365 days", "Cluster:JobKinds:mail:Backoff is 365.00:00:00; give 1s to 24h.")]
+    [InlineData("Attempts", "0", "Cluster:JobKinds:mail:Attempts is 0; give 1 to 1000.")]
+    [InlineData("Timeout", "48:00:00", "would be read as days")]
+    [InlineData("Timeout", " 2 Min ", null)]
+    public void A_setting_is_read_as_typed_or_rejected_in_one_line(string key, string value, string? error)
+    {
+        var options = new ClusterOptions();
+        var errors = ClusterOptionsBinder
+            .Bind(options, [KeyValuePair.Create($"Cluster:JobKinds:mail:{key}", value)])
+            .AddRange(options.JobKinds["MAIL"].Validate("mail"));
+
+        Assert.Contains(
+            error ?? "00:02:00",
+            error is null ? $"{options.JobKinds["mail"].Timeout}" : Assert.Single(errors),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("0 0 9 * * 1-5", "Sunday, Monday, Tuesday, Wednesday, Thursday")]
+    [InlineData("0 30 23 ? * 6#3", "Friday")]
+    [InlineData("0 0 9 ? * MON-FRI", null)]
+    [InlineData("0 0 9 ? * FRI#2", null)]
+    public void Numbered_weekdays_are_named(string cron, string? days) =>
+        Assert.Equal(
+            days,
+            new Calendar(cron, ZoneNames.Find("Asia/Tokyo")!).DescribeNumberedDays(DateTimeOffset.UtcNow)
+        );
+
+    [Fact]
+    public async Task Failures_are_logged_with_their_cause_are_a_condition_and_are_retried_by_kind()
+    {
+        await using var net = NewNet(s_patient, configured: new() { Attempts = 2, Backoff = TimeSpan.FromSeconds(1) });
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        var jobs = ann.Get<IJobs>();
+        _provider.IsAway = true;
+
+        var failed = await Task.WhenAll(
+            ((string[])["one", "two", "invalid"]).Select(async input =>
+                await jobs.WaitAsync(await jobs.SubmitAsync("mail", input))
+            )
+        );
+
+        const string Cause = "InvalidOperationException: See the inner exception. ---> IOException: Connection refused";
+        Assert.Equal(
+            [$"2 {Cause}", $"2 {Cause}", "1 PermanentJobException: No such address."],
+            failed.Select(job => $"{job!.Attempts} {job.Error}")
+        );
+        await net.NotedAsync($"Attempt 1 of job mail {failed[0]!.Id} has failed, and is repeated in 00:00:01: {Cause}");
+        await ann.ShowsAsync("conditions", "code text", "jobs-failed Jobs of the kind mail");
+
+        _provider.IsAway = false;
+        Assert.Equal("Failed jobs that are queued again: 3.", (await ann.TryAsync("retry", "kind= Mail")).Reason);
+        await Task.WhenAll(failed.Select(job => jobs.WaitAsync(job!.Id)));
+        Assert.Equal(["one", "two"], _provider.Sent.Order());
+        await ann.DoAsync("dismiss", "kind=mail");
+        await TestCluster.UntilAsync("nothing is left to warn of", () => ann.Status.Findings.IsEmpty);
+        Assert.False((await ann.TryAsync("retry", "kind=mail")).Done);
+    }
+
+    [Fact]
+    public async Task A_delayed_job_waits_also_through_a_restart()
+    {
+        await using var net = NewNet(s_patient);
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        var delayed = ann.Get<IDelayedJobs>();
+        var late = await delayed.SubmitAfterAsync(TimeSpan.FromDays(300), "mail", "late");
+        var before = DateTimeOffset.UtcNow;
+        var soon = Guid.Parse((await ann.TryAsync("submit-later", "kind=mail", "input=soon", "delay=2s")).Reason);
+        var past = await Assert.ThrowsAsync<ArgumentException>(() =>
+            delayed.SubmitAfterAsync(TimeSpan.FromMinutes(-5), "mail")
+        );
+        Assert.Equal("The delay is -00:05:00; give 0 to start at once, or up to 366 days.", past.Message);
+
+        await ann.StopAsync();
+        var jobs = (await net.StartInOrderAsync("ann"))[0].Get<IJobs>();
+
+        Assert.InRange(
+            (await jobs.WaitAsync(soon))!.Since - before,
+            TimeSpan.FromSeconds(1.99),
+            TimeSpan.FromMinutes(1)
+        );
+        Assert.Equal(JobState.Queued, (await jobs.FindAsync(late))!.State);
+        Assert.Equal(["soon"], _provider.Sent);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    [Trait("Duration", "long")]
+    public async Task A_thousand_jobs_outlast_a_provider_that_is_away_for_ten_minutes()
+    {
+        using var server = new PostgresServer();
+        await using var net = NewNet(s_patient);
+        var ann = net.Start("ann", server.ConnectionString);
+        await ann.ServesWithAsync();
+        var jobs = ann.Get<IJobs>();
+        _provider.IsAway = true;
+        var watch = Stopwatch.StartNew();
+        var ids = await Task.WhenAll(Enumerable.Range(0, 1_000).Select(i => jobs.SubmitAsync("mail", $"{i}")));
+
+        await Task.Delay(TimeSpan.FromMinutes(10));
+        _provider.IsAway = false;
+
+        foreach (var id in ids)
+            Assert.Equal(JobState.Done, (await jobs.WaitAsync(id))!.State);
+        Assert.Equal((1_000, 1_000), (_provider.Sent.Count, _provider.Sent.Distinct().Count()));
+        output.WriteLine($"All 1,000 were done after {watch.Elapsed.TotalSeconds:0} s.");
+    }
+
+    private TestNet NewNet(JobKindOptions coded, JobKindOptions? configured = null) =>
+        new(output)
+        {
+            Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.3) },
+            With = akka => akka.WithRetriedJob<Mail>(coded),
+            Services = (_, services) => services.AddSingleton(_provider),
+            Settings = (_, options) => options.JobKinds["Mail"] = configured ?? new(),
+        };
+
+    internal sealed class Provider
+    {
+        public bool IsAway { get; set; }
+
+        public ConcurrentQueue<string> Sent { get; } = [];
+    }
+
+    internal sealed class Mail(Provider provider) : IJob
+    {
+        public Task<string> RunAsync(JobRun run, CancellationToken stop)
+        {
+            if (run.Input == "invalid")
+                throw new PermanentJobException("No such address.");
+            if (provider.IsAway)
+                throw new InvalidOperationException(
+                    "See the inner exception.",
+                    new FormatException("Not this.", new IOException("Connection refused"))
+                );
+            provider.Sent.Enqueue(run.Input);
+            return Task.FromResult("");
+        }
+    }
+}
