@@ -1,7 +1,6 @@
 using System.Data.Common;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
-using ActorCluster.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;

@@ -27,7 +27,9 @@ internal static class CentrePages
             "--Cluster:Webhooks:crm:Secret",
             "a secret of its own",
             "--Cluster:Webhooks:crm:Events",
-            "message.sent"
+            "message.sent",
+            "--Cluster:Backup:MaxAge",
+            "26h"
         );
         return await nodes.BrowseAsync(["--disable-gpu"], async browser =>
         {
@@ -102,6 +104,10 @@ internal static class CentrePages
         await nodes[1].KillAsync();
         await page.Row("nodes", "node2", "✗ out").WaitForAsync();
         await page.Row("controllers", "node2 is down: its process has ended").WaitForAsync();
+        await page.Locator("#absent", new() { HasText = "Down or unreachable: node2" }).WaitForAsync();
+        await page.Locator("#backup-age", new() { HasText = "No backup has been made." }).WaitForAsync();
+        await page.Row("conditions", "backup-old", "actorcluster backup FOLDER")
+            .WaitForAsync(new() { Timeout = 90_000 });
         await page.LooksGoodAsync("nodes");
         if (photos is not null)
             await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });

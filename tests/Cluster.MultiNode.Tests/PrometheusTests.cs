@@ -76,10 +76,9 @@ public sealed partial class PrometheusTests : IAsyncDisposable
             )
         );
 
-        // Only a node with a feed handler, or on PostgreSQL, has those that are left out.
-        foreach (
-            var metric in MetricsOfRules().Where(name => name != "actorcluster_feed_lag_seconds" && !IsOfPostgres(name))
-        )
+        // Only a node with a feed handler, with a problem, or on PostgreSQL has those that are left out.
+        string[] absent = ["actorcluster_feed_lag_seconds", "actorcluster_condition"];
+        foreach (var metric in MetricsOfRules().Except(absent).Where(name => !IsOfPostgres(name)))
             await HasAsync(metric);
         await HasAsync("actorcluster_messages_total == 1 and actorcluster_client_connections == 1");
         await HasAsync("dotnet_process_memory_working_set_bytes and dotnet_process_cpu_count");
@@ -124,6 +123,9 @@ public sealed partial class PrometheusTests : IAsyncDisposable
         primary.Restart();
 
         await HasAsync("""ALERTS{alertname="ActorClusterOneCopy"} and on() actorcluster_node_findings > 0""");
+        await HasAsync(
+            """ALERTS{alertname="ActorClusterCondition",actorcluster_condition_code="one-copy",severity="warning"}"""
+        );
         Assert.Equal(
             ["one copy"],
             (await ReadAsync(usage))["databases"]!.AsArray().Select(row => (string?)row!["state"])
@@ -222,6 +224,6 @@ public sealed partial class PrometheusTests : IAsyncDisposable
     [GeneratedRegex(@"alert: (\w+)")]
     private static partial Regex AlertName();
 
-    [GeneratedRegex(@"(?<![.\w])actorcluster_(?!task_name)\w+")]
+    [GeneratedRegex(@"(?<![.\w])actorcluster_(?!task_name|condition_)\w+")]
     private static partial Regex MetricName();
 }

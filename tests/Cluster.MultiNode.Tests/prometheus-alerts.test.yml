@@ -64,6 +64,7 @@ tests:
     input_series:
       - { series: 'actorcluster_controllers_held{job="actorcluster",instance="a"}', values: 0x20 }
       - { series: 'actorcluster_node_findings{job="actorcluster",instance="a"}', values: 1x20 }
+      - { series: 'actorcluster_condition{job="actorcluster",instance="a",actorcluster_condition_code="damaged",actorcluster_condition_severity="fault"}', values: 1x20 }
       - { series: 'actorcluster_room_call_duration_seconds_count{job="actorcluster",instance="a",error_type="Timeout"}', values: 0+5x20 }
       - { series: 'actorcluster_disk_free_bytes{job="actorcluster",instance="a"}', values: 500000000x20 }
       - { series: 'actorcluster_backup_age_seconds{job="actorcluster",instance="a"}', values: 100000+60x20 }
@@ -73,6 +74,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="ActorClusterNoController"}', value: 1 }
           - { labels: '{alertname="ActorClusterFindings"}', value: 1 }
+          - { labels: '{alertname="ActorClusterCondition"}', value: 1 }
           - { labels: '{alertname="ActorClusterCommandsFail"}', value: 1 }
           - { labels: '{alertname="ActorClusterDiskFillsUp"}', value: 1 }
           - { labels: '{alertname="ActorClusterBackupOld"}', value: 1 }

@@ -90,7 +90,9 @@ public sealed class PostgresServer : IDisposable
     /// <summary>The folder of the programs of its version.</summary>
     public string Programs => _bin;
 
-    /// <summary>Upgrades it with <c>pg_upgrade</c> to the PostgreSQL 18 that <c>tests/install.sh</c> installs.</summary>
+    /// <summary>
+    /// Upgrades it with <c>pg_upgrade</c> to the PostgreSQL 18 that <c>tests/install.sh</c> installs.
+    /// </summary>
     public void Upgrade()
     {
         var cache = Environment.IsPrivilegedProcess

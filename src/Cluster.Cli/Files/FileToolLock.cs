@@ -1,5 +1,4 @@
 using ActorCluster.Entities;
-using ActorCluster.Files;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Files;

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Cli.Sites;
 
-/// <summary>Adapts <c>deploy/haproxy.cfg</c> to a site, so that its limits and its guards of routes exist once.</summary>
+/// <summary>
+/// Adapts <c>deploy/haproxy.cfg</c> to a site, so that its limits and its guards of routes exist once.
+/// </summary>
 internal static partial class BalancerConfig
 {
     /// <summary>Answers 200 while this HAProxy has a node to send clients to.</summary>

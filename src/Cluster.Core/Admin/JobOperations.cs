@@ -93,7 +93,9 @@ internal sealed class JobOperations(NodeState node, IJobs jobs, JobClient client
         return new(count > 0, $"Failed jobs that are queued again: {count}.{leftOut}");
     }
 
-    /// <summary>Repeats a change of one batch. It gets the time of the start, so that no job is changed twice.</summary>
+    /// <summary>
+    /// Repeats a change of one batch. It gets the time of the start, so that no job is changed twice.
+    /// </summary>
     private async Task<int> ChangeAllAsync(Func<JobTable, long, Task<int>> change)
     {
         var connection = node.AdminConnection;

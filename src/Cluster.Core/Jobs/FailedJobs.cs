@@ -28,7 +28,9 @@ internal sealed class FailedJobs(StoreAddress store, StoreSession db)
             )} WHERE lane = '{EffectAddress.JobLanePrefix}' || j.id))
             """;
 
-    /// <summary>Earlier releases did not record answers, so the jobs that have failed under them count as answered.</summary>
+    /// <summary>
+    /// Earlier releases did not record answers, so the jobs that have failed under them count as answered.
+    /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"CREATE TABLE IF NOT EXISTS {store.Table(AnsweredName)}(id TEXT PRIMARY KEY)",
@@ -49,7 +51,9 @@ internal sealed class FailedJobs(StoreAddress store, StoreSession db)
     public Task<long> CountAsync(string kind) =>
         db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = 'Failed' AND kind = @kind", ("kind", kind));
 
-    /// <summary>Returns a warning for each kind with recent failures. It has no count, so that it is logged once.</summary>
+    /// <summary>
+    /// Returns a warning for each kind with recent failures. It has no count, so that it is logged once.
+    /// </summary>
     public Task<List<Finding>> WarningsAsync() =>
         db.ReadAsync(
             row => Warning(row.GetString(0)),
@@ -60,7 +64,9 @@ internal sealed class FailedJobs(StoreAddress store, StoreSession db)
             """
         );
 
-    /// <summary>Queues up to <paramref name="limit"/> unanswered jobs that failed before a time, and counts them.</summary>
+    /// <summary>
+    /// Queues up to <paramref name="limit"/> unanswered jobs that failed before a time, and counts them.
+    /// </summary>
     public Task<int> RetryAsync(string kind, long before, int limit) =>
         ChangeAsync(JobTable.Requeue(store), kind, before, limit);
 

@@ -10,7 +10,9 @@ public interface IDelayedJobs
     /// <param name="delay">From zero to 366 days.</param>
     /// <param name="kind">The name under which <c>WithJob</c> registered the kind of job.</param>
     /// <param name="input">The job's input, 65,536 UTF-16 code units at most.</param>
-    /// <param name="id">An idempotency key: a retry with the same id keeps the first time. Null generates a new id.</param>
+    /// <param name="id">
+    /// An idempotency key: a retry with the same id keeps the first time. Null generates a new id.
+    /// </param>
     /// <param name="cancel">Stops the wait; the job may still be queued.</param>
     /// <exception cref="ArgumentException">The delay, the kind or the input is invalid.</exception>
     /// <exception cref="JobException">The job table cannot be used now.</exception>

@@ -41,7 +41,9 @@ internal sealed class JobsFeature(
     /// <summary>The application's job classes by kind. Kinds can be added until the actor system starts.</summary>
     public Dictionary<string, Type> Kinds { get; } = [];
 
-    /// <summary>The options that the application's code gives its kinds. The configuration's are added at the start.</summary>
+    /// <summary>
+    /// The options that the application's code gives its kinds. The configuration's are added at the start.
+    /// </summary>
     public Dictionary<string, JobKindOptions> KindOptions { get; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The lanes of those kinds that are divided into parts.</summary>

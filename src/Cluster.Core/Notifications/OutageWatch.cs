@@ -98,7 +98,9 @@ internal sealed partial class OutageWatch(
         });
     }
 
-    /// <summary>Failed writes and corruption are visible only to the nodes that meet them, so each reports its own.</summary>
+    /// <summary>
+    /// Failed writes and corruption are visible only to the nodes that meet them, so each reports its own.
+    /// </summary>
     private string? DescribeProblem() =>
         node.StoreError is { } error
             ? $"The database is unavailable to {node.Name}: {OneLine.Sanitize(error)}"

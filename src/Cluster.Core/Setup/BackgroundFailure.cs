@@ -19,7 +19,9 @@ internal sealed class BackgroundFailure
     );
     private readonly CancellationToken _stopping;
 
-    /// <summary>Begins to watch a host that has not started yet, and passes a failure on as soon as it stops the host.</summary>
+    /// <summary>
+    /// Begins to watch a host that has not started yet, and passes a failure on as soon as it stops the host.
+    /// </summary>
     public BackgroundFailure(IServiceProvider services, CancellationToken stopping, Action<Exception> report)
     {
         _stopping = stopping;

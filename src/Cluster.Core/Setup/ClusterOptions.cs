@@ -96,7 +96,9 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>Where jobs run.</summary>
     public JobOptions Jobs { get; set; } = new();
 
-    /// <summary>The attempts, back-off and timeout of single kinds of job. They override what <c>WithJob</c> gives.</summary>
+    /// <summary>
+    /// The attempts, back-off and timeout of single kinds of job. They override what <c>WithJob</c> gives.
+    /// </summary>
     public Dictionary<string, JobKindOptions> JobKinds { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Scheduled jobs, each under a name of your choice.</summary>

@@ -77,7 +77,9 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
             ? new(code, severity, state)
             : null;
 
-    /// <summary>Is higher for worse news. A stored event of the kind <see cref="Store"/> is always a recovery.</summary>
+    /// <summary>
+    /// Is higher for worse news. A stored event of the kind <see cref="Store"/> is always a recovery.
+    /// </summary>
     public int Urgency =>
         Change is { State: ConditionChange.Closed } ? 1 : Array.IndexOf(s_byUrgency, Change?.Severity ?? Kind);
 

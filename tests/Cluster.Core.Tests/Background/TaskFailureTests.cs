@@ -40,6 +40,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         ("deleted-entities", "ac_entity_timer"),
         ("deleted-rooms", "ac_room_start"),
         ("usage", "ac_usage"),
+        ("conditions", "ac_condition"),
         ("task-report", "ac_task"),
         ("schedules", "ac_schedule"),
         ("jobs", "ac_job"),

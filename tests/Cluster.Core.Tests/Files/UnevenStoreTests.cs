@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Cli.Files;
 using ActorCluster.Common;
-using ActorCluster.Files;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using Xunit.Abstractions;

@@ -90,6 +90,7 @@ public sealed class StartTests(ITestOutputHelper output)
         var ann = (await net.StartInOrderAsync("ann"))[0];
         Assert.Equal(64, await net.Start("ann").Ended.WaitAsync(TimeSpan.FromSeconds(20)));
         Assert.True(ann.IsServing);
+        await net.NotedAsync("A second process with the name ann is down");
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using ActorCluster.Hosting;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -32,6 +33,35 @@ public sealed class BackgroundFailureTests : IDisposable
         });
 
         Assert.Same(failure, await Assert.ThrowsAsync<IOException>(() => running));
+    }
+
+    [Fact]
+    public async Task Operators_are_told_of_a_failure_and_not_of_a_graceful_stop()
+    {
+        var running = ClusterHost.RunAsync([], _ =>
+        {
+            var builder = TestApp.Builder(_folder);
+            builder.Services.Add(
+                Describe(async host =>
+                {
+                    await StartedAsync(host);
+                    throw new IOException("The price list of ann ended early.");
+                })
+            );
+            return builder.Build();
+        });
+        await Assert.ThrowsAsync<IOException>(() => running);
+
+        await using var database = new SqliteConnection($"Data Source={_folder.At("cluster.db")};Pooling=false");
+        await database.OpenAsync();
+        await using var events = new SqliteCommand(
+            "SELECT group_concat(said) FROM ac_event WHERE kind = 'out'",
+            database
+        );
+        Assert.Matches(
+            "^[^,]* is down: its application has failed with IOException. The log has the details.$",
+            $"{await events.ExecuteScalarAsync()}"
+        );
     }
 
     [Fact]

@@ -123,7 +123,8 @@ internal sealed class Crowd : IAsyncDisposable
             _crowd = crowd;
             var name = string.Create(CultureInfo.InvariantCulture, $"user{number}");
             _rooms = ["all", string.Create(CultureInfo.InvariantCulture, $"pair{number / 2}"), $"of-{name}"];
-            History = new(userHeader is null ? name : $"@{name}", crowd.Observed); // As the sample names a proxy's users.
+            // As the sample names a proxy's users.
+            History = new(userHeader is null ? name : $"@{name}", crowd.Observed);
             _client = new(name, hosts, History, static _ => { }, silenceLimit, userHeader);
         }
 

@@ -82,7 +82,9 @@ internal sealed class PostgresBackupMethod : BackupMethod
             cancel
         );
 
-    /// <summary>The version is checked only after a failure, because an older program can read some newer dumps.</summary>
+    /// <summary>
+    /// The version is checked only after a failure, because an older program can read some newer dumps.
+    /// </summary>
     private static async Task ExplainFailureAsync(Backup backup, Task reading, CancellationToken cancel)
     {
         try

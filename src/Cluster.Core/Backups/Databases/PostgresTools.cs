@@ -35,7 +35,9 @@ internal static partial class PostgresTools
     }
 
     /// <summary>Checks that <c>pg_restore</c> is new enough to read a backup.</summary>
-    /// <exception cref="MissingProgramException">It is older than the server from which the backup was made.</exception>
+    /// <exception cref="MissingProgramException">
+    /// It is older than the server from which the backup was made.
+    /// </exception>
     public static async Task EnsureReadableAsync(Backup backup, CancellationToken cancel)
     {
         var (found, needed) = (

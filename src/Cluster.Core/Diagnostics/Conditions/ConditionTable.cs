@@ -4,7 +4,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>The table of the open and recently closed conditions. Its columns are those of a <see cref="Condition"/>.</summary>
+/// <summary>
+/// The table of the open and recently closed conditions. Its columns are those of a <see cref="Condition"/>.
+/// </summary>
 internal sealed class ConditionTable(StoreAddress store, StoreSession db)
 {
     private const string Name = "ac_condition";

@@ -40,7 +40,9 @@ internal sealed record EffectBody
     /// <summary>The sender's <see cref="EntityKind.OutcomeBuild"/>.</summary>
     public string? OutcomeBuild { get; init; }
 
-    /// <summary>The <c>traceparent</c> of the command or transaction that caused it; null if that was not traced.</summary>
+    /// <summary>
+    /// The <c>traceparent</c> of the command or transaction that caused it; null if that was not traced.
+    /// </summary>
     public string? Trace { get; init; }
 
     [JsonIgnore]

@@ -20,7 +20,9 @@ namespace ActorCluster.Files;
 /// </remarks>
 internal sealed class FileOwners(FileTables tables)
 {
-    /// <summary>The row in <see cref="FileTables.Markers"/> with the origin that has last adopted the objects.</summary>
+    /// <summary>
+    /// The row in <see cref="FileTables.Markers"/> with the origin that has last adopted the objects.
+    /// </summary>
     private const string AdopterRow = "adopted by";
 
     private volatile OwnerIdentity? _self;
@@ -181,7 +183,9 @@ internal sealed class FileOwners(FileTables tables)
             .ConfigureAwait(false);
     }
 
-    /// <summary>Returns whether an operator has confirmed that the database, where it is now, replaces its original.</summary>
+    /// <summary>
+    /// Returns whether an operator has confirmed that the database, where it is now, replaces its original.
+    /// </summary>
     public async Task<bool> HasAdoptedAsync() =>
         await tables
             .ReadAsync(

@@ -4,7 +4,8 @@ using ActorCluster.MultiNode.Tests.Nodes;
 namespace ActorCluster.MultiNode.Tests.Nemesis.Mirror;
 
 /// <summary>
-/// A host of a mirror or farm: a network namespace, and while it is on, its own processes, <c>/etc</c> and <c>/var/lib</c>.
+/// A host of a mirror or farm: a network namespace, and while it is on, its own processes, <c>/etc</c> and
+/// <c>/var/lib</c>.
 /// </summary>
 /// <param name="index">Its place in the network.</param>
 /// <param name="name">Its name in the mirror.</param>
