@@ -18,7 +18,7 @@ internal static class NodeVerbs
         new[]
         {
             ViewVerb("conditions", "Shows what needs attention: each problem with its severity, code and nodes."),
-            ViewVerb("nodes", "Shows each node's mode, health and load, the controllers, and the moves between nodes."),
+            Nodes(),
             ViewVerb(
                 "usage",
                 "Shows each node's version, clients, messages, latency, CPU, memory and disk; "
@@ -78,6 +78,22 @@ internal static class NodeVerbs
             UserVerb.Create(ViewVerb("erasures", "Shows the newest erasures and their progress.", Limit())),
             Bundle(),
         }.Select(NodeClient.WithOptions);
+
+    private static Command Nodes() =>
+        Verb(
+            "nodes",
+            "Shows each node's mode, health and load, the controllers, and the moves between nodes. "
+                + "Only --json has the replicas with generated names that have left gracefully.",
+            [],
+            async (parseResult, arguments) =>
+            {
+                if (!parseResult.GetValue(Output.Json))
+                    arguments["retired"] = "omit";
+                var view = await new NodeClient(parseResult).GetViewAsync("nodes", arguments).ConfigureAwait(false);
+                Output.For(parseResult).ShowTables(view);
+                return 0;
+            }
+        );
 
     private static Command Tasks() =>
         Verb(

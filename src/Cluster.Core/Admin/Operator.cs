@@ -56,7 +56,7 @@ internal sealed class Operator(NodeState node, AdminSources sources, AdminAction
             // Operators need the list of nodes most during an outage, so fall back to the last snapshot.
             Add(new JsonObject { ["storeFault"] = cause.Message, ["nodes"] = NodeViews.FromSnapshot(node) });
         }
-        if (view is "overview" or "nodes")
+        if (view == "overview" || (view == "nodes" && arguments["retired"] == "omit"))
             NodeViews.RemoveRetiredReplicas(node, result["nodes"]!.AsArray());
         if (view != "bundle")
             return result;

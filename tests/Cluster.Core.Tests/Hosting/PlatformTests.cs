@@ -2,6 +2,7 @@ using ActorCluster.Admin;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Shared;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -31,7 +32,7 @@ public sealed class PlatformTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task Only_the_control_centre_omits_a_replica_that_has_left()
+    public async Task A_replica_that_has_left_is_omitted_for_people_and_kept_for_scripts()
     {
         await using var net = new TestCluster(output)
         {
@@ -50,6 +51,7 @@ public sealed class PlatformTests(ITestOutputHelper output)
         var nodes = await stays.Get<IOperator>().ViewAsync("nodes", AdminArguments.Empty);
         Assert.Equal(["named", "stays"], overview["nodes"]!.AsArray().Select(row => $"{row!["name"]}"));
         Assert.Equal(3, nodes["nodes"]!.AsArray().Count);
+        Assert.Equal(["named", "stays"], await stays.SeeAsync("nodes", "name", "retired=omit"));
 
         IEnumerable<string> Listed() =>
             NodeViews.FromSnapshot(stays.Get<NodeState>()).Select(row => $"{row!["name"]} {row["health"]}");

@@ -175,7 +175,7 @@ internal static class Codes
     /// <value>Warning</value>
     public const string LinkRelayed = "link-relayed";
 
-    /// <summary>An erasure waits for a node of an older release.</summary>
+    /// <summary>An erasure waits for a node whose version cannot erase everything.</summary>
     /// <value>Warning</value>
     public const string ErasureWaits = "erasure-waits";
 
