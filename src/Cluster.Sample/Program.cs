@@ -64,7 +64,6 @@ static WebApplication Build(string[] args)
                 defaults.Data = data;
                 defaults.Node.Name = "node1";
                 defaults.Inbox.ReplyNotices = true;
-                defaults.Notify.Mail.Events = "in,out,lost,failover,store,schedule,condition";
                 defaults.Node.Clients =
                     builder.Configuration["Cluster:PublicUrl"]?.Trim() is { } url && NodeOptions.IsWebUrl(url)
                         ? url

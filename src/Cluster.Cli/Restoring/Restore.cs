@@ -106,10 +106,6 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
         var tables = await target.TablesAsync().ConfigureAwait(false);
         await BackupOrigin.RenewAsync(target).ConfigureAwait(false);
 
-        // The original cluster has sent the notifications that were waiting at the time of the backup.
-        if (tables.Contains("ac_event"))
-            await target.Db.RunAsync($"UPDATE {store.Table("ac_event")} SET told = -1").ConfigureAwait(false);
-
         // This copy of the database is intentional, so nodes must not reject it as an accidental one.
         if (tables.Contains(StoreOrigin.Table))
             await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
