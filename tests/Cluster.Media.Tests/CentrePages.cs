@@ -110,7 +110,14 @@ internal static class CentrePages
             .WaitForAsync(new() { Timeout = 90_000 });
         await page.LooksGoodAsync("nodes");
         if (photos is not null)
-            await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });
+            await page.ScreenshotAsync(
+                new()
+                {
+                    Path = Path.Combine(photos, "centre.png"),
+                    FullPage = true,
+                    Clip = new() { Width = 1280, Height = 1230 },
+                }
+            );
         await page.ClickAsync("#parts >> text=Events");
         await page.Row("decisions", "node2 is lost", "keep-majority").WaitForAsync();
 

@@ -85,7 +85,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             else if (!isAcceptedLoss || (spares.HasFailed && !IsRestore))
                 progress.Skip(problem);
             else if (!IsRestore)
-                progress.Note($"Given up: {problem}");
+                progress.Note($"Given up earlier: {problem}");
         }
     }
 

@@ -251,9 +251,11 @@ internal static class BackupVerbs
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
             await error
                 .WriteLineAsync(
-                    "the original cluster's folder or S3 prefix is unchanged, and erasures will not delete from it: "
-                        + "delete it once no node has it in its settings and no file is missing. "
-                        + "If the nodes keep it for new files, run files adopt and files prune instead"
+                    "the original cluster's folder or S3 prefix is unchanged, and erasures will not delete from it. "
+                        + "If this is a rehearsal, or if that store is lost, there is nothing to do. "
+                        + "Only if the original cluster is gone for good, "
+                        + "delete its store once no node has it in its settings and no file is missing; "
+                        + "or, to keep it for new files, run files adopt and files prune"
                 )
                 .ConfigureAwait(false);
         }

@@ -116,7 +116,8 @@ internal static class NodeVerbs
             "jobs",
             "Shows the newest jobs.",
             Flag("--state", "Queued, running, done, failed or cancelled."),
-            Flag("--id", "One job, with its whole result."),
+            Flag("--kind", "Lists only the jobs of this kind."),
+            Flag("--id", "One job, with its input and its whole result."),
             Limit()
         );
         verb.Add(

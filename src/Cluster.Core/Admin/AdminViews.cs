@@ -33,7 +33,7 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
             "conferences" => await new RoomViews(node, db, arguments, _limit)
                 .ConferencesAsync(sources.Links)
                 .ConfigureAwait(false),
-            "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
+            "jobs" => await new JobViews(node, db).ReadAsync(arguments, _limit).ConfigureAwait(false),
             "feed" => await new FeedOperations(node).ViewAsync(db, _limit).ConfigureAwait(false),
             "effects" => await new EffectOperations(node).ViewAsync(db, _limit).ConfigureAwait(false),
             "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
@@ -97,60 +97,4 @@ internal sealed class AdminViews(NodeState node, AdminSources sources, StoreSess
                     }
             ),
         };
-
-    private async Task<JsonObject> JobsAsync(JobTable table)
-    {
-        if (arguments["id"].Length > 0)
-            return new()
-            {
-                ["jobs"] = ViewFormat.Table(
-                    [
-                        await table.FindAsync(arguments.Id("id")).ConfigureAwait(false)
-                            ?? throw new ArgumentException($"There is no job {arguments["id"]}."),
-                    ],
-                    Row
-                ),
-            };
-        var counts = new JsonObject();
-        var jobs = new List<Job>();
-        var snapshot = node.Membership!.Snapshot;
-        JobState[] states =
-            arguments["state"].Length > 0
-                ? [arguments.Choice<JobState>("state")]
-                : [JobState.Running, JobState.Queued, JobState.Failed, JobState.Done, JobState.Cancelled];
-        foreach (var state in states)
-        {
-            counts[$"{state}".ToLowerInvariant()] = await table.CountAsync(state).ConfigureAwait(false);
-            jobs.AddRange(await table.NewestAsync(state, Math.Max(1, _limit / states.Length)).ConfigureAwait(false));
-        }
-        return new()
-        {
-            ["queue"] = new JsonArray(counts),
-            ["kinds"] = ViewFormat.Table(
-                await new JobKindTable(node.Store, db).ReadAsync(snapshot).ConfigureAwait(false),
-                kind =>
-                    new()
-                    {
-                        ["kind"] = kind.Name,
-                        ["nodes"] = kind.Takers.Count,
-                        ["meanMs"] = Math.Round(kind.MeanMs),
-                    }
-            ),
-            ["jobs"] = ViewFormat.Table(jobs, Row),
-        };
-
-        static JsonObject Row(Job job) =>
-            new()
-            {
-                ["id"] = $"{job.Id}",
-                ["kind"] = job.Kind,
-                ["state"] = $"{job.State}",
-                ["since"] = ViewFormat.Time(job.Since),
-                ["node"] = job.Node,
-                ["attempts"] = job.Attempts,
-                ["progress"] = Math.Round(job.Progress, 2),
-                ["result"] = job.Result,
-                ["error"] = job.Error,
-            };
-    }
 }

@@ -7,7 +7,8 @@ namespace ActorCluster.Admin;
 
 /// <summary>Builds the operators' view of what needs attention.</summary>
 /// <remarks>
-/// It shows what the nodes find now, because a condition is stored late, and not at all while writes fail.
+/// Besides the stored conditions it shows what the nodes find now, because a condition is stored late, and not at all
+/// while writes fail.
 /// </remarks>
 internal sealed class ConditionViews(NodeState node, AdminSources sources, StoreSession db)
 {
@@ -24,17 +25,20 @@ internal sealed class ConditionViews(NodeState node, AdminSources sources, Store
             from finding in uncoded[member.Id]
             select (member.Name, finding),
         ]);
-        return new() { ["conditions"] = ViewFormat.Table(conditions, condition => new()
-                {
-                    ["severity"] = condition.Finding.Severity,
-                    ["code"] = condition.Finding.Code,
-                    ["since"] = ViewFormat.Time(
-                        stored.Find(known => known.IsOpen && known.Key == condition.Key) is { } open
-                            ? DateTimeOffset.FromUnixTimeMilliseconds(open.OpenedAt)
-                            : null
-                    ),
-                    ["nodes"] = condition.Nodes,
-                    ["text"] = condition.Finding.Text,
-                }) };
+        var open = stored.Where(known => known.IsOpen).ToDictionary(known => known.Key);
+        var rows = ViewFormat.Table(conditions.UnionBy(open.Values, condition => condition.Key), condition => new()
+            {
+                ["severity"] = condition.Finding.Severity,
+                ["code"] = condition.Finding.Code,
+                ["since"] = ViewFormat.Time(
+                    open.TryGetValue(condition.Key, out var known)
+                        ? DateTimeOffset.FromUnixTimeMilliseconds(known.OpenedAt)
+                        : null
+                ),
+                ["nodes"] = ConditionsFeature.ConcernsCluster(condition.Finding) ? "" : condition.Nodes,
+                ["text"] = condition.Finding.Text,
+                ["note"] = conditions.Contains(condition) ? "" : "No node finds it now. It closes if that lasts.",
+            });
+        return new() { ["conditions"] = rows };
     }
 }

@@ -52,7 +52,9 @@ internal sealed class JobOperations(NodeState node, IJobs jobs, JobClient client
         return (description, async () =>
         {
             var outcome = await retry().ConfigureAwait(false);
-            return outcome.Done && await client.IsAnsweredAsync(id).ConfigureAwait(false)
+            if (!outcome.Done)
+                return new(false, $"{outcome.Reason} Nothing was retried; only a failed or cancelled job can be.");
+            return await client.IsAnsweredAsync(id).ConfigureAwait(false)
                 ? new(true, $"{outcome.Reason} Warning: {FailedJobs.AnsweredWarning}")
                 : outcome;
         });

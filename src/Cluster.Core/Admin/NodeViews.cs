@@ -40,6 +40,11 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
             .CountBy(job => job.IncarnationId)
             .ToDictionary();
         var findings = await FindingTable.ByIncarnationAsync(db, store).ConfigureAwait(false);
+        var ofCluster = (await FindingTable.ReadCodedAsync(db, store).ConfigureAwait(false))
+            .Select(found => found.Finding)
+            .Concat(sources.Diagnostics.Findings)
+            .Where(ConditionsFeature.ConcernsCluster)
+            .ToList();
         var loads = new PlacementView(
             [.. await media.NodesAsync().ConfigureAwait(false)],
             await media.RoomsAsync().ConfigureAwait(false),
@@ -50,11 +55,11 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         {
             ["nodes"] = ViewFormat.Table(Incarnations(node), incarnation =>
             {
-                var row = Row(
-                    node,
-                    incarnation,
-                    incarnation.Id == node.Membership!.Self.Id ? sources.Diagnostics.Findings : findings[incarnation.Id]
-                );
+                var found =
+                    incarnation.Id == node.Membership!.Self.Id
+                        ? sources.Diagnostics.Findings
+                        : findings[incarnation.Id];
+                var row = Row(node, incarnation, found.Except(ofCluster));
                 var isUp = incarnation.State == IncarnationState.Up;
                 row["shards"] = shards.Count(home => isUp && home.IncarnationId == incarnation.Id);
                 row["conferences"] = loads.Rooms.Count(room => isUp && room.Uses(incarnation.Id));

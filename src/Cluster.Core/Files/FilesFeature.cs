@@ -101,6 +101,8 @@ internal sealed class FilesFeature(
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
+        if (node.Store.IsPostgres)
+            await FollowDatabaseAsync().ConfigureAwait(false);
         await CheckAdoptionAsync().ConfigureAwait(false);
         if (contents.Stores.External.Count > 0)
             await contents.Owners.ClaimAsync().ConfigureAwait(false);
@@ -117,6 +119,20 @@ internal sealed class FilesFeature(
         await Task.WhenAll(contents.Stores.External.Select(ProbeAsync)).ConfigureAwait(false);
         await contents.Lost.CheckAsync(contents, node.Clock, stop).ConfigureAwait(false);
         return NextStep.AfterPeriod;
+    }
+
+    /// <summary>
+    /// If the database has moved or was upgraded, puts this node into the state that a restart would give it.
+    /// </summary>
+    private async Task FollowDatabaseAsync()
+    {
+        var identity = await contents.Owners.RefreshOriginAsync().ConfigureAwait(false);
+        if (node.Origin is not { } before || before.CurrentIdentity == identity)
+            return;
+        var moved = node.Origin = new(identity, before.CurrentIdentity);
+        node.Events.Enqueue(db => moved.WriteAsync(db, node.Store));
+        _usageCheckedAt = null;
+        contents.Strays.ClearCache();
     }
 
     /// <summary>Ends the warning that the database has moved, once <c>files adopt</c> has confirmed the move.</summary>

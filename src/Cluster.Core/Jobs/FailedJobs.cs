@@ -48,6 +48,14 @@ internal sealed class FailedJobs(StoreAddress store, StoreSession db)
         await db.CountAsync($"SELECT count(*) FROM {_answered} WHERE id = @id", ("id", $"{id}")).ConfigureAwait(false)
         > 0;
 
+    /// <summary>Returns those of the jobs that a retry by kind leaves out.</summary>
+    public Task<List<Guid>> AnsweredAmongAsync(IEnumerable<Guid> ids) =>
+        db.ReadAsync(
+            row => Guid.Parse(row.GetString(0)),
+            $"SELECT id FROM {_jobs} j WHERE {store.Sql.Among("j.id", "ids")} AND {IsAnswered}",
+            ("ids", store.Sql.List(ids.Select(id => $"{id}")))
+        );
+
     public Task<long> CountAsync(string kind) =>
         db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = 'Failed' AND kind = @kind", ("kind", kind));
 

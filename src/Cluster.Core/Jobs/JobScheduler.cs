@@ -43,6 +43,9 @@ internal sealed class JobScheduler(
     /// <summary>The number of queued jobs at the last count.</summary>
     public long Queued { get; private set; }
 
+    /// <summary>How many of the <see cref="Queued"/> jobs are not waiting for their delay.</summary>
+    public long Backlog { get; private set; }
+
     /// <summary>The warnings for the diagnostics.</summary>
     public IEnumerable<Finding?> Warnings =>
         [
@@ -51,7 +54,8 @@ internal sealed class JobScheduler(
                 : Finding.Warning(
                     Codes.JobQueueFull,
                     "The job queue is full, so scheduled jobs are not queued. "
-                        + "Start a node that runs the queued kinds, or run: actorcluster jobs cancel --kind KIND"
+                        + "Start a node that runs the queued kinds, raise Cluster:Jobs:QueueMax if they are delayed, "
+                        + "or run: actorcluster jobs cancel --kind KIND"
                 ),
             .. _schedules
                 .Where(s => s.Calendar.After(clock.GetUtcNow()) is null)
@@ -134,6 +138,13 @@ internal sealed class JobScheduler(
         Queued = await connection
             .ReadAsync(db => new JobTable(connection.Store, db).CountAsync(JobState.Queued))
             .ConfigureAwait(false);
+        var delayed =
+            Queued == 0
+                ? 0
+                : await connection
+                    .ReadAsync(db => new JobTable(connection.Store, db).CountDelayedAsync())
+                    .ConfigureAwait(false);
+        Backlog = Math.Max(0, Queued - delayed);
         foreach (var state in (JobState[])[JobState.Done, JobState.Failed, JobState.Cancelled])
         {
             if (

@@ -232,15 +232,28 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public static async Task<Job?> FindAsync(StoreAddress store, StoreReader reader, Guid id) =>
         (await reader.ReadAsync(new(FindSql(store), ("id", $"{id}")), Read).ConfigureAwait(false)).FirstOrDefault();
 
-    /// <summary>Reads the newest jobs in a state. Results are cut at 200 code points, and errors at 400.</summary>
-    public Task<List<Job>> NewestAsync(JobState state, int limit) =>
+    public async Task<string> ReadInputAsync(Guid id) =>
+        $"{await db.ScalarAsync($"SELECT input FROM {_jobs} WHERE id = @id", ("id", $"{id}")).ConfigureAwait(false)}";
+
+    /// <summary>
+    /// Reads the newest jobs in a state, of all kinds if <paramref name="kind"/> is empty. Results are cut at 200 code
+    /// points, and errors at 400.
+    /// </summary>
+    public Task<List<Job>> NewestAsync(JobState state, string kind, int limit) =>
         db.ReadAsync(
             Read,
             $"""
             SELECT {Columns}, substr(said, 1, CASE WHEN state = 'Done' THEN 200 ELSE 400 END) FROM {_jobs}
-            WHERE state = '{state}'
+            WHERE state = '{state}' AND @kind IN ('', kind)
             ORDER BY since DESC LIMIT {limit}
-            """
+            """,
+            ("kind", kind)
+        );
+
+    /// <summary>Counts the queued jobs whose first attempt may not start yet.</summary>
+    public Task<long> CountDelayedAsync() =>
+        db.CountAsync(
+            $"SELECT count(*) FROM {_jobs} WHERE state = 'Queued' AND since > {store.Sql.NowMs} AND attempt = 0"
         );
 
     public Task<long> CountAsync(JobState state) =>

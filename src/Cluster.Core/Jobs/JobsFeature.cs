@@ -75,7 +75,7 @@ internal sealed class JobsFeature(
     /// <summary>A node without any kind, such as a front end, may share the other nodes' configuration.</summary>
     private IEnumerable<string> UnknownKinds =>
         from kind in configuredKinds.Keys
-        where Kinds.Count > 0 && !Kinds.ContainsKey(kind.ToLowerInvariant())
+        where Kinds.Count > 0 && KindNamed(kind) is null
         select $"Cluster:JobKinds:{kind} has no effect on {node.Name}, whose kinds are: {string.Join(", ", Kinds.Keys)}.";
 
     public override void Configure(NodeContext context)
@@ -95,8 +95,12 @@ internal sealed class JobsFeature(
                 $"Cluster:Schedules:{name}:Cron",
                 node.Clock.GetUtcNow()
             );
-        foreach (var (kind, configured) in configuredKinds)
+        foreach (var (name, configured) in configuredKinds)
+        {
+            var kind = KindNamed(name) ?? name;
             KindOptions[kind] = configured.Over(KindOptions.GetValueOrDefault(kind));
+        }
+
         if (KindOptions.SelectMany(kind => kind.Value.Validate(kind.Key)).ToList() is [_, ..] errors)
             throw new ClusterStartException(string.Join(' ', errors));
     }
@@ -111,7 +115,7 @@ internal sealed class JobsFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ObserveCount(Metrics.JobsQueued, () => _scheduler?.Queued ?? 0);
+        node.Meters.ObserveCount(Metrics.JobsQueued, () => _scheduler?.Backlog ?? 0);
         if (Kinds.Count == 0)
             return;
         _worker = new JobWorker(
@@ -158,4 +162,15 @@ internal sealed class JobsFeature(
     }
 
     public override Task StoppedAsync() => _connection.DisposeAsync().AsTask();
+
+    /// <summary>
+    /// The name of an environment variable cannot have a '-' or '.', so a setting may have '_' for them.
+    /// </summary>
+    private string? KindNamed(string setting)
+    {
+        var name = setting.ToLowerInvariant();
+        return Kinds.ContainsKey(name)
+            ? name
+            : Kinds.Keys.FirstOrDefault(kind => kind.Replace('-', '_').Replace('.', '_') == name);
+    }
 }

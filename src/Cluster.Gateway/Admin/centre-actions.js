@@ -47,6 +47,9 @@ export const DEEDS = {
   }, {
     label: t('Retry failed'), question: t('Queue all failed jobs {kind} again?', { kind }),
     follows: t('Those whose workflow has gone on are left out.'), action: 'retry', body: { kind },
+  }, {
+    label: t('Dismiss failed'), question: t('Mark all failed jobs {kind} as cancelled?', { kind }),
+    follows: t('Those whose workflow has gone on are left out.'), action: 'dismiss', body: { kind },
   }],
   jobs: ({ id, kind, state }) => state === 'Done' ? [] : [['Queued', 'Running'].includes(state)
     ? {

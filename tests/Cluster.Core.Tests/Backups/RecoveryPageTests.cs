@@ -93,18 +93,22 @@ public sealed class RecoveryPageTests(ITestOutputHelper output) : IAsyncLifetime
         await ExpectWellAsync(saved.Id);
     }
 
-    [Fact]
-    public async Task After_pg_upgrade_one_command_ends_the_warnings_and_an_older_pg_restore_is_named()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task After_pg_upgrade_one_command_ends_the_warnings_and_an_older_pg_restore_is_named(bool restarts)
     {
         var server = PostgresServer.Separate();
         var oldPrograms = server.Programs;
         await Use(server).StartAsync();
         var (kept, deleted) = (await Site.SendAsync(1_000), await Site.SendAsync(2_000));
-        await Site.Node.StopAsync();
+        if (restarts)
+            await Site.Node.StopAsync();
         server.Upgrade();
-        await Site.StartAsync();
-        await Site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        if (restarts)
+            await Site.StartAsync();
         await Site.WarnsAsync("confirm that with 'actorcluster files adopt --yes'");
+        await Site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await Site.WarnsAsync("stored by the cluster of which this database is a copy");
 
         await FollowAsync("PostgreSQL has had a major upgrade");

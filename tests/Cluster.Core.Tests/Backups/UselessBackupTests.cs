@@ -195,7 +195,7 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
             File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         using var store = await BulkConnection.OpenAsync(server.Store("chat"));
 
-        var refused = await Assert.ThrowsAsync<BackupException>(() =>
+        var refused = await Assert.ThrowsAsync<MissingProgramException>(() =>
             PostgresTools.EnsureServerVersionAsync(store, program, CancellationToken.None)
         );
 

@@ -122,7 +122,8 @@ public sealed class ConditionTests(ITestOutputHelper output) : IDisposable
 
         await nodes[1].StopAsync();
 
-        await nodes[0].ShowsAsync("conditions", "severity code nodes", $"warning {code} ann");
+        await nodes[0].ShowsAsync("conditions", "severity code", $"warning {code}");
+        Assert.Contains("ann up", await nodes[0].SeeAsync("nodes", "name health"));
         await nodes[0].ShowsAsync("events", "kind text", $"condition Warning {code}: ");
         var warnings = (await ToolTests.JsonAsync("check", "--store", net.Store))["warnings"]!.AsArray();
         Assert.Contains(warnings, warning => $"{warning!["kind"]} {warning["code"]}" == $"settings {code}");
@@ -186,8 +187,9 @@ public sealed class ConditionTests(ITestOutputHelper output) : IDisposable
         await nodes[1].StopAsync();
         nodes = await net.StartInOrderAsync("bob", "ann");
         await nodes[0].StopAsync();
-        await nodes[1].ShowsAsync("conditions", "code nodes", $"{Codes.JobsFailed} ann");
+        await nodes[1].ShowsAsync("conditions", "code nodes", $"{Codes.OneCopy} ann");
         _problems = [];
+        await nodes[1].ShowsAsync("conditions", "code note", $"{Codes.OneCopy} No node finds it now");
         await UntilToldAsync("closed");
 
         Assert.Equal(codes, Told("open"));

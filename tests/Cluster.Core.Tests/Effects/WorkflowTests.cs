@@ -32,6 +32,11 @@ public abstract class WorkflowTests(ITestOutputHelper output, PostgresServer? se
         var plain = await jobs.SubmitAsync("shout", "fail");
         await jobs.WaitAsync(plain);
 
+        Assert.Equal(
+            [$"{plain}", $"{answered} Its workflow has gone on, or may have."],
+            await Node.SeeAsync("jobs", "id note", "state=failed")
+        );
+
         var all = await Node.TryAsync("retry", "kind=shout");
 
         Assert.Matches("^Failed jobs that are queued again: 1. Left out, because .*: 1\\.", all.Reason);

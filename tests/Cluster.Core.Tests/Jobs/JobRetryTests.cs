@@ -3,6 +3,7 @@ using System.Diagnostics;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
@@ -88,6 +89,9 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         );
         await net.NotedAsync($"Attempt 1 of job mail {failed[0]!.Id} has failed, and is repeated in 00:00:01: {Cause}");
         await ann.ShowsAsync("conditions", "code text", "jobs-failed Jobs of the kind mail");
+        Assert.Equal(["invalid"], await ann.SeeAsync("jobs", "input", $"id={failed[2]!.Id}"));
+        Assert.Equal(3, (await ann.SeeAsync("jobs", "id", "state=failed", "kind=Mail")).Count);
+        Assert.Empty(await ann.SeeAsync("jobs", "id", "kind=other"));
 
         _provider.IsAway = false;
         Assert.Equal("Failed jobs that are queued again: 3.", (await ann.TryAsync("retry", "kind= Mail")).Reason);
@@ -113,7 +117,8 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         Assert.Equal("The delay is -00:05:00; give 0 to start at once, or up to 366 days.", past.Message);
 
         await ann.StopAsync();
-        var jobs = (await net.StartInOrderAsync("ann"))[0].Get<IJobs>();
+        ann = (await net.StartInOrderAsync("ann"))[0];
+        var jobs = ann.Get<IJobs>();
 
         Assert.InRange(
             (await jobs.WaitAsync(soon))!.Since - before,
@@ -122,6 +127,30 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         );
         Assert.Equal(JobState.Queued, (await jobs.FindAsync(late))!.State);
         Assert.Equal(["soon"], _provider.Sent);
+        Assert.Equal(["It waits until the time shown."], await ann.SeeAsync("jobs", "note", "state=queued"));
+        Assert.Contains(
+            "Nothing was retried",
+            (await ann.TryAsync("retry", $"id={late}")).Reason,
+            StringComparison.Ordinal
+        );
+        await using var connection = new StoreConnection(ann.Node.Store);
+        Assert.Equal(1, await connection.ReadAsync(db => new JobTable(connection.Store, db).CountDelayedAsync()));
+    }
+
+    [Fact]
+    public async Task A_kind_with_a_hyphen_is_configured_by_a_valid_name_of_a_variable()
+    {
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithJob<Mail>("send-mail"),
+            Services = (_, services) => services.AddSingleton(_provider),
+            Settings = (_, options) => options.JobKinds["SEND_MAIL"] = new() { Attempts = 1 },
+        };
+        var jobs = (await net.StartInOrderAsync("ann"))[0].Get<IJobs>();
+        _provider.IsAway = true;
+
+        Assert.Equal(1, (await jobs.WaitAsync(await jobs.SubmitAsync("send-mail")))!.Attempts);
+        Assert.DoesNotContain(net.Notes, note => note.Contains("has no effect", StringComparison.Ordinal));
     }
 
     [Fact]

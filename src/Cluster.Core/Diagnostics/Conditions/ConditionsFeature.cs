@@ -34,6 +34,10 @@ internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) :
 
     private TimeSpan Interval => node.Times.DiagnosticsInterval;
 
+    /// <summary>Returns whether a finding says nothing about the node that has made it.</summary>
+    public static bool ConcernsCluster(Finding finding) =>
+        finding.Code is Codes.JobsFailed or Codes.BackupOld or Codes.BackupUnhosted;
+
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.Run(
             new(TaskNames.Conditions, "Problems are not reported", Interval, _ => StepAsync())

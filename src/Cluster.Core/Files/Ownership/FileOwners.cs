@@ -197,6 +197,17 @@ internal sealed class FileOwners(FileTables tables)
             is [_];
 
     /// <summary>
+    /// Reads the origin again, and returns it. It changes if PostgreSQL is upgraded under a running node.
+    /// </summary>
+    public async Task<string> RefreshOriginAsync()
+    {
+        var origin = (await ReadPlaceAsync().ConfigureAwait(false)).Identity;
+        if (_self?.Origin != origin)
+            _self = null;
+        return origin;
+    }
+
+    /// <summary>
     /// Derives the seal of a secret. The derivation is deliberately slow, so that the table does not help an attacker
     /// to guess a weak secret.
     /// </summary>
@@ -207,18 +218,7 @@ internal sealed class FileOwners(FileTables tables)
     {
         if (_self is { } known)
             return known;
-        var place = await CallFailedException
-            .OfStoreAsync(async () =>
-            {
-                await using var db = await tables.Store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);
-                return IsNode
-                    ? new ServedIdentity(
-                        await tables.Store.Engine.IdentityAsync(db, tables.Store).ConfigureAwait(false),
-                        IsCertain: true
-                    )
-                    : await ServedIdentity.ReadAsync(db, tables.Store).ConfigureAwait(false);
-            })
-            .ConfigureAwait(false);
+        var place = await ReadPlaceAsync().ConfigureAwait(false);
         var seals = Secrets?.Select(DeriveSeal)
             ?? await tables
                 .ReadAsync($"SELECT seal FROM {tables.Owners} ORDER BY at DESC LIMIT 1", row => row.GetString(0))
@@ -226,6 +226,18 @@ internal sealed class FileOwners(FileTables tables)
         // The seal of a cluster without a secret is the empty string.
         return _self = new OwnerIdentity(place.Identity, place.IsCertain, [.. seals.DefaultIfEmpty("")]);
     }
+
+    private Task<ServedIdentity> ReadPlaceAsync() =>
+        CallFailedException.OfStoreAsync(async () =>
+        {
+            await using var db = await tables.Store.OpenAsync(SessionKind.ShortStatements).ConfigureAwait(false);
+            return IsNode
+                ? new ServedIdentity(
+                    await tables.Store.Engine.IdentityAsync(db, tables.Store).ConfigureAwait(false),
+                    IsCertain: true
+                )
+                : await ServedIdentity.ReadAsync(db, tables.Store).ConfigureAwait(false);
+        });
 
     /// <summary>The identity of this process as an owner.</summary>
     /// <param name="Origin">The database's identity.</param>

@@ -130,7 +130,8 @@ internal static class Metrics
     public static readonly Metric JobsQueued = new(
         "actorcluster.jobs.queued",
         "{job}",
-        "The number of queued jobs. Only the node that runs node-controller counts them; other nodes report " + "0."
+        "The number of queued jobs, without those that wait for their delay. "
+            + "Only the node that runs node-controller counts them; other nodes report 0."
     );
 
     public static readonly Metric MediaUp = new(

@@ -1,0 +1,81 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Jobs;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Admin;
+
+/// <summary>Builds the operators' view of jobs: the newest ones, or one with its input.</summary>
+internal sealed class JobViews(NodeState node, StoreSession db)
+{
+    private readonly JobTable _table = new(node.Store, db);
+
+    public Task<JsonObject> ReadAsync(AdminArguments arguments, int limit) =>
+        arguments["id"].Length > 0 ? ReadOneAsync(arguments.Id("id")) : ReadNewestAsync(arguments, limit);
+
+    private async Task<JsonObject> ReadOneAsync(Guid id)
+    {
+        var job = await _table.FindAsync(id).ConfigureAwait(false)
+            ?? throw new ArgumentException($"There is no job {id}.");
+        var rows = await RowsAsync([job]).ConfigureAwait(false);
+        rows[0]!["input"] = await _table.ReadInputAsync(id).ConfigureAwait(false);
+        return new() { ["jobs"] = rows };
+    }
+
+    private async Task<JsonObject> ReadNewestAsync(AdminArguments arguments, int limit)
+    {
+        var counts = new JsonObject();
+        var jobs = new List<Job>();
+        var wantedKind = arguments["kind"].ToLowerInvariant();
+        JobState[] states =
+            arguments["state"].Length > 0
+                ? [arguments.Choice<JobState>("state")]
+                : [JobState.Running, JobState.Queued, JobState.Failed, JobState.Done, JobState.Cancelled];
+        foreach (var state in states)
+        {
+            counts[$"{state}".ToLowerInvariant()] = await _table.CountAsync(state).ConfigureAwait(false);
+            jobs.AddRange(
+                await _table.NewestAsync(state, wantedKind, Math.Max(1, limit / states.Length)).ConfigureAwait(false)
+            );
+        }
+
+        return new()
+        {
+            ["queue"] = new JsonArray(counts),
+            ["kinds"] = ViewFormat.Table(
+                await new JobKindTable(node.Store, db).ReadAsync(node.Snapshot).ConfigureAwait(false),
+                kind =>
+                    new()
+                    {
+                        ["kind"] = kind.Name,
+                        ["nodes"] = kind.Takers.Count,
+                        ["meanMs"] = Math.Round(kind.MeanMs),
+                    }
+            ),
+            ["jobs"] = await RowsAsync(jobs).ConfigureAwait(false),
+        };
+    }
+
+    private async Task<JsonArray> RowsAsync(List<Job> jobs)
+    {
+        var failed = jobs.Where(job => job.State == JobState.Failed).Select(job => job.Id);
+        var answered = await _table.Failed.AnsweredAmongAsync(failed).ConfigureAwait(false);
+        var now = TimeProvider.System.GetUtcNow();
+        return ViewFormat.Table(jobs, job => new()
+            {
+                ["id"] = $"{job.Id}",
+                ["kind"] = job.Kind,
+                ["state"] = $"{job.State}",
+                ["since"] = ViewFormat.Time(job.Since),
+                ["node"] = job.Node,
+                ["attempts"] = job.Attempts,
+                ["progress"] = Math.Round(job.Progress, 2),
+                ["result"] = job.Result,
+                ["error"] = job.Error,
+                ["note"] =
+                    answered.Contains(job.Id) ? "Its workflow has gone on, or may have."
+                    : job.State == JobState.Queued && job.Since > now ? "It waits until the time shown."
+                    : "",
+            });
+    }
+}
