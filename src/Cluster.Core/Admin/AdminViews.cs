@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnostics;
 using ActorCluster.Events;
-using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 using ActorCluster.UserData;
