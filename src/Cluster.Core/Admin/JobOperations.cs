@@ -54,8 +54,8 @@ internal sealed class JobOperations(NodeState node, IJobs jobs, JobClient client
             var outcome = await retry().ConfigureAwait(false);
             if (!outcome.Done)
                 return new(false, $"{outcome.Reason} Nothing was retried; only a failed or cancelled job can be.");
-            return await client.IsAnsweredAsync(id).ConfigureAwait(false)
-                ? new(true, $"{outcome.Reason} Warning: {FailedJobs.AnsweredWarning}")
+            return await client.RetryWarningAsync(id).ConfigureAwait(false) is { } warning
+                ? new(true, $"{outcome.Reason} Warning: {warning}")
                 : outcome;
         });
     }
@@ -81,7 +81,7 @@ internal sealed class JobOperations(NodeState node, IJobs jobs, JobClient client
                 false,
                 $"{older} runs an older release, which does not record whose workflow has gone on. Update it, or retry by id."
             );
-        var failed = await node
+        var (failed, ignored) = await node
             .AdminConnection.ReadAsync(db => new FailedJobs(node.Store, db).CountAsync(kind))
             .ConfigureAwait(false);
         if (failed == 0)
@@ -92,7 +92,12 @@ internal sealed class JobOperations(NodeState node, IJobs jobs, JobClient client
             failed > count
                 ? $" Left out, because their workflows have gone on, or may have: {failed - count}. Retry those by id, if at all."
                 : "";
-        return new(count > 0, $"Failed jobs that are queued again: {count}.{leftOut}");
+        var untold =
+            ignored > 0
+                ? $" Warning: entities have ignored the failure of {ignored}, and will not learn the new result. "
+                    + "If one waits for it, send it a command."
+                : "";
+        return new(count > 0, $"Failed jobs that are queued again: {count}.{leftOut}{untold}");
     }
 
     /// <summary>

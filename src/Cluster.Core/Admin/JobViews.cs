@@ -25,7 +25,7 @@ internal sealed class JobViews(NodeState node, StoreSession db)
     private async Task<JsonObject> ReadNewestAsync(AdminArguments arguments, int limit)
     {
         var counts = new JsonObject();
-        var jobs = new List<Job>();
+        List<(int Place, Job Job)> newest = [];
         var wantedKind = arguments["kind"].ToLowerInvariant();
         JobState[] states =
             arguments["state"].Length > 0
@@ -33,12 +33,17 @@ internal sealed class JobViews(NodeState node, StoreSession db)
                 : [JobState.Running, JobState.Queued, JobState.Failed, JobState.Done, JobState.Cancelled];
         foreach (var state in states)
         {
-            counts[$"{state}".ToLowerInvariant()] = await _table.CountAsync(state).ConfigureAwait(false);
-            jobs.AddRange(
-                await _table.NewestAsync(state, wantedKind, Math.Max(1, limit / states.Length)).ConfigureAwait(false)
-            );
+            counts[$"{state}".ToLowerInvariant()] = await _table.CountAsync(state, wantedKind).ConfigureAwait(false);
+            newest.AddRange((await _table.NewestAsync(state, wantedKind, limit).ConfigureAwait(false)).Index());
         }
 
+        // The states share the rows in turns, and each gets at least one.
+        var jobs = newest
+            .OrderBy(found => found.Place)
+            .TakeWhile((found, taken) => taken < limit || found.Place == 0)
+            .Select(found => found.Job)
+            .OrderBy(job => Array.IndexOf(states, job.State))
+            .ToList();
         return new()
         {
             ["queue"] = new JsonArray(counts),
@@ -59,7 +64,7 @@ internal sealed class JobViews(NodeState node, StoreSession db)
     private async Task<JsonArray> RowsAsync(List<Job> jobs)
     {
         var failed = jobs.Where(job => job.State == JobState.Failed).Select(job => job.Id);
-        var answered = await _table.Failed.AnsweredAmongAsync(failed).ConfigureAwait(false);
+        var answers = await _table.Failed.ReadAnswersAsync(failed).ConfigureAwait(false);
         var now = TimeProvider.System.GetUtcNow();
         return ViewFormat.Table(jobs, job => new()
             {
@@ -73,7 +78,7 @@ internal sealed class JobViews(NodeState node, StoreSession db)
                 ["result"] = job.Result,
                 ["error"] = job.Error,
                 ["note"] =
-                    answered.Contains(job.Id) ? "Its workflow has gone on, or may have."
+                    answers.TryGetValue(job.Id, out var answer) ? FailedJobs.WarningFor(answer)
                     : job.State == JobState.Queued && job.Since > now ? "It waits until the time shown."
                     : "",
             });

@@ -164,12 +164,13 @@ internal sealed class EffectDispatcher
             effect.Body.Trace ?? ""
         );
 
-    /// <summary>A rule that has seen an outcome has decided itself to do nothing, so that is no lost work.</summary>
     private void Drop(WaitingEffect effect, string reason)
     {
         _log.Rejected(effect, reason);
-        if (effect.OutcomeBytes is null)
-            Dropped.Add(effect);
+        if (DroppedEffects.LostWorkOf(effect, reason) is not { } lost)
+            return;
+        _log.Dropped(lost);
+        Dropped.Add(lost);
     }
 
     private Task WriteAsync(StoreStatement statement) =>

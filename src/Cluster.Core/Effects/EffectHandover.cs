@@ -84,14 +84,15 @@ internal sealed class EffectHandover(
             throw;
         }
 
+        if (effect.AwaitsJob && outcome.Rejection is not null)
+        {
+            var made = answer is null ? FailureAnswer.Ignored : FailureAnswer.Answered;
+            var record = FailedJobs.Record(_journal.Store, effect.Place.Id, made);
+            await kinds.Journal.WriteAsync(new StatementWork(record, CancellationToken.None)).ConfigureAwait(false);
+        }
+
         if (answer is not { } command)
             return outcome;
-        if (effect.AwaitsJob && outcome.Rejection is not null)
-            await kinds
-                .Journal.WriteAsync(
-                    new StatementWork(FailedJobs.MarkAnswered(_journal.Store, effect.Place.Id), CancellationToken.None)
-                )
-                .ConfigureAwait(false);
         var reply = await SendAsync(effect, command, user: null).ConfigureAwait(false);
         // A deleted sender drops the outcome, so the log must tell what the receiver has said.
         return reply?.Rejection == JsonResult.Deleted ? outcome : reply;

@@ -36,14 +36,19 @@ internal sealed partial class EffectLog(ILogger log)
         var sender = Shown(effect.Sender);
         var receiver = Shown(effect.Receiver);
         var text = OneLine.Sanitize(reason);
-        var lacksRoom =
-            EffectAddress.GroupOf(effect.Receiver) == EffectAddress.Rooms && reason == nameof(RoomRefusal.NotInRoom);
         if (effect.OutcomeBytes is null)
             EffectRejected(log, sender, receiver, text);
         else
             OutcomeUnused(log, receiver, sender, text);
+    }
+
+    /// <summary>Warns if the work was a message to a room that does not exist.</summary>
+    public void Dropped(LostWork lost)
+    {
+        var lacksRoom =
+            EffectAddress.GroupOf(lost.Receiver) == EffectAddress.Rooms && lost.Reason == nameof(RoomRefusal.NotInRoom);
         if (lacksRoom && _missingRoom.IsDue())
-            RoomMissing(log, sender, receiver);
+            RoomMissing(log, Shown(lost.Sender), Shown(lost.Receiver));
     }
 
     [LoggerMessage(

@@ -37,7 +37,8 @@ public interface IJobs
     Task<bool> CancelAsync(Guid id, CancellationToken cancel = default);
 
     /// <summary>
-    /// Queues a failed or cancelled job again. Returns false for any other job. If an entity has already reacted to the
+    /// Queues a failed or cancelled job again. Returns false for any other job. If an entity has already been told of
+    /// the
     /// job's failure, it does not learn the new result, and the node logs a warning.
     /// </summary>
     Task<bool> RetryAsync(Guid id, CancellationToken cancel = default);

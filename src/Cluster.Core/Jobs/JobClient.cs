@@ -97,16 +97,18 @@ internal sealed partial class JobClient(
 
     public async Task<bool> RetryAsync(Guid id, CancellationToken cancel = default)
     {
-        var isAnswered = await IsAnsweredAsync(id, cancel).ConfigureAwait(false);
+        var warning = await RetryWarningAsync(id, cancel).ConfigureAwait(false);
         var isQueued = await CallAsync(writes: true, table => table.RetryAsync(id), cancel).ConfigureAwait(false);
-        if (isQueued && isAnswered)
-            LogAnsweredJobRetried(log, id, FailedJobs.AnsweredWarning);
+        if (isQueued && warning is not null)
+            LogAnsweredJobRetried(log, id, warning);
         return isQueued;
     }
 
-    /// <summary>Returns whether a job's workflow has gone on; see <see cref="FailedJobs"/>.</summary>
-    public Task<bool> IsAnsweredAsync(Guid id, CancellationToken cancel = default) =>
-        CallAsync(writes: false, table => table.Failed.IsAnsweredAsync(id), cancel);
+    /// <summary>Returns a warning if an entity has already got the job's outcome, and otherwise null.</summary>
+    public async Task<string?> RetryWarningAsync(Guid id, CancellationToken cancel = default) =>
+        (await CallAsync(writes: false, table => table.Failed.ReadAnswersAsync([id]), cancel).ConfigureAwait(false))
+            .Values.Select(FailedJobs.WarningFor)
+            .FirstOrDefault();
 
     [LoggerMessage(1703, LogLevel.Warning, "Job {Id} is queued again. {Warning}", EventName = "AnsweredJobRetried")]
     private static partial void LogAnsweredJobRetried(ILogger log, Guid id, string warning);

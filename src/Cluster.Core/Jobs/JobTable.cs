@@ -237,15 +237,15 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
 
     /// <summary>
     /// Reads the newest jobs in a state, of all kinds if <paramref name="kind"/> is empty. Results are cut at 200 code
-    /// points, and errors at 400.
+    /// points, and errors at 400. Among the queued jobs of one kind, those that have failed come first.
     /// </summary>
     public Task<List<Job>> NewestAsync(JobState state, string kind, int limit) =>
         db.ReadAsync(
             Read,
             $"""
             SELECT {Columns}, substr(said, 1, CASE WHEN state = 'Done' THEN 200 ELSE 400 END) FROM {_jobs}
-            WHERE state = '{state}' AND @kind IN ('', kind)
-            ORDER BY since DESC LIMIT {limit}
+            WHERE state = '{state}' {OfKind(kind)}
+            ORDER BY {(state == JobState.Queued && kind.Length > 0 ? "failures = 0," : "")} since DESC LIMIT {limit}
             """,
             ("kind", kind)
         );
@@ -256,8 +256,9 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             $"SELECT count(*) FROM {_jobs} WHERE state = 'Queued' AND since > {store.Sql.NowMs} AND attempt = 0"
         );
 
-    public Task<long> CountAsync(JobState state) =>
-        db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = '{state}'");
+    /// <summary>Counts the jobs in a state, of all kinds if <paramref name="kind"/> is empty.</summary>
+    public Task<long> CountAsync(JobState state, string kind = "") =>
+        db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = '{state}' {OfKind(kind)}", ("kind", kind));
 
     /// <summary>
     /// Deletes up to <paramref name="limit"/> jobs in a state, beyond the newest <paramref name="keep"/>. Returns their
@@ -288,6 +289,8 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
 
     private string NextSince(JobOutcome end) =>
         end == JobOutcome.Requeued ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";
+
+    private static string OfKind(string kind) => kind.Length > 0 ? "AND kind = @kind" : "";
 
     private static string FindSql(StoreAddress store) =>
         $"SELECT {Columns}, said FROM {store.Table(JobSchema.Jobs)} WHERE id = @id";

@@ -104,7 +104,7 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
                 : "it was switched by an operator, moved back to a preferred node, or left a draining node";
         }
         if (row.IncarnationId == 0)
-            return "its previous node had stopped, or could not start it";
+            return "its previous node has released it, as in a graceful shutdown";
         return snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } previous
             ? $"{previous.Name} is down: {previous.DownReason}"
             : $"{row.Node} did not renew its term";

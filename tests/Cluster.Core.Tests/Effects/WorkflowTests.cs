@@ -3,6 +3,7 @@ using System.Diagnostics;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
+using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
@@ -33,7 +34,7 @@ public abstract class WorkflowTests(ITestOutputHelper output, PostgresServer? se
         await jobs.WaitAsync(plain);
 
         Assert.Equal(
-            [$"{plain}", $"{answered} Its workflow has gone on, or may have."],
+            [$"{plain}", $"{answered} {FailedJobs.WarningFor(FailureAnswer.Answered)}"],
             await Node.SeeAsync("jobs", "id note", "state=failed")
         );
 
@@ -53,6 +54,51 @@ public abstract class WorkflowTests(ITestOutputHelper output, PostgresServer? se
         );
         await Net.NotedAsync($"Job {answered} is queued again.");
         Assert.Equal(2, (await jobs.WaitAsync(answered))!.Attempts);
+    }
+
+    [Fact]
+    public async Task A_job_whose_failure_a_rule_has_ignored_is_a_warning_and_so_is_its_retry()
+    {
+        Rules = new HopefulAgents();
+        await StartAsync();
+        await SendAsync("a", new("", "job shout fail"));
+        await DeliveredAsync();
+        var id = Guid.Parse((string)Store.Execute("SELECT id FROM ac_job")!);
+        await using var connection = new StoreConnection(Node.Node.Store);
+        Assert.Single(await connection.ReadAsync(db => new FailedJobs(connection.Store, db).WarningsAsync()));
+
+        var all = await Node.TryAsync("retry", "kind=shout");
+        await Node.Get<IJobs>().WaitAsync(id);
+        var one = await Node.TryAsync("retry", $"id={id}");
+
+        Assert.Matches("again: 1. Warning: entities have ignored the failure of 1, and will not learn", all.Reason);
+        Assert.Matches("Warning: Its entity has ignored the failure, and will not learn", one.Reason);
+    }
+
+    [Theory]
+    [InlineData("no rule", true)]
+    [InlineData("ignores", true)]
+    [InlineData("answers", false)]
+    public async Task A_rejected_message_is_a_warning_unless_a_rule_takes_it_up(string rule, bool warns)
+    {
+        Rules = rule switch
+        {
+            "ignores" => new HopefulAgents(),
+            "answers" => new AskingAgents(),
+            _ => Rules,
+        };
+        await StartAsync();
+
+        await SendAsync("a", new("", "room nowhere hello"));
+        await DeliveredAsync();
+
+        if (warns)
+            await Net.NotedAsync("because that room does not exist");
+        await TestCluster.UntilAsync(
+            "the warnings are as expected",
+            () => string.Concat(Node.Get<EffectsFeature>().Warnings.Select(warning => warning?.Subject)),
+            subjects => subjects == (warns ? "agent to room" : "")
+        );
     }
 
     [Fact]
@@ -113,5 +159,11 @@ public abstract class WorkflowTests(ITestOutputHelper output, PostgresServer? se
         await using var transaction = await connection.BeginTransactionAsync();
         await Node.Get<IEffects>().AddAsync(transaction, [effect]);
         await transaction.CommitAsync();
+    }
+
+    /// <summary>Reacts only to success.</summary>
+    private sealed class HopefulAgents : Agents, IEntityRules<Agent, Say, Say>
+    {
+        public Say? OnOutcome(EffectOutcome outcome) => outcome.Rejection is null ? new("done") : null;
     }
 }

@@ -92,6 +92,7 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         Assert.Equal(["invalid"], await ann.SeeAsync("jobs", "input", $"id={failed[2]!.Id}"));
         Assert.Equal(3, (await ann.SeeAsync("jobs", "id", "state=failed", "kind=Mail")).Count);
         Assert.Empty(await ann.SeeAsync("jobs", "id", "kind=other"));
+        Assert.Equal(3, (await ann.SeeAsync("jobs", "id", "limit=3")).Count);
 
         _provider.IsAway = false;
         Assert.Equal("Failed jobs that are queued again: 3.", (await ann.TryAsync("retry", "kind= Mail")).Reason);
@@ -135,6 +136,26 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         );
         await using var connection = new StoreConnection(ann.Node.Store);
         Assert.Equal(1, await connection.ReadAsync(db => new JobTable(connection.Store, db).CountDelayedAsync()));
+    }
+
+    [Fact]
+    public async Task A_job_that_keeps_failing_is_a_condition_and_is_listed_before_the_delayed_ones()
+    {
+        await using var net = NewNet(new() { Attempts = 100, BackoffMax = TimeSpan.FromSeconds(1) });
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        _provider.IsAway = true;
+        await ann.Get<IDelayedJobs>().SubmitAfterAsync(TimeSpan.FromDays(1), "mail");
+        var id = await ann.Get<IJobs>().SubmitAsync("mail");
+
+        await ann.ShowsAsync("conditions", "code text", "jobs-failing Jobs of the kind mail keep failing");
+
+        await TestCluster.UntilAsync<List<string>>(
+            "it is listed first",
+            () => ann.SeeAsync("jobs", "id", "state=queued", "kind=mail"),
+            ids => ids is [var first, _] && first == $"{id}"
+        );
+        _provider.IsAway = false;
+        await TestCluster.UntilAsync("nothing is left to warn of", () => ann.Status.Findings.IsEmpty);
     }
 
     [Fact]

@@ -23,6 +23,14 @@ internal static partial class PostgresTools
     )
     {
         var server = VersionOf(store);
+        var actual = await store
+            .Db.CountAsync("SELECT current_setting('server_version_num')::bigint / 10000")
+            .ConfigureAwait(false);
+        if (actual != server)
+            throw new BackupException(
+                $"The server has version {actual}, but its pooler still announces {server}, which misleads {program}. "
+                    + "Restart the pooler, such as PgBouncer."
+            );
         var found = await VersionOfAsync(ResolveProgram(store, program), cancel).ConfigureAwait(false);
         return found == server
             ? server

@@ -36,7 +36,7 @@ internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) :
 
     /// <summary>Returns whether a finding says nothing about the node that has made it.</summary>
     public static bool ConcernsCluster(Finding finding) =>
-        finding.Code is Codes.JobsFailed or Codes.BackupOld or Codes.BackupUnhosted;
+        finding.Code is Codes.JobsFailed or Codes.JobsFailing or Codes.BackupOld or Codes.BackupUnhosted;
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.Run(
@@ -69,6 +69,7 @@ internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) :
             // The grace ends in time to keep open a condition that this node has taken over.
             .. await _backups.CheckAsync(db, grace: 2 * Interval).ConfigureAwait(false),
             .. await new FailedJobs(node.Store, db).WarningsAsync().ConfigureAwait(false),
+            .. await new FailedJobs(node.Store, db).FailingWarningsAsync().ConfigureAwait(false),
         ];
 
     private async Task<List<(Condition? Known, Condition? Next)>> ReadChangesAsync(StoreSession db)

@@ -117,6 +117,10 @@ internal static class Codes
     /// <value>Warning</value>
     public const string JobsFailed = "jobs-failed";
 
+    /// <summary>A job has failed five times, and is still retried.</summary>
+    /// <value>Warning</value>
+    public const string JobsFailing = "jobs-failing";
+
     /// <summary>Jobs keep running although they were cancelled.</summary>
     /// <value>Warning</value>
     public const string JobsHang = "jobs-hang";
@@ -133,7 +137,7 @@ internal static class Codes
     /// <value>Warning</value>
     public const string EffectStuck = "effect-stuck";
 
-    /// <summary>Within the last hour, a receiver has rejected an effect of which no rule learns.</summary>
+    /// <summary>Within the last hour, a receiver has rejected an effect, and no rule has taken that up.</summary>
     /// <value>Warning</value>
     public const string EffectsDropped = "effects-dropped";
 
