@@ -23,7 +23,7 @@ internal sealed class PostgresRestore : RestoreMethod
     )
     {
         using var target = await BulkConnection.OpenAsync(store).ConfigureAwait(false);
-        var server = ((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major;
+        var server = PostgresTools.VersionOf(target);
         if (server < backup.Manifest.PostgresVersion)
             throw new BackupException(
                 $"The backup was made from PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. "

@@ -13,6 +13,11 @@ internal sealed class JobViews(NodeState node, StoreSession db)
     public Task<JsonObject> ReadAsync(AdminArguments arguments, int limit) =>
         arguments["id"].Length > 0 ? ReadOneAsync(arguments.Id("id")) : ReadNewestAsync(arguments, limit);
 
+    private static string NoteOn(FailureAnswer answer) =>
+        answer == FailureAnswer.Answered
+            ? "Its workflow has gone on, or may have."
+            : "Its entity has ignored the failure.";
+
     private async Task<JsonObject> ReadOneAsync(Guid id)
     {
         var job = await _table.FindAsync(id).ConfigureAwait(false)
@@ -78,7 +83,7 @@ internal sealed class JobViews(NodeState node, StoreSession db)
                 ["result"] = job.Result,
                 ["error"] = job.Error,
                 ["note"] =
-                    answers.TryGetValue(job.Id, out var answer) ? FailedJobs.WarningFor(answer)
+                    answers.TryGetValue(job.Id, out var answer) ? NoteOn(answer)
                     : job.State == JobState.Queued && job.Since > now ? "It waits until the time shown."
                     : "",
             });

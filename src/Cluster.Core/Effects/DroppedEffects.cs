@@ -23,7 +23,7 @@ internal sealed class DroppedEffects
         select Finding.Warning(
             Codes.EffectsDropped,
             $"Effects from {route.Key} were rejected within the last hour, and are dropped. "
-                + "The log has each with its reason (events 2381 and 2382).",
+                + "The log has each with its reason (events 2381 and 2382, at the level Information).",
             route.Key
         );
 

@@ -106,7 +106,7 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
         if (row.IncarnationId == 0)
             return "its previous node has released it, as in a graceful shutdown";
         return snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } previous
-            ? $"{previous.Name} is down: {previous.DownReason}"
+            ? $"{previous.Name} {(previous.Name == newHolder.Name ? "has restarted" : "is down")}: {previous.DownReason}"
             : $"{row.Node} did not renew its term";
     }
 }

@@ -204,6 +204,26 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
+    public async Task A_process_that_outlives_an_upgrade_takes_the_new_pg_dump()
+    {
+        using var server = PostgresServer.Separate();
+        var address = server.Store("chat");
+        var before = await CheckAsync();
+
+        server.Upgrade();
+
+        Assert.InRange(before, 1, 17);
+        Assert.Equal(18, await CheckAsync());
+
+        async Task<int> CheckAsync()
+        {
+            using var store = await BulkConnection.OpenAsync(address);
+            return await PostgresTools.EnsureServerVersionAsync(store, $"{server.Programs}/pg_dump", default);
+        }
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
     public async Task The_program_of_the_server_is_taken_in_place_of_a_wrapper_that_prefers_a_newer_one()
     {
         using var server = new PostgresServer();

@@ -34,7 +34,7 @@ public abstract class WorkflowTests(ITestOutputHelper output, PostgresServer? se
         await jobs.WaitAsync(plain);
 
         Assert.Equal(
-            [$"{plain}", $"{answered} {FailedJobs.WarningFor(FailureAnswer.Answered)}"],
+            [$"{plain}", $"{answered} Its workflow has gone on, or may have."],
             await Node.SeeAsync("jobs", "id note", "state=failed")
         );
 

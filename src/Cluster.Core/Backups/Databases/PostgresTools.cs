@@ -42,6 +42,20 @@ internal static partial class PostgresTools
             );
     }
 
+    /// <summary>
+    /// Returns the major version that was announced to this connection. Npgsql's own property has that of the process's
+    /// first connection, which an upgrade outdates.
+    /// </summary>
+    public static int VersionOf(BulkConnection store) =>
+        int.Parse(
+            string.Concat(
+                ((NpgsqlConnection)store.Db.Connection)
+                    .PostgresParameters["server_version"]
+                    .TakeWhile(char.IsAsciiDigit)
+            ),
+            CultureInfo.InvariantCulture
+        );
+
     /// <summary>Checks that <c>pg_restore</c> is new enough to read a backup.</summary>
     /// <exception cref="MissingProgramException">
     /// It is older than the server from which the backup was made.
@@ -141,9 +155,6 @@ internal static partial class PostgresTools
         var major = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(printed.ToArray())).Groups[1].Value;
         return int.TryParse(major, CultureInfo.InvariantCulture, out var version) ? version : 0;
     }
-
-    private static int VersionOf(BulkConnection store) =>
-        ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
 
     private static async Task RunAsync(ProcessStartInfo start, Func<Stream, Task> read, CancellationToken cancel)
     {
