@@ -40,9 +40,10 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
             .CountBy(job => job.IncarnationId)
             .ToDictionary();
         var findings = await FindingTable.ByIncarnationAsync(db, store).ConfigureAwait(false);
+        var own = sources.Diagnostics.Findings;
         var ofCluster = (await FindingTable.ReadCodedAsync(db, store).ConfigureAwait(false))
             .Select(found => found.Finding)
-            .Concat(sources.Diagnostics.Findings)
+            .Concat(own)
             .Where(ConditionsFeature.ConcernsCluster)
             .ToList();
         var loads = new PlacementView(
@@ -55,10 +56,7 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         {
             ["nodes"] = ViewFormat.Table(Incarnations(node), incarnation =>
             {
-                var found =
-                    incarnation.Id == node.Membership!.Self.Id
-                        ? sources.Diagnostics.Findings
-                        : findings[incarnation.Id];
+                var found = incarnation.Id == node.Membership!.Self.Id ? own : findings[incarnation.Id];
                 var row = Row(node, incarnation, found.Except(ofCluster));
                 var isUp = incarnation.State == IncarnationState.Up;
                 row["shards"] = shards.Count(home => isUp && home.IncarnationId == incarnation.Id);

@@ -34,11 +34,13 @@ internal sealed class NotificationsFeature(
         context.WhileServing.Start(stop => watch.RunAsync(membership, IsOldestReachableHost, stop), context.Log);
 
         // The notifier is a controller (a cluster singleton), and none runs while the database is unavailable. So the
-        // outage is reported by the oldest reachable node among those that can host the notifier.
+        // outage is reported by the oldest reachable node among those that can host the notifier. This node counts
+        // even if the outage has begun before it could read who the hosts are.
         bool IsOldestReachableHost() =>
             membership
                 .Snapshot.Members.FirstOrDefault(row =>
-                    controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row)
+                    row.Id == membership.Self.Id
+                    || (controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row))
                 )
                 ?.Id == membership.Self.Id;
     }

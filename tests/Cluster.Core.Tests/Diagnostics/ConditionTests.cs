@@ -125,8 +125,11 @@ public sealed class ConditionTests(ITestOutputHelper output) : IDisposable
         await nodes[0].ShowsAsync("conditions", "severity code", $"warning {code}");
         Assert.Contains("ann up", await nodes[0].SeeAsync("nodes", "name health"));
         await nodes[0].ShowsAsync("events", "kind text", $"condition Warning {code}: ");
-        var warnings = (await ToolTests.JsonAsync("check", "--store", net.Store))["warnings"]!.AsArray();
-        Assert.Contains(warnings, warning => $"{warning!["kind"]} {warning["code"]}" == $"settings {code}");
+        await TestCluster.UntilAsync(
+            "the tool's check has it, once bob's only backup is too old",
+            async () => (await ToolTests.JsonAsync("check", "--store", net.Store))["warnings"]!.AsArray(),
+            warnings => warnings.Any(warning => $"{warning!["kind"]} {warning["code"]}" == $"settings {code}")
+        );
     }
 
     [Fact]
