@@ -70,7 +70,7 @@ internal sealed class UnreadFeature(
 
     private BackgroundTask TaskOf(string name, string consequence, IJournalFollower follower)
     {
-        var cleanedUpAt = node.Clock.GetTimestamp();
+        var cleanUps = new SweepPace(s_cleanUpEvery, node.Clock);
         return new(name, consequence, follower is ReplyWriter ? s_indexRepliesEvery : s_pollEvery, StepAsync)
         {
             ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, CapabilityOf(name))),
@@ -80,12 +80,8 @@ internal sealed class UnreadFeature(
         async Task<NextStep> StepAsync(CancellationToken stop)
         {
             var hasMore = await follower.StepAsync(stop).ConfigureAwait(false);
-            if (node.Clock.GetElapsedTime(cleanedUpAt) >= s_cleanUpEvery)
-            {
-                await follower.CleanUpAsync(stop).ConfigureAwait(false);
-                cleanedUpAt = node.Clock.GetTimestamp();
-            }
-
+            if (cleanUps.IsDue)
+                cleanUps.Record(await follower.CleanUpAsync(stop).ConfigureAwait(false));
             return NextStep.SoonIf(hasMore);
         }
     }

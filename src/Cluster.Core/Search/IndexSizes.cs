@@ -38,8 +38,8 @@ internal sealed record IndexSizes
     public TimeSpan RebuildAfter { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How often one segment is compared with the journal. The retention deletes messages without writing an event, so
-    /// only a comparison detects that.
+    /// How often one segment is compared with the journal, during a pass. The retention deletes messages without writing
+    /// an event, so only a comparison detects that.
     /// </summary>
     public TimeSpan CompareEvery { get; init; } = TimeSpan.FromSeconds(10);
 

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using ActorCluster.Common;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
@@ -24,7 +24,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private readonly IndexTables _tables;
     private readonly IndexWriter _writer;
     private readonly FinishedErasures _erasures;
-    private long _comparedAt = Stopwatch.GetTimestamp();
+    private readonly SweepPace _comparisons;
 
     /// <summary>
     /// The <see cref="Segment.After"/> of the segment that was last compared with the journal, or -1 for none.
@@ -38,6 +38,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
     {
         _store = store;
         _sizes = sizes;
+        _comparisons = new(sizes.CompareEvery, TimeProvider.System);
         _reader = new StoreReader(store, connectionsMax: 1);
         _rows = new MessageRows(store, _reader);
         _tables = new IndexTables(store);
@@ -166,11 +167,11 @@ internal sealed class SearchIndexer : IAsyncDisposable
     /// </summary>
     private async Task<Segment?> FindShrunkenAsync(List<Segment> segments)
     {
-        if (segments.Count == 0 || Stopwatch.GetElapsedTime(_comparedAt) < _sizes.CompareEvery)
+        if (segments.Count == 0 || !_comparisons.IsDue)
             return null;
         var segment = segments.Find(later => later.After > _lastComparedAfter) ?? segments[0];
         _lastComparedAfter = segment.After;
-        _comparedAt = Stopwatch.GetTimestamp();
+        _comparisons.Record(hasMore: segment != segments[^1]);
         return await _rows.CountAsync(segment).ConfigureAwait(false) == segment.Messages ? null : segment;
     }
 

@@ -82,8 +82,7 @@ internal static class AkkaDefaults
                         # The membership table decides which nodes may join, and when to try another member.
                         retry-unsuccessful-join-after = off
                         min-nr-of-members = 1
-                        # The scheduler rounds an interval up to its next tick, so these are 200 and 100 ms with ticks
-                        # of 10, 50 or 100 ms.
+                        # With scheduler ticks of 100 ms, all three run at every tick.
                         gossip-interval = 190ms
                         leader-actions-interval = 90ms
                         unreachable-nodes-reaper-interval = 190ms

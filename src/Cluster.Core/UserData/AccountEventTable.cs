@@ -62,7 +62,11 @@ internal sealed class AccountEventTable(NodeState node)
                 $"SELECT 1 FROM {_table} WHERE kind = '{SignedOut}' AND user_name = @user AND session = @session",
                 ("user", user),
                 ("session", session)
-            ),
+            )
+            {
+                IsLookup = true,
+                ForcesIndex = true,
+            },
             rows => rows.ReadAsync()
         );
 

@@ -18,7 +18,11 @@ public sealed class LookupPlanTests : IDisposable
 
     public LookupPlanTests()
     {
-        _server.Restart("autovacuum=off");
+        _server.Restart(
+            "autovacuum=off",
+            "shared_preload_libraries=pg_stat_statements",
+            "pg_stat_statements.track_planning=on"
+        );
         _store = new TestStore(_server.Store("public", "Maximum Pool Size=1"));
         _reader = new StoreReader(_store.Address);
     }
@@ -42,7 +46,8 @@ public sealed class LookupPlanTests : IDisposable
             INSERT INTO ac_uncounted SELECT '', 'room/' || n, 0, 2 FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_room_title SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_room_data SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
-            INSERT INTO ac_display_name SELECT 'user' || n, '' FROM generate_series(1, {Rooms}) n
+            INSERT INTO ac_display_name SELECT 'user' || n, '' FROM generate_series(1, {Rooms}) n;
+            SELECT pg_stat_force_next_flush()
             """
         );
         _store.Address.Postgres.Lookups.PlansKeptFor = TimeSpan.Zero;
@@ -113,6 +118,48 @@ public sealed class LookupPlanTests : IDisposable
     }
 
     [Fact]
+    public async Task Plans_are_kept_while_no_table_changes_its_size()
+    {
+        var lookup = new StoreStatement("SELECT count(*) FROM ac_member WHERE room = @room", ("room", "lobby"))
+        {
+            IsLookup = true,
+        };
+        _store.Address.Postgres.Lookups.PlansKeptFor = TimeSpan.Zero;
+        _store.Execute("CREATE EXTENSION pg_stat_statements");
+
+        for (var i = 0; i < 20; i++)
+            await _reader.ReadAsync(lookup, row => row.GetInt64(0));
+
+        Assert.Equal(1, await PlansAsync("SELECT count(*) FROM ac_member"));
+    }
+
+    [Fact]
+    public async Task The_insert_is_planned_once_and_that_plan_suits_a_journal_that_has_grown()
+    {
+        using var writer = new PostgresWriter(_store.Address, lanes: 1);
+        _store.Execute("CREATE EXTENSION pg_stat_statements; ANALYZE");
+        var seq = 0;
+        while (seq < 20)
+            await WriteAsync();
+        _store.Execute(
+            $"""
+            INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, message)
+                SELECT 'room/' || n, 1, FALSE, 0, '' FROM generate_series(1, {5 * Rooms}) n
+            """
+        );
+        var pages = $"SELECT CAST(sum(shared_blks_hit + shared_blks_read) AS BIGINT) {Statistics("INSERT%unnest")}";
+        var before = await NumberAsync(pages);
+
+        await WriteAsync();
+
+        Assert.InRange(await NumberAsync(pages) - before, 1, 50);
+        Assert.Equal(1, await PlansAsync("INSERT%unnest"));
+
+        Task WriteAsync() =>
+            writer.WriteAsync(new EventsWork("room/z", [new(++seq, 1, "", [])], requiresPredecessor: true, default));
+    }
+
+    [Fact]
     public async Task A_lookup_leaves_its_plan_on_the_connection_and_no_setting()
     {
         var lookup = new StoreStatement("SELECT current_setting(@name)", ("name", "enable_bitmapscan"))
@@ -127,6 +174,11 @@ public sealed class LookupPlanTests : IDisposable
             await NumberAsync("SELECT count(*) FROM pg_prepared_statements WHERE statement LIKE '%current_setting%'")
         );
     }
+
+    private static string Statistics(string statement) => $"FROM pg_stat_statements WHERE query LIKE '%{statement}%'";
+
+    private Task<long> PlansAsync(string statement) =>
+        NumberAsync($"SELECT CAST(sum(plans) AS BIGINT) {Statistics(statement)}");
 
     private static async Task ListAsync(RoomJournal journal)
     {

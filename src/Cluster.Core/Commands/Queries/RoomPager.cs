@@ -37,9 +37,12 @@ internal sealed class RoomPager(RequestContext context, Func<string, int, Task<I
         if ((cursors is null ? cursor : cursors.Open(cursor)) is not { } last)
             return Rejection.Invalid("cursor", "This cursor is not valid; begin with the first page.");
         var found = new List<RoomInfo>();
-        for (var count = 0; count < RoomsScannedMax; count += RoomsPerRead)
+        for (var count = 0; count < RoomsScannedMax; )
         {
-            if (await read(last, RoomsPerRead).ConfigureAwait(false) is not { } rooms)
+            // Most pages need no more than the first read.
+            var size = Math.Min(Math.Min(Math.Max(limit, 4 * count), RoomsPerRead), RoomsScannedMax - count);
+            count += size;
+            if (await read(last, size).ConfigureAwait(false) is not { } rooms)
                 return Rejections.DatabaseUnavailable();
             foreach (var chunk in rooms.Where(Matches).Chunk(Math.Max(limit, PolicyChunkMin)))
             {
@@ -48,7 +51,7 @@ internal sealed class RoomPager(RequestContext context, Func<string, int, Task<I
                     return Result.Of(new DirectoryPage(found, found[^1].Room));
             }
 
-            if (rooms.Count < RoomsPerRead)
+            if (rooms.Count < size)
                 return Result.Of(new DirectoryPage(found, ""));
             last = rooms[^1].Room;
         }

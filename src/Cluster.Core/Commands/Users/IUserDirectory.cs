@@ -14,6 +14,16 @@ namespace ActorCluster.Users;
 /// </remarks>
 public interface IUserDirectory
 {
+    /// <summary>
+    /// Whether <see cref="DescribeAsync"/> ignores its caller; false by default. If true, a node reuses a profile for
+    /// all its clients for up to 20 seconds, or until you call <c>IClientSessions.NotifyProfileChanged</c>.
+    /// </summary>
+    /// <remarks>
+    /// This saves most calls, because all clients of a room ask for the same users. It must be false if you hide users
+    /// from each other. A direct conversation, an invitation and a ban still ask <see cref="ResolveAsync"/>.
+    /// </remarks>
+    bool IsSameForAllCallers => false;
+
     /// <summary>Resolves a name that a client has sent to a user id.</summary>
     /// <remarks>
     /// <para>

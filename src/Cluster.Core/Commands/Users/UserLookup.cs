@@ -16,6 +16,11 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     private const int ConcurrentCallsMax = 16;
 
     private readonly ApplicationCalls _calls = new(services, timeout);
+    private readonly SharedProfiles _described = new(TimeProvider.System);
+    private readonly SharedProfiles _shown = new(TimeProvider.System);
+
+    /// <summary>The directory's <see cref="IUserDirectory.IsSameForAllCallers"/>; false until its first call.</summary>
+    private volatile bool _isShared;
 
     /// <summary>Whether the application has registered a user directory.</summary>
     public bool IsUsed { get; } = ApplicationCalls.IsRegistered<IUserDirectory>(services);
@@ -23,10 +28,21 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     public static Rejection Unknown(string name) => new("UnknownUser", $"There is no user '{name}'.");
 
     /// <summary>Returns the user id for each name. Names that match no user are left out.</summary>
-    public async Task<IReadOnlyDictionary<string, string>> ResolveAsync(Caller caller, IReadOnlyList<string> names)
+    /// <param name="caller">The user who asks.</param>
+    /// <param name="names">The names.</param>
+    /// <param name="isOnlyShown">Whether nothing is done to these users, so that a recent answer is good enough.</param>
+    public async Task<IReadOnlyDictionary<string, string>> ResolveAsync(
+        Caller caller,
+        IReadOnlyList<string> names,
+        bool isOnlyShown = false
+    )
     {
         // One batch call finds the names that are exact ids. The others are resolved one by one.
-        var described = names.Count > 1 ? await DescribeAsync(caller, names).ConfigureAwait(false) : [];
+        var described =
+            isOnlyShown && _isShared
+                ? await _described.GetAsync(names, missing => DescribeAsync(caller, missing)).ConfigureAwait(false)
+            : names.Count > 1 ? await DescribeAsync(caller, names).ConfigureAwait(false)
+            : [];
         var ids = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
         foreach (var exact in described.Select(profile => profile.Id).Intersect(names))
             ids[exact] = exact;
@@ -48,6 +64,31 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     public Task<IReadOnlyList<UserProfile>> DescribeAsync(Caller caller, IReadOnlyList<string> ids) =>
         CallDirectoryAsync((directory, cancel) => directory.DescribeAsync(caller.Principal!, ids, cancel).AsTask());
 
+    /// <summary>Describes users and passes them to <paramref name="show"/>, unless another request just has.</summary>
+    public Task<IReadOnlyList<UserProfile>> ShowAsync(
+        Caller caller,
+        IReadOnlyList<string> ids,
+        Func<IReadOnlyList<UserProfile>, Task<IReadOnlyList<UserProfile>>> show
+    )
+    {
+        return _isShared ? _shown.GetAsync(ids, LoadAsync) : LoadAsync(ids);
+
+        async Task<IReadOnlyList<UserProfile>> LoadAsync(IReadOnlyList<string> some)
+        {
+            var described = await (
+                _isShared ? _described.GetAsync(some, rest => DescribeAsync(caller, rest)) : DescribeAsync(caller, some)
+            ).ConfigureAwait(false);
+            return await show([.. described.IntersectBy(some, profile => profile.Id)]).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Stops reusing a user's profile.</summary>
+    public void Forget(string user)
+    {
+        _described.Forget(user);
+        _shown.Forget(user);
+    }
+
     public Task<IReadOnlyList<UserProfile>> SearchAsync(Caller caller, string text, int limit) =>
         CallDirectoryAsync(
             (directory, cancel) => directory.SearchAsync(caller.Principal!, text, limit, cancel).AsTask()
@@ -68,7 +109,14 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
         try
         {
             return await _calls
-                .RunAsync((scope, cancel) => ask(scope.GetRequiredService<IUserDirectory>(), cancel))
+                .RunAsync(
+                    (scope, cancel) =>
+                    {
+                        var directory = scope.GetRequiredService<IUserDirectory>();
+                        _isShared = directory.IsSameForAllCallers;
+                        return ask(directory, cancel);
+                    }
+                )
                 .ConfigureAwait(false);
         }
         catch (Exception cause)

@@ -1,4 +1,5 @@
 using ActorCluster.Conferences;
+using ActorCluster.Entities;
 using ActorCluster.Rooms;
 using ActorCluster.Users;
 
@@ -36,6 +37,18 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
 
     public override async Task<Result<IReadOnlyList<UserProfile>>> HandleAsync(RequestContext context)
     {
+        try
+        {
+            return await FindAsync(context).ConfigureAwait(false);
+        }
+        catch (CallFailedException failure) when (failure.Kind == CallFailure.StoreUnavailable)
+        {
+            return Rejections.DatabaseUnavailable();
+        }
+    }
+
+    private async Task<Result<IReadOnlyList<UserProfile>>> FindAsync(RequestContext context)
+    {
         if (context.Caller.Guest is { } link)
             return await DescribeForGuestAsync(context, link).ConfigureAwait(false);
         if (Text is not null)
@@ -43,7 +56,7 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             var found = context.Users is null
                 ? []
                 : await context.Users.SearchAsync(context.Caller, Text.Trim(), (int)Limit).ConfigureAwait(false);
-            return await ShowAsync(context.Host, [.. found.Take((int)Limit)], []).ConfigureAwait(false);
+            return Result.Of(await ShowAsync(context, found.Take((int)Limit)).ConfigureAwait(false));
         }
 
         return await DescribeAsync(context, Ids).ConfigureAwait(false);
@@ -77,44 +90,41 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         IReadOnlyList<string> ids
     )
     {
-        var described = context.Users is null
+        var host = context.Host;
+        var profiles = context.Users is null
             ? []
-            : await context.Users.DescribeAsync(context.Caller, ids).ConfigureAwait(false);
-        var profiles = described.IntersectBy(ids, profile => profile.Id).ToList();
+            : await context.Users.ShowAsync(context.Caller, ids, found => ShowAsync(context, found)).ConfigureAwait(false);
         if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others)
-            return await ShowAsync(context.Host, profiles, []).ConfigureAwait(false);
-        if (await context.Host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
+            return Result.Of(profiles);
+        if (await host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
             return Rejections.DatabaseUnavailable();
         var fallbacks = stored
             .Select(known => new UserProfile(known.User, known.Name))
-            .UnionBy(others.Where(context.Host.Bots.Has).Select(bot => new UserProfile(bot, bot)), profile =>
-                profile.Id
-            );
-        return await ShowAsync(context.Host, profiles, fallbacks).ConfigureAwait(false);
+            .UnionBy(others.Where(host.Bots.Has).Select(bot => new UserProfile(bot, bot)), profile => profile.Id);
+        return Result.Of<IReadOnlyList<UserProfile>>([.. profiles, .. fallbacks.Select(one => Sanitize(host, one))]);
     }
 
     /// <summary>Stores the directory's names first, because the client may use them in a mention at once.</summary>
-    private static async Task<Result<IReadOnlyList<UserProfile>>> ShowAsync(
-        IChatHost host,
-        List<UserProfile> described,
-        IEnumerable<UserProfile> fallbacks
-    )
+    /// <exception cref="CallFailedException">The database is unavailable.</exception>
+    private static async Task<IReadOnlyList<UserProfile>> ShowAsync(RequestContext context, IEnumerable<UserProfile> described)
     {
-        var shown = described.ConvertAll(Sanitize);
+        var host = context.Host;
+        List<UserProfile> shown = [.. described.Select(profile => Sanitize(host, profile))];
         var names = shown
             .Where(profile => profile.DisplayName != profile.Id && ChatNames.IsUser(profile.Id))
             .DistinctBy(profile => profile.Id)
             .ToDictionary(profile => profile.Id, profile => profile.DisplayName);
-        if (names.Count > 0 && !await host.Store.SetDirectoryNamesAsync(names).ConfigureAwait(false))
-            return Rejections.DatabaseUnavailable();
-        return Result.Of<IReadOnlyList<UserProfile>>([.. shown, .. fallbacks.Select(Sanitize)]);
-
-        UserProfile Sanitize(UserProfile profile) =>
-            profile with
-            {
-                DisplayName = DisplayNames.Clean(profile.DisplayName ?? ""),
-                AvatarUrl = profile.AvatarUrl is { Length: <= UrlCharactersMax } url ? url : "",
-                IsBot = host.Bots.Has(profile.Id),
-            };
+        // A name that is left out must be stored by the next request, because its user may have joined a room by then.
+        return names.Count == 0 || await host.Store.SetDirectoryNamesAsync(names, context.Users!.Forget).ConfigureAwait(false)
+            ? shown
+            : throw new CallFailedException(CallFailure.StoreUnavailable, Rejections.DatabaseUnavailable().Message);
     }
+
+    private static UserProfile Sanitize(IChatHost host, UserProfile profile) =>
+        profile with
+        {
+            DisplayName = DisplayNames.Clean(profile.DisplayName ?? ""),
+            AvatarUrl = profile.AvatarUrl is { Length: <= UrlCharactersMax } url ? url : "",
+            IsBot = host.Bots.Has(profile.Id),
+        };
 }

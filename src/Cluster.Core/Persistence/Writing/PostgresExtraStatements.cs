@@ -6,7 +6,7 @@ namespace ActorCluster.Persistence;
 internal static class PostgresExtraStatements
 {
     /// <summary>A kept plan that was made for an empty table would scan it during a burst.</summary>
-    private static readonly StoreStatement s_planEachTime = new("SET LOCAL plan_cache_mode = force_custom_plan");
+    private static readonly StoreStatement s_planEachTime = new(PostgresPlans.EachTime);
 
     /// <summary>Returns false if a statement that must change a row did not. The caller must then roll back.</summary>
     public static async Task<bool> TryRunAsync(StoreSession db, IEnumerable<StoreStatement> statements)
@@ -23,7 +23,8 @@ internal static class PostgresExtraStatements
             }
         }
 
-        await db.RunAllAsync(byForm[null]).ConfigureAwait(false);
+        await db.RunAllAsync(groups.Count > 0 ? byForm[null] : byForm[null].Prepend(s_planEachTime))
+            .ConfigureAwait(false);
         return true;
     }
 

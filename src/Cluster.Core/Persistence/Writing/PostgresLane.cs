@@ -37,7 +37,7 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     /// <summary>The connection on which the journal's sequence was checked, and the insert may be prepared.</summary>
     private DbConnection? _known;
-    private NpgsqlCommand? _prepared;
+    private NpgsqlBatch? _prepared;
 
     public PostgresLane(StoreAddress store)
     {
@@ -111,6 +111,7 @@ internal sealed class PostgresLane : IAsyncDisposable
     }
 
     /// <summary>All or nothing: no row is inserted if the preceding event of any actor is missing.</summary>
+    /// <remarks><c>OFFSET 0</c> rules out a join, so that one plan suits a journal of any size.</remarks>
     private static string InsertSql(string table, string extraColumn, string extraValue) =>
         $"""
             INSERT INTO {table}(
@@ -119,13 +120,15 @@ internal sealed class PostgresLane : IAsyncDisposable
             FROM unnest($1, $2, $4, $5, $6) r(id, seq, serializer, manifest, message)
             WHERE NOT EXISTS (
                 SELECT FROM unnest($7, $8) f(id, seq)
-                WHERE NOT EXISTS (SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq))
+                WHERE NOT EXISTS (
+                    SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq OFFSET 0))
             """;
 
-    private static NpgsqlCommand WithText(NpgsqlCommand command, string sql)
+    /// <summary>Returns an unprepared command with the values of the prepared insert.</summary>
+    private static NpgsqlCommand WithText(NpgsqlBatch prepared, string sql)
     {
-        var copy = new NpgsqlCommand(sql, command.Connection);
-        foreach (NpgsqlParameter parameter in command.Parameters)
+        var copy = new NpgsqlCommand(sql, prepared.Connection);
+        foreach (NpgsqlParameter parameter in prepared.BatchCommands[^1].Parameters)
             copy.Parameters.Add(parameter.Clone());
         return copy;
     }
@@ -187,35 +190,43 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     private async Task<bool> InsertAsync(StoreSession db, List<EventsWork> writes)
     {
-        var command = _prepared ??= await db.RunWithTimeoutAsync(() => PrepareAsync((NpgsqlConnection)db.Connection))
+        var prepared = _prepared ??= await db.RunWithTimeoutAsync(() => PrepareAsync((NpgsqlConnection)db.Connection))
             .ConfigureAwait(false);
         var rows = writes.Sum(w => w.Entries.Count);
-        Fill(command, writes, rows);
-        if (TemporaryRows.Has(writes[0].Id))
-            command = WithText(command, _insertTemporary);
+        Fill(prepared.BatchCommands[^1], writes, rows);
         var tags = writes
             .SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag))))
             .ToList();
         if (tags.Count == 0)
-            return await db.RunWithTimeoutAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
+        {
+            Func<Task<int>> insert = TemporaryRows.Has(writes[0].Id)
+                ? WithText(prepared, _insertTemporary).ExecuteNonQueryAsync
+                : () => prepared.ExecuteNonQueryAsync();
+            return await db.RunWithTimeoutAsync(insert).ConfigureAwait(false) == rows;
+        }
 
-        var tagged = WithText(command, _insertTagged);
+        var tagged = WithText(prepared, _insertTagged);
         object[] tagColumns = [tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)];
         foreach (var values in tagColumns)
             tagged.Parameters.Add(new NpgsqlParameter { Value = values });
         return (long)(await db.RunWithTimeoutAsync(tagged.ExecuteScalarAsync).ConfigureAwait(false))! == rows;
     }
 
-    private async Task<NpgsqlCommand> PrepareAsync(NpgsqlConnection connection)
+    private async Task<NpgsqlBatch> PrepareAsync(NpgsqlConnection connection)
     {
-        var command = new NpgsqlCommand(_insert, connection);
+        var insert = new NpgsqlBatchCommand(_insert);
         foreach (var type in s_parameterTypes)
-            command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type });
-        await command.PrepareAsync().ConfigureAwait(false);
-        return command;
+            insert.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type });
+        var batch = new NpgsqlBatch(connection)
+        {
+            BatchCommands = { new(PostgresPlans.OnceByIndex), insert },
+            Timeout = 0,
+        };
+        await batch.PrepareAsync().ConfigureAwait(false);
+        return batch;
     }
 
-    private static void Fill(NpgsqlCommand command, List<EventsWork> writes, int count)
+    private static void Fill(NpgsqlBatchCommand command, List<EventsWork> writes, int count)
     {
         var ids = new string[count];
         var seqs = new long[count];

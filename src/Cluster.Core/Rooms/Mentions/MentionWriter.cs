@@ -61,7 +61,7 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// Deletes the rows of expired messages and of ended memberships, in the next slice of the table.
     /// </summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task CleanUpAsync(CancellationToken stop)
+    public async Task<bool> CleanUpAsync(CancellationToken stop)
     {
         var slice = await _reader
             .ReadAsync(
@@ -75,15 +75,17 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
                 row => (Position: row.GetInt64(0), IsObsolete: row.GetBoolean(1))
             )
             .ConfigureAwait(false);
-        _cleanedUpTo = slice.Count == RowsPerCleanUp ? slice[^1].Position - 1 : 0;
+        var hasMore = slice.Count == RowsPerCleanUp;
+        _cleanedUpTo = hasMore ? slice[^1].Position - 1 : 0;
         var obsolete = slice.Where(row => row.IsObsolete).Select(row => row.Position).ToHashSet();
         if (obsolete.Count == 0)
-            return;
+            return hasMore;
         var delete = $"""
             DELETE FROM {_tables.Mentions} AS m
             WHERE position IN ({string.Join(',', obsolete)}) AND {_tables.IsObsolete}
             """;
         await WriteAsync([new(delete)], obsolete.Count, stop).ConfigureAwait(false);
+        return hasMore;
     }
 
     private Task WriteAsync(IReadOnlyList<StoreStatement> statements, int rows, CancellationToken stop) =>

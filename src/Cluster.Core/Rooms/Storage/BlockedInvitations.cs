@@ -49,7 +49,7 @@ internal sealed class BlockedInvitations
                         AND sequence_number > (
                             SELECT max(sequence_number) - {SearchedMax} FROM {journal} WHERE persistence_id = m.room)
                     ORDER BY sequence_number DESC LIMIT 1) END
-            WHERE m.user_name = @user AND m.since = 0 AND @room IN ('', m.room)
+            WHERE m.user_name = @user AND m.since = 0
             """;
         _ifBlockingSql = $"{_invitationsSql} AND EXISTS (SELECT 1 FROM {blocks} WHERE user_name = @user)";
         _blockedSql =
@@ -100,7 +100,7 @@ internal sealed class BlockedInvitations
         var field = new StringValue { Value = user }.ToByteArray()[1..];
         return _reader.ReadAsync(
             new StoreStatement(
-                sql,
+                room is null ? sql : $"{sql} AND m.room = @room",
                 ("user", user),
                 ("field", field),
                 ("room", room is null ? "" : RoomJournal.IdOf(room))

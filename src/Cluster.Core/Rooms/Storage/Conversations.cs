@@ -23,7 +23,7 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
             new StoreStatement(
                 $"""
                 SELECT blocked FROM {_blocks}
-                WHERE user_name = @user AND @other IN ('', blocked) AND blocked > @after
+                WHERE user_name = @user {(other.Length == 0 ? "" : "AND blocked = @other")} AND blocked > @after
                 ORDER BY blocked LIMIT {ListedMax}
                 """,
                 ("user", user),

@@ -41,7 +41,11 @@ internal sealed class DirectoryNames(StoreAddress store, StoreReader reader)
     /// Returns the statements that record the shown names, by user id; none if nothing has changed. A person who is in
     /// no room is left out, so that the name of an erased user does not return.
     /// </summary>
-    public async Task<List<StoreStatement>> ChangesAsync(IReadOnlyDictionary<string, string> shown, Bots bots)
+    public async Task<List<StoreStatement>> ChangesAsync(
+        IReadOnlyDictionary<string, string> shown,
+        Bots bots,
+        Action<string> onLeftOut
+    )
     {
         var select = $"""
             SELECT u.id, {Of(store, "u.id")},
@@ -53,11 +57,12 @@ internal sealed class DirectoryNames(StoreAddress store, StoreReader reader)
                 (User: row.GetString(0), Names: row.GetString(1), IsInRoom: !row.IsDBNull(2))
             )
             .ConfigureAwait(false);
-        var changed = stored
-            .Where(row => row.Names != shown[row.User] && (row.IsInRoom || bots.Has(row.User)))
-            .Select(row => row.User)
-            .Order(StringComparer.Ordinal)
-            .ToList();
+        var differing = stored
+            .Where(row => row.Names != shown[row.User])
+            .ToLookup(row => row.IsInRoom || bots.Has(row.User), row => row.User);
+        foreach (var user in differing[false])
+            onLeftOut(user);
+        var changed = differing[true].Order(StringComparer.Ordinal).ToList();
         if (changed.Count == 0)
             return [];
         var insert = $"""

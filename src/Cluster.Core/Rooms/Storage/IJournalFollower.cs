@@ -8,6 +8,6 @@ internal interface IJournalFollower
     /// <summary>Processes the next rows of the journal. Returns true if more may be waiting.</summary>
     Task<bool> StepAsync(CancellationToken stop);
 
-    /// <summary>Deletes the obsolete rows in the next slice of the table.</summary>
-    Task CleanUpAsync(CancellationToken stop);
+    /// <summary>Deletes the obsolete rows in the next slice of the table. Returns false after the last.</summary>
+    Task<bool> CleanUpAsync(CancellationToken stop);
 }

@@ -95,7 +95,9 @@ internal interface IRoomStore
     Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);
 
     /// <summary>Stores the names that the user directory has given to a client, by user id.</summary>
-    Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names);
+    /// <param name="names">The names.</param>
+    /// <param name="onLeftOut">Called for each user whose name is not stored, because they are in no room.</param>
+    Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names, Action<string> onLeftOut);
 
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);

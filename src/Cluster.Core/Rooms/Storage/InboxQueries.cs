@@ -61,7 +61,11 @@ internal sealed class InboxQueries(StoreAddress store, Func<long> oldestKeptTick
                 """,
                 ("room", RoomJournal.IdOf(room)),
                 ("pair", store.Sql.List(RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.UsersOf(room) : []))
-            ),
+            )
+            {
+                IsLookup = true,
+                ForcesIndex = true,
+            },
             row => new ReadReceipt(row.GetString(0), row.GetInt64(1))
         );
 

@@ -68,8 +68,19 @@ internal sealed class NotifyChoices(StoreAddress store, StoreReader reader)
     )
     {
         var byDefault = RoomKey.KindOf(room) == RoomKind.Public ? NotifyLevel.Mentions : NotifyLevel.All;
+        var members = store.Table(RoomSchema.Members);
+
+        // Where most members want no notice, start from those who may, so that the others cost nothing.
+        var candidates =
+            byDefault == NotifyLevel.All || only is not null
+                ? $"{members} m"
+                : $"""
+                    (SELECT user_name FROM {store.Table(Name)} WHERE room = @room AND level = {(int)NotifyLevel.All}
+                        UNION SELECT user_name FROM {store.Sql.Rows("mentioned", "user_name")} named) w
+                    {store.Sql.LookUp(members, "m", "m.room = @room AND m.user_name = w.user_name")}
+                    """;
         var select = $"""
-            SELECT m.user_name, m.read_to FROM {store.Table(RoomSchema.Members)} m {OfMember(store)}
+            SELECT m.user_name, m.read_to FROM {candidates} {OfMember(store)}
             WHERE m.room = @room {(only is null ? "" : "AND m.user_name = @only")} AND m.user_name <> @author
                 AND m.since > 0 AND m.since < @seq AND m.read_to < @end AND coalesce(c.muted_until, 0) <= @at
                 AND CASE coalesce(nullif(c.level, 0), {(int)byDefault})

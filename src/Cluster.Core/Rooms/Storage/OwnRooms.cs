@@ -29,6 +29,7 @@ internal sealed class OwnRooms
     private readonly StoreReader _reader;
     private readonly Func<long> _oldestKeptTicks;
     private readonly string _roomsSql;
+    private readonly string _oneRoomSql;
     private readonly string _membersSql;
     private readonly string _joinedSql;
 
@@ -43,39 +44,49 @@ internal sealed class OwnRooms
         var journal = store.Table(JournalSchema.Journal);
         var uncounted = new UncountedTable(store);
         var mentions = new MentionTables(store);
-        const string HasUnread = "m.since > 0 AND m.read_to < h.sequence_number";
+        const string HasUnread = "m.since > 0 AND m.read_to < m.head";
         const string IsKeptFromRead = "persistence_id = m.room AND sequence_number >= m.read_to AND created >= @oldest";
         // The query joins three rows of the journal: h is the room's newest event, and r the first unexpired event from
         // the user's read position on. Row a exists only for a conversation with a blocked user, and is its newest
         // message. It replaces h as the last activity, because the blocked user can still cause other events, such as
         // deletions, which must not move the conversation up the list.
-        _roomsSql = $"""
-            SELECT m.room, m.since, m.role, m.read_to, t.title, d.type,
-                h.sequence_number, h.message, a.message,
-                r.sequence_number, r.manifest = '{RoomWire.Message}', r.message,
-                h.ordering, {uncounted.Progress.Position}, {mentions.Progress.Position},
-                CASE WHEN {HasUnread} THEN {uncounted.BlocksOfMember} END,
-                CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END,
-                CASE WHEN {HasUnread} THEN {new StreamEnds(store).HalfReadOfMember} END,
-                {RoomStarts.ReadsFromOfMember(store)}, coalesce(c.level, 0), coalesce(c.muted_until, 0),
-                coalesce(h.manifest = '{RoomWire.Message}' AND NOT h.deleted AND h.created >= @oldest, FALSE)
-            FROM {members} m LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
-            LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
-            {NotifyChoices.OfMember(store)}
-            {store.Sql.LeftJoinFirst(journal, "h", "persistence_id = m.room", "sequence_number DESC")}
-            {store.Sql.LeftJoinFirst(journal, "r", $"{HasUnread} AND {IsKeptFromRead}", "sequence_number")}
-            LEFT JOIN {journal} a ON a.persistence_id = m.room AND a.sequence_number = CASE
-                WHEN {Conversations.IsWithBlockedUser(store, "m.room")}
-                THEN coalesce(
-                    (SELECT sequence_number FROM {journal}
-                        WHERE persistence_id = m.room AND manifest = '{RoomWire.Message}'
-                        ORDER BY sequence_number DESC LIMIT 1),
-                    (SELECT min(sequence_number) FROM {journal} WHERE persistence_id = m.room)) END
-            WHERE m.user_name = @user AND @room IN ('', m.room)
-                AND (@withHidden OR NOT {Conversations.IsHidden(store, "m.room")})
-                AND NOT ({store.Sql.Among("m.room", "without")})
-            ORDER BY m.since > 0 DESC, coalesce(a.created, h.created) DESC, m.room LIMIT {RoomsMax + 1} OFFSET @skip
-            """;
+        // The inner query visits all of the user's rooms, so it reads only what their order needs.
+        string ListSql(string ofRoom) =>
+            $"""
+                SELECT m.room, m.since, m.role, m.read_to, t.title, d.type, m.head, m.newest, m.active,
+                    r.sequence_number, r.manifest = '{RoomWire.Message}', r.message,
+                    m.head_position, {uncounted.Progress.Position}, {mentions.Progress.Position},
+                    CASE WHEN {HasUnread} THEN {uncounted.BlocksOfMember} END,
+                    CASE WHEN {HasUnread} THEN {mentions.UnreadOfMember("r.sequence_number")} END,
+                    CASE WHEN {HasUnread} THEN {new StreamEnds(store).HalfReadOfMember} END,
+                    {RoomStarts.ReadsFromOfMember(store)}, coalesce(c.level, 0), coalesce(c.muted_until, 0), m.has_last
+                FROM (
+                    SELECT m.user_name, m.room, m.since, m.role, m.read_to,
+                        h.sequence_number AS head, h.ordering AS head_position, h.message AS newest,
+                        a.message AS active, coalesce(a.created, h.created) AS active_at,
+                        coalesce(h.manifest = '{RoomWire.Message}' AND NOT h.deleted AND h.created >= @oldest, FALSE)
+                            AS has_last
+                    FROM {members} m
+                    {store.Sql.LeftJoinFirst(journal, "h", "persistence_id = m.room", "sequence_number DESC")}
+                    LEFT JOIN {journal} a ON a.persistence_id = m.room AND a.sequence_number = CASE
+                        WHEN {Conversations.IsWithBlockedUser(store, "m.room")}
+                        THEN coalesce(
+                            (SELECT sequence_number FROM {journal}
+                                WHERE persistence_id = m.room AND manifest = '{RoomWire.Message}'
+                                ORDER BY sequence_number DESC LIMIT 1),
+                            (SELECT min(sequence_number) FROM {journal} WHERE persistence_id = m.room)) END
+                    WHERE m.user_name = @user {ofRoom}
+                        AND (@withHidden OR NOT {Conversations.IsHidden(store, "m.room")})
+                        AND NOT ({store.Sql.Among("m.room", "without")})
+                    ORDER BY m.since > 0 DESC, active_at DESC, m.room LIMIT {RoomsMax + 1} OFFSET @skip) m
+                LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = m.room
+                LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = m.room
+                {NotifyChoices.OfMember(store)}
+                {store.Sql.LeftJoinFirst(journal, "r", $"{HasUnread} AND {IsKeptFromRead}", "sequence_number")}
+                ORDER BY m.since > 0 DESC, m.active_at DESC, m.room
+                """;
+        _roomsSql = ListSql("");
+        _oneRoomSql = ListSql("AND m.room = @room");
         _joinedSql = $"""
             SELECT room, since, {RoomStarts.ReadsFromOfMember(store)} FROM {members} m
             WHERE user_name = @user AND since > 0 LIMIT {SearchedMax}
@@ -112,13 +123,13 @@ internal sealed class OwnRooms
         var rooms = await PageAsync([]).ConfigureAwait(false);
         if (withHidden || rooms.TrueForAll(room => room.Entry.Since > 0))
             return rooms;
-        var blocked = await BlockedInvitations.FindAsync(user).ConfigureAwait(false);
+        var blocked = await BlockedInvitations.FindAsync(user, only).ConfigureAwait(false);
         return blocked.Count == 0 ? rooms : await PageAsync(blocked).ConfigureAwait(false);
 
         Task<List<ListedRoom>> PageAsync(List<string> without) =>
             _listReader.ReadAsync(
                 new StoreStatement(
-                    _roomsSql,
+                    only is null ? _roomsSql : _oneRoomSql,
                     ("user", user),
                     ("room", only is null ? "" : RoomJournal.IdOf(only)),
                     ("oldest", _oldestKeptTicks()),

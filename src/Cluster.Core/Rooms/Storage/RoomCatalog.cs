@@ -9,6 +9,7 @@ namespace ActorCluster.Rooms;
 internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 {
     private const string PublicPrefix = "room/";
+    private const int NotRecorded = -1;
 
     /// <summary>
     /// The number of persistence ids in one query grows up to this limit while too few of them are rooms.
@@ -89,13 +90,13 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
         var statement = new StoreStatement(
             $"""
             SELECT r.id, coalesce(t.title, ''), coalesce(t.topic, ''), coalesce(d.type, ''), coalesce(d.data, ''),
-                (SELECT count(*) FROM {store.Table(RoomSchema.Members)} WHERE room = r.id AND since > 0),
-                (SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = r.id
-                    AND sequence_number > coalesce(s.deleted_seq, 0))
+                h.sequence_number, h.message
             FROM {store.Sql.Rows("ids", "id")} r
             LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = r.id
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = r.id
             LEFT JOIN {store.Table(RoomStarts.Name)} s ON s.room = r.id
+            {store.Sql.LeftJoinFirst(_journal, "h", "persistence_id = r.id", "sequence_number DESC")}
+            WHERE h.sequence_number > coalesce(s.deleted_seq, 0)
             ORDER BY r.id
             """,
             ("ids", store.Sql.List(ids))
@@ -110,10 +111,31 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
                 Topic = row.GetString(2),
                 Type = row.GetString(3),
                 DataText = row.GetString(4),
-                Members = (int)row.GetInt64(5),
-                Head = row.IsDBNull(6) ? 0 : row.GetInt64(6),
+                Head = row.GetInt64(5),
+                Members = EventRow.SummaryAt(row, 6) is { HasMembers: true } newest ? newest.Members : NotRecorded,
             })
             .ConfigureAwait(false);
-        return rooms.FindAll(room => room.Head > 0);
+        return rooms.Exists(room => room.Members == NotRecorded)
+            ? await CountMembersAsync(rooms).ConfigureAwait(false)
+            : rooms;
+    }
+
+    /// <summary>Counts the members of rooms whose newest event is of the former engine, or is damaged.</summary>
+    private async Task<List<RoomInfo>> CountMembersAsync(List<RoomInfo> rooms)
+    {
+        var ids = rooms.Where(room => room.Members == NotRecorded).Select(room => RoomJournal.IdOf(room.Room));
+        var statement = new StoreStatement(
+            $"""
+            SELECT r.id, (SELECT count(*) FROM {store.Table(RoomSchema.Members)} WHERE room = r.id AND since > 0)
+            FROM {store.Sql.Rows("ids", "id")} r
+            """,
+            ("ids", store.Sql.List(ids))
+        );
+        var counts = (
+            await reader
+                .ReadAsync(statement, row => (RoomJournal.RoomOf(row.GetString(0)), (int)row.GetInt64(1)))
+                .ConfigureAwait(false)
+        ).ToDictionary();
+        return rooms.ConvertAll(room => room with { Members = counts.GetValueOrDefault(room.Room, room.Members) });
     }
 }

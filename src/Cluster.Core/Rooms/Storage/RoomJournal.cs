@@ -25,7 +25,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     private readonly string _pageSql;
     private readonly string _bySeqSql;
     private readonly string _agesSql;
-    private readonly string _messagesSql;
+    private readonly MessagePages _messages;
 
     /// <param name="store">The database.</param>
     /// <param name="age">No read returns events older than this; zero for any age.</param>
@@ -58,6 +58,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Inbox = new InboxQueries(store, OldestTicks);
         StreamEnds = new StreamEnds(store);
         DirectoryNames = new DirectoryNames(store, Reader);
+        _messages = new MessagePages(store, Reader, OldestTicks);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _pageSql = $"""
@@ -68,12 +69,6 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         _bySeqSql = $"""
             SELECT sequence_number, manifest, message FROM {table}
             WHERE persistence_id = @id AND {kept} AND sequence_number IN
-            """;
-        _messagesSql = $"""
-            SELECT sequence_number, manifest, message FROM {table}
-            WHERE persistence_id = @id AND sequence_number > @after AND sequence_number <= @last
-                AND manifest = '{RoomWire.Message}' AND {kept}
-            ORDER BY sequence_number
             """;
         _agesSql = $"""
             SELECT sequence_number, created FROM {table}
@@ -163,22 +158,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
 
     /// <summary>Returns the first or the newest messages in a range of sequence numbers, the oldest first.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<List<RoomItem>> MessagesAsync(string room, long after, long last, int limit, bool newest)
-    {
-        var page = new StoreStatement(
-            $"{_messagesSql} {(newest ? "DESC" : "")} LIMIT @limit",
-            ("id", IdOf(room)),
-            ("after", after),
-            ("last", last),
-            ("limit", limit)
-        );
-        return
-        [
-            .. (await RowsAsync(page).ConfigureAwait(false))
-                .Select(row => row.Stored.ToItem(row.Seq))
-                .OrderBy(item => item.Seq),
-        ];
-    }
+    public Task<List<RoomItem>> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
+        _messages.ReadAsync(new EventSpan(IdOf(room), after, last), limit, newest);
 
     /// <summary>Returns one event; null if it does not exist or has expired.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>

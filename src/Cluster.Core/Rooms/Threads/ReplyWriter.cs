@@ -45,7 +45,7 @@ internal sealed class ReplyWriter(StoreAddress store, Func<StoreWork, Task> writ
     }
 
     /// <summary>Deletes the threads whose first message is gone, in the next slice of the table.</summary>
-    public async Task CleanUpAsync(CancellationToken stop)
+    public async Task<bool> CleanUpAsync(CancellationToken stop)
     {
         var select = $"""
             SELECT r.root, {_table.IsObsolete}
@@ -55,12 +55,14 @@ internal sealed class ReplyWriter(StoreAddress store, Func<StoreWork, Task> writ
         var slice = await _reader
             .ReadAsync(new(select, ("after", _cleanedUpTo)), row => (Root: row.GetInt64(0), IsGone: row.GetBoolean(1)))
             .ConfigureAwait(false);
-        _cleanedUpTo = slice.Count == ThreadsPerCleanUp ? slice[^1].Root : 0;
+        var hasMore = slice.Count == ThreadsPerCleanUp;
+        _cleanedUpTo = hasMore ? slice[^1].Root : 0;
         var gone = slice.Where(row => row.IsGone).Select(row => row.Root).ToList();
         if (gone.Count == 0)
-            return;
+            return hasMore;
         var delete =
             $"DELETE FROM {_table.Replies} AS r WHERE root IN ({string.Join(',', gone)}) AND {_table.IsObsolete}";
         await write(new StatementWork([new(delete)], stop) { ExpectedRows = gone.Count }).ConfigureAwait(false);
+        return hasMore;
     }
 }

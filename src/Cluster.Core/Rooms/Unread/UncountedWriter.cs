@@ -56,7 +56,7 @@ internal sealed class UncountedWriter(StoreAddress store, Func<StoreWork, Task> 
     }
 
     /// <summary>Deletes the rows of read and expired messages, in the next slice of the table.</summary>
-    public async Task CleanUpAsync(CancellationToken stop)
+    public async Task<bool> CleanUpAsync(CancellationToken stop)
     {
         const string IsAfterStart = "(user_name, room, block) > (@user, @room, @block)";
         (string, object)[] start =
@@ -75,10 +75,11 @@ internal sealed class UncountedWriter(StoreAddress store, Func<StoreWork, Task> 
                 (Key: (row.GetString(0), row.GetString(1), row.GetInt64(2)), IsNeeded: row.GetBoolean(3))
             )
             .ConfigureAwait(false);
-        _cleanedUpTo = slice.Count == RowsPerCleanUp ? slice[^1].Key : ("", "", 0);
-        _rowsToExamine = slice.Count == RowsPerCleanUp ? Math.Max(0, _rowsToExamine - slice.Count) : 0;
+        var hasMore = slice.Count == RowsPerCleanUp;
+        _cleanedUpTo = hasMore ? slice[^1].Key : ("", "", 0);
+        _rowsToExamine = hasMore ? Math.Max(0, _rowsToExamine - slice.Count) : 0;
         if (slice.FindAll(row => !row.IsNeeded) is not [.., var last] obsolete)
-            return;
+            return hasMore;
         var (user, room, block) = last.Key;
         var delete = new StoreStatement(
             $"""
@@ -89,5 +90,6 @@ internal sealed class UncountedWriter(StoreAddress store, Func<StoreWork, Task> 
             [.. start, ("lastUser", user), ("lastRoom", room), ("lastBlock", block)]
         );
         await write(new StatementWork(delete, stop) { ExpectedRows = obsolete.Count }).ConfigureAwait(false);
+        return hasMore;
     }
 }

@@ -40,6 +40,7 @@ internal sealed class PostgresConnections : IDisposable
         _schema = schema;
         Login = new PostgresLogin(connectionString);
         Application = new(schema);
+        Lookups = new(schema);
         _sources = new PostgresSources(connectionString, Login, Application, InitializePooled);
         _hosts = new(() =>
             new PostgresHosts(connectionString, host => _sources.OpenAsync(host, SessionKind.HostProbe))
@@ -50,7 +51,7 @@ internal sealed class PostgresConnections : IDisposable
 
     public ApplicationPool Application { get; }
 
-    public PostgresLookups Lookups { get; } = new();
+    public PostgresLookups Lookups { get; }
 
     /// <summary>
     /// Whether a read-only server is accepted. The command-line tool sets it, because it may be pointed at a standby on
