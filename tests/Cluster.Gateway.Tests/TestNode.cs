@@ -1,3 +1,4 @@
+using System.Net.WebSockets;
 using System.Security.Claims;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
@@ -23,6 +24,8 @@ internal sealed class TestNode : IAsyncDisposable
     public MemoryHost Host { get; }
 
     public MemoryCluster Cluster => Host.Cluster;
+
+    public ClusterGateway Gateway => _app.Services.GetRequiredService<ClusterGateway>();
 
     public string Name => Host.Name;
 
@@ -63,6 +66,12 @@ internal sealed class TestNode : IAsyncDisposable
             }
         );
         app.MapClusterGateway("/ws");
+        app.Map("/own", async context =>
+        {
+            using var socket = await context.WebSockets.AcceptWebSocketAsync();
+            await socket.SendAsync(Array.Empty<byte>(), WebSocketMessageType.Binary, true, default);
+            await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, default);
+        });
         app.MapClusterHealth();
         app.MapClusterStatus();
         await app.StartAsync();

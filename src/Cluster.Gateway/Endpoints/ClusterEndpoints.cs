@@ -199,15 +199,8 @@ public static class ClusterEndpoints
     {
         try
         {
-            using var socket = await context
-                .WebSockets.AcceptWebSocketAsync(
-                    new WebSocketAcceptContext
-                    {
-                        SubProtocol = HandshakeFilter.ProtocolOf(context),
-                        KeepAliveInterval = GatewayLimits.PingEvery,
-                        KeepAliveTimeout = GatewayLimits.PongTimeout,
-                    }
-                )
+            using var socket = await SocketUpgrade
+                .AcceptAsync(context, HandshakeFilter.ProtocolOf(context))
                 .ConfigureAwait(false);
 
             // Detach from the request's trace. Otherwise all commands of a connection, which may last for days, would

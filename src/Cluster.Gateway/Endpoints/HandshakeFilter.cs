@@ -26,6 +26,7 @@ internal sealed class HandshakeFilter : IStartupFilter
                     if (context.Request.Headers.SecWebSocketVersion.Count == 0)
                         return inner(context);
                     AccessTokens.MoveToHeader(context.Request.Headers);
+                    SocketUpgrade.Prepare(context.Features);
                     return ServeAsync(context, inner, explain);
                 }
             );

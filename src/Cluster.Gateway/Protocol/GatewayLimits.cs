@@ -80,6 +80,9 @@ internal static class GatewayLimits
     /// </summary>
     public static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(30);
 
+    /// <summary>The interval at which one timer does the timed work of all connections.</summary>
+    public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(250);
+
     /// <summary>The interval of keep-alive pings on a WebSocket, and on an idle stream of server-sent events.</summary>
     public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
 

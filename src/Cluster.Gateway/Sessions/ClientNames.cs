@@ -174,9 +174,8 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
 
     private async Task<ClientFrame.Command> ResolveUsersAsync(Caller caller, ClientFrame.Command command)
     {
-        var ids = await directory!
-            .ResolveAsync(caller, [.. command.Users.Where(ChatNames.IsUser).Distinct(StringComparer.Ordinal)])
-            .ConfigureAwait(false);
+        List<string> names = [.. command.Users.Where(ChatNames.IsUser).Distinct(StringComparer.Ordinal)];
+        var ids = await directory!.ResolveAsync(caller, names, isOnlyShown: true).ConfigureAwait(false);
         return command with
         {
             Users = [.. command.Users.Where(ids.ContainsKey).Select(name => ids[name])],

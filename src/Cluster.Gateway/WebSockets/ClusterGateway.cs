@@ -21,7 +21,6 @@ namespace ActorCluster.Gateway;
 internal sealed class ClusterGateway : IClientTransport, IDisposable
 {
     private static readonly TimeSpan s_closeTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan s_tickInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly ConcurrentDictionary<GatewaySession, byte> _sessions = new();
     private readonly SessionsByUser _byUser = new();
@@ -98,7 +97,12 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         };
         Subscriptions = new SubscriptionServices(Dispatcher, _fanouts);
         Kinds = new ExposedKinds(services, log);
-        _tickTimer = new Timer(_ => Tick(), null, TimerAlignment.UntilNextTick(s_tickInterval), s_tickInterval);
+        _tickTimer = new Timer(
+            _ => Tick(),
+            null,
+            TimerAlignment.UntilNextTick(GatewayLimits.TickEvery),
+            GatewayLimits.TickEvery
+        );
     }
 
     public SessionToken Tokens { get; }
@@ -350,6 +354,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
     public void ProfilesChanged(IReadOnlySet<string> users)
     {
+        foreach (var user in users)
+            Dispatcher.Users?.Forget(user);
         foreach (var (session, _) in _sessions)
             session.Notifications.ProfilesChanged(users);
     }
@@ -419,7 +425,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private Task RedirectAsync(GatewaySession session, string reason) =>
         session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), s_closeTimeout);
 
-    private void Tick()
+    /// <summary>Does the timed work of all connections.</summary>
+    public void Tick()
     {
         var now = Now;
         var unavailableReason =

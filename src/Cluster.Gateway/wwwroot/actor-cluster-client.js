@@ -440,7 +440,7 @@ export class ClusterClient {
       this.#feed(socket, effects => this.#session.tick(effects));
       if (this.#session.isUp && !this.#asked && performance.now() - this.#heardAt >= ASK_AFTER_MS) {
         this.#asked = true;
-        this.presence([this.user ?? '?']);
+        this.ping();
       }
       this.#watch(socket);
     });

@@ -53,6 +53,8 @@ public sealed class TokenApp : IAsyncDisposable
 
     internal LogLines Log { get; } = [];
 
+    internal IUserDirectory? OwnDirectory { get; init; }
+
     /// <summary>The filter keeps messages with the text "hold" until it is set.</summary>
     internal TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -144,7 +146,7 @@ public sealed class TokenApp : IAsyncDisposable
         builder.Services.AddDataProtection().PersistKeysToCluster();
         builder
             .Services.AddClusterGateway()
-            .AddScoped<IUserDirectory, People>()
+            .AddScoped(_ => OwnDirectory ?? new People())
             .AddSingleton<IMessageFilter>(new NoSpam(Held.Task));
         builder
             .Services.AddSignalR()

@@ -20,6 +20,7 @@ internal sealed class GatewaySession
     public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(2);
 
     private readonly WebSocket _socket;
+    private readonly PingStream? _stream;
     private readonly CancellationTokenSource _closed = new();
     private SessionPages? _pages;
     private volatile SessionEntities? _entities;
@@ -28,6 +29,7 @@ internal sealed class GatewaySession
     {
         var credentials = handshake.Credentials;
         _socket = socket;
+        _stream = handshake.Context.Features.Get<SocketUpgrade>()?.Stream;
         Gateway = gateway;
         Log = log;
         Request = handshake.Context;
@@ -77,6 +79,8 @@ internal sealed class GatewaySession
     public BufferShare Buffers { get; }
 
     public SessionWriter Writer { get; }
+
+    public SilenceWatch Silence { get; } = new();
 
     public SessionSignIn SignIn { get; }
 
@@ -197,6 +201,7 @@ internal sealed class GatewaySession
     public void Tick(TimeSpan now, int spreadMs)
     {
         Subscriptions.WakeTimedStreams();
+        WatchSilence();
         if (Writer.IsClosing)
             return;
         SignIn.Tick(now, spreadMs);
@@ -213,6 +218,22 @@ internal sealed class GatewaySession
     /// <summary>Returns a rejection if the user is a guest who may not send this command; otherwise null.</summary>
     public Rejection? CheckGuestAccess(string command, string? room) =>
         Caller.Guest is { } link ? Guests.Check(link, command, room is null ? null : Names.KeyOf(room)) : null;
+
+    private void WatchSilence()
+    {
+        switch (_stream is null ? SilenceStep.None : Silence.Tick(_stream.TakeReceived()))
+        {
+            case SilenceStep.Ping:
+                Writer.Ping();
+                if (Silence.ChecksItsLink)
+                    SignIn.RepeatAdvice();
+                break;
+            case SilenceStep.Abort:
+                Log.ConnectionBroke(User, "The client has not answered a ping.");
+                Abort();
+                break;
+        }
+    }
 
     private void Abort()
     {

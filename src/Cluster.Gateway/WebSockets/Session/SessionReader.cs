@@ -43,7 +43,10 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
             var received = await FrameReader
                 .ReadAsync(socket, GatewayLimits.FrameBytes, session.Buffers, session.Closed)
                 .ConfigureAwait(false);
-            switch (Parse(received, GatewayLimits.FrameBytes))
+            var frame = Parse(received, GatewayLimits.FrameBytes);
+            if (frame is ClientFrame.Command any)
+                session.Silence.Observe(any, session.User);
+            switch (frame)
             {
                 case null:
                 case not null when writer.IsClosing:

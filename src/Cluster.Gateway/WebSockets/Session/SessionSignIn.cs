@@ -145,6 +145,13 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         _failover?.Refresh(spreadMs);
     }
 
+    /// <summary>Sends a frame that changes nothing, and that every released client understands.</summary>
+    public void RepeatAdvice()
+    {
+        if (_failover is not null)
+            session.Writer.Send(ServerFrames.Spread(_failover.SpreadMs, []));
+    }
+
     private static ClientId NewClientId()
     {
         Span<byte> bits = stackalloc byte[16];

@@ -26,6 +26,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     private StreamFramer? _framer;
     private TaskCompletionSource? _capacityAvailable;
     private volatile bool _isClosing;
+    private volatile bool _isPingDue;
     private int _queuedBytes;
     private int _pumpState;
 
@@ -66,6 +67,13 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             QueueFrame(frame);
         }
 
+        Wake();
+    }
+
+    /// <summary>Sends a ping through the <see cref="PingStream"/>, ahead of the queued frames.</summary>
+    public void Ping()
+    {
+        _isPingDue = true;
         Wake();
     }
 
@@ -305,6 +313,12 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
     private async ValueTask<SendResult> SendNextAsync()
     {
+        if (_isPingDue)
+        {
+            _isPingDue = false;
+            await WriteAsync(default, WebSocketMessageType.Binary).ConfigureAwait(false);
+        }
+
         byte[]? queuedFrame;
         RoomCursor? cursor = null;
         TaskCompletionSource? capacityAvailable = null;
@@ -366,10 +380,10 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         return SendResult.DidWork;
     }
 
-    private ValueTask WriteAsync(ReadOnlyMemory<byte> frame)
+    private ValueTask WriteAsync(ReadOnlyMemory<byte> frame, WebSocketMessageType type = WebSocketMessageType.Text)
     {
         // Pass no cancellation token, which would force the socket's slow path on each send.
-        var sending = socket.SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
+        var sending = socket.SendAsync(frame, type, endOfMessage: true, CancellationToken.None);
 
         // Most sends complete synchronously, and then no clock is read.
         return sending.IsCompleted ? sending : AwaitSlowSendAsync(sending, frame.Length);

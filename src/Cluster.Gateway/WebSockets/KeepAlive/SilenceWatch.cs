@@ -1,0 +1,45 @@
+namespace ActorCluster.Gateway;
+
+/// <summary>What a connection's silence calls for.</summary>
+internal enum SilenceStep
+{
+    None,
+    Ping,
+    Abort,
+}
+
+/// <summary>
+/// Decides when a silent client is pinged, and when it is given up. It counts the gateway's ticks and not time, so that
+/// a pause of this process is not taken for the client's silence.
+/// </summary>
+internal sealed class SilenceWatch
+{
+    /// <summary>A second early, so that the ping comes before a client checks the link itself.</summary>
+    public static readonly int PingAtTick = TicksOf(GatewayLimits.PingEvery - TimeSpan.FromSeconds(1));
+
+    public static readonly int AbortAtTick = TicksOf(GatewayLimits.PingEvery + GatewayLimits.PongTimeout);
+
+    private int _silentTicks;
+
+    /// <summary>
+    /// Whether the client cannot see pings, as a browser cannot, and checks its link with a command. It gets a frame
+    /// with each ping, so that it need not ask again.
+    /// </summary>
+    public bool ChecksItsLink { get; private set; }
+
+    /// <summary>Notes a command. Browsers of 0.4.0 and older check their link by asking for their own presence.</summary>
+    public void Observe(ClientFrame.Command command, string user) =>
+        ChecksItsLink |=
+            command.Name == CommandNames.Ping
+            || (command is { Name: CommandNames.Presence, Users: [var only] } && only == user);
+
+    public SilenceStep Tick(bool hasReceived)
+    {
+        _silentTicks = hasReceived ? 0 : _silentTicks + 1;
+        if (_silentTicks == PingAtTick)
+            return SilenceStep.Ping;
+        return _silentTicks == AbortAtTick ? SilenceStep.Abort : SilenceStep.None;
+    }
+
+    private static int TicksOf(TimeSpan time) => (int)(time / GatewayLimits.TickEvery);
+}

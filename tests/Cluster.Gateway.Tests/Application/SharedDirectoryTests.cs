@@ -1,0 +1,81 @@
+using System.Collections.Concurrent;
+using System.Security.Claims;
+using ActorCluster.Sessions;
+using ActorCluster.Users;
+
+namespace ActorCluster.Gateway.Tests;
+
+public sealed class SharedDirectoryTests
+{
+    private const string AskForSam = """ "cmd":"users","users":["Sam"] """;
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Clients_share_a_profile_only_if_the_directory_allows_it_and_only_until_it_changes(bool isShared)
+    {
+        var staff = new Staff(isShared);
+        await using var app = new TokenApp { OwnDirectory = staff };
+        await app.StartedAsync();
+        await using var sam = await app.BrowserAsync(app.Token("Sam"));
+        await using var ann = await app.BrowserAsync(app.Token("Ann"));
+        await sam.AskAsync(1, """ "cmd":"join","room":"lobby" """);
+        await sam.AskAsync(2, AskForSam);
+        staff.Callers.Clear();
+
+        for (var id = 1; id <= 20; id++)
+            await ann.AskAsync(id, AskForSam);
+        Assert.InRange(staff.Callers.Count(caller => caller == "Ann"), isShared ? 0 : 40, isShared ? 4 : 40);
+
+        staff.Name = "Samantha";
+        app.Get<IClientSessions>().NotifyProfileChanged("Sam");
+        await ann.NextAsync("profiles");
+        Assert.Equal("Samantha", (string?)(await ann.AskAsync(21, AskForSam))["profiles"]![0]!["displayName"]);
+
+        staff.Name = null;
+        var refused = await ann.AskAsync(22, """ "cmd":"join","direct":"Sam" """);
+        Assert.Equal("UnknownUser", (string?)refused["code"]);
+    }
+
+    [Fact]
+    public async Task A_user_who_was_shown_just_before_their_first_join_can_be_mentioned_by_name()
+    {
+        await using var app = new TokenApp { OwnDirectory = new Staff(isShared: true) };
+        await app.StartedAsync();
+        await using var sam = await app.BrowserAsync(app.Token("Sam"));
+        await using var ann = await app.BrowserAsync(app.Token("Ann"));
+        await sam.AskAsync(1, AskForSam);
+        await sam.AskAsync(2, """ "cmd":"join","room":"lobby" """);
+        await ann.AskAsync(1, """ "cmd":"join","room":"lobby" """);
+        await ann.AskAsync(2, AskForSam);
+
+        await ann.AskAsync(3, """ "cmd":"say","room":"lobby","text":"Welcome, @Ziggy" """);
+
+        Assert.Contains("Welcome", (await sam.AskAsync(3, """ "cmd":"mentions","limit":10 """)).ToJsonString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>It knows one user.</summary>
+    private sealed class Staff(bool isShared) : IUserDirectory
+    {
+        public bool IsSameForAllCallers => isShared;
+
+        public string? Name { get; set; } = "Ziggy";
+
+        public ConcurrentQueue<string?> Callers { get; } = [];
+
+        public ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel) =>
+            new(Find(caller, [name]).FirstOrDefault()?.Id);
+
+        public ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
+            ClaimsPrincipal caller,
+            IReadOnlyList<string> ids,
+            CancellationToken cancel
+        ) => new(Find(caller, ids));
+
+        private UserProfile[] Find(ClaimsPrincipal caller, IReadOnlyList<string> ids)
+        {
+            Callers.Enqueue(caller.FindFirstValue(ClaimTypes.NameIdentifier));
+            return Name is not null && ids.Contains("Sam") ? [new("Sam", Name)] : [];
+        }
+    }
+}
