@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs one benchmark of this tree and of another commit in turns, and prints the medians of their values and of the pairs' ratios.
-# ./against.sh [--field FIELD]... COMMIT ROUNDS NAME [ARGUMENTS OF THE BENCHMARK...]. Needs the repository's history.
+# ./against.sh [--field FIELD]... [--sample | --template] COMMIT ROUNDS NAME [ARGUMENTS OF THE BENCHMARK...]. Needs the repository's history.
 # It prints one line for each --field, which names a number of the benchmark's last line. The default is value.
-# If that commit lacks the benchmark, this tree's benchmark runs with that commit's sample server.
+# With --sample, or if that commit lacks the benchmark, this tree's benchmark runs with that commit's sample server.
+# With --template, it runs with the published template of each.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." && pwd)
 fields=()
@@ -10,8 +11,10 @@ while [ "${1:-}" = --field ] && [ $# -ge 2 ]; do
   fields+=("$2")
   shift 2
 done
+serves=""
+case ${1:-} in --sample | --template) serves=${1#--}; shift ;; esac
 [ ${#fields[@]} -gt 0 ] || fields=(value)
-[ $# -ge 3 ] && [[ $2 =~ ^[1-9][0-9]*$ ]] || { sed -n '2,5s/^# //p' "$0" >&2; exit 64; }
+[ $# -ge 3 ] && [[ $2 =~ ^[1-9][0-9]*$ ]] || { sed -n '2,6s/^# //p' "$0" >&2; exit 64; }
 commit=$(git -C "$root" rev-parse --short --verify "$1^{commit}") rounds=$2
 shift 2
 other=${TMPDIR:-/tmp}/actorcluster-bench-$(id -u)-$commit
@@ -21,7 +24,11 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 build() { dotnet build "$1/bench/Cluster.Bench" -c Release -v quiet --nologo -p:RunAnalyzers=false >&2; }
 value() { # tree, arguments. The whole last line goes to standard error.
   local line field bench=$1 server=()
-  grep -qx -- "$2" <(dotnet "$1/$bin/Cluster.Bench.dll" list) || { bench=$root; server=(--server "$1/$bin/Cluster.Sample.dll"); }
+  if [ "$serves" = template ]; then
+    bench=$root server=(--server "$1/bench/bin/template/Server.dll")
+  elif [ "$serves" = sample ] || ! grep -qx -- "$2" <(dotnet "$1/$bin/Cluster.Bench.dll" list); then
+    bench=$root server=(--server "$1/$bin/Cluster.Sample.dll")
+  fi
   line=$(cd "$bench" && dotnet "$bin/Cluster.Bench.dll" "${@:2}" ${server[@]+"${server[@]}"} --json | tail -n 1) || return
   echo "${1##*/}: $line" >&2
   for field in "${fields[@]}"; do
@@ -39,6 +46,10 @@ if [ ! -O "$other/built" ]; then
   touch "$other/built"
 fi
 build "$root"
+if [ "$serves" = template ]; then
+  [ -f "$other/bench/bin/template/Server.dll" ] || "$root/bench/template.sh" "$other" >/dev/null
+  "$root/bench/template.sh" >/dev/null
+fi
 
 pairs=""
 for round in $(seq "$rounds"); do

@@ -32,8 +32,8 @@ internal sealed record BenchOptions(
     public const string Usage =
         "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] "
         + "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] "
-        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] [--inbox] "
-        + "[--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
+        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] [--by-presence] [--inbox] [--statements] "
+        + "[--server FILE] [--no-index] [--peer] [--alone] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
     public Shape Shape { get; init; } = Shape.Medium;
@@ -61,11 +61,23 @@ internal sealed record BenchOptions(
     /// <summary>Their clients act as the chat page of 0.2.1.</summary>
     public bool Released { get; init; }
 
-    /// <summary>Last messages, receipts and notices are on.</summary>
+    /// <summary>The clients of <c>silence</c> check their link as the browsers of 0.4.0 do.</summary>
+    public bool ByPresence { get; init; }
+
+    /// <summary>The rows <c>chat*</c> and <c>backplane</c> leave out the other system.</summary>
+    public bool Alone { get; init; }
+
+    /// <summary>The rows <c>office*</c> print PostgreSQL's costliest statements.</summary>
+    public bool Statements { get; init; }
+
+    /// <summary>Receipts and notices are on.</summary>
     public bool Inbox { get; init; }
 
     /// <summary>The <c>Cluster.Sample.dll</c> of another build, which they run in place of this one.</summary>
     public string? Server { get; init; }
+
+    /// <summary>Whether <see cref="Server"/> is an application that was made from the template.</summary>
+    public bool IsTemplate => Path.GetFileName(Server) == "Server.dll";
 
     /// <summary>For the nodes of the rows <c>persist-*</c>, <c>chat*</c> and <c>overload</c>.</summary>
     public string[] Settings { get; init; } = [];
@@ -99,6 +111,9 @@ internal sealed record BenchOptions(
                 "--megabytes" => options with { Megabytes = Number(argument, Value(), 1, 65_536) },
                 "--users" => options with { Users = Number(argument, Value(), 20, 100_000) },
                 "--unread" => options with { Unread = Number(argument, Value(), 0, 10_000) },
+                "--by-presence" => options with { ByPresence = true },
+                "--alone" => options with { Alone = true },
+                "--statements" => options with { Statements = true },
                 "--inbox" => options with { Inbox = true },
                 "--released" => options with { Released = true },
                 "--server" => options with { Server = Existing(Value()) },

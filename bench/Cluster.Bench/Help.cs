@@ -11,7 +11,8 @@ internal static class Help
           --warm-up S     seconds of load before the first measurement
           --postgres      use PostgreSQL, where the benchmark has no second name for that
           --no-index      turn off the search index, which is on by default
-          --server FILE   start the Cluster.Sample.dll of another build
+          --server FILE   start the Cluster.Sample.dll of another build. office, silence and idle-node also take the
+                          Server.dll of the template, which bench/template.sh publishes.
           --json          print nothing but lines of JSON
 
         In the output, 'value' is the result, 'yardstick' is that of the baseline or the other system, and 'ratio' is
@@ -22,8 +23,7 @@ internal static class Help
         chat-postgres, backplane and backplane-slow need redis-server, and files-s3 needs SeaweedFS (weed). Release
         builds use precompiled Akka.NET and database drivers, as a published server does.
 
-        bench/against.sh [--field FIELD]... COMMIT ROUNDS NAME [ARGUMENTS] runs a benchmark alternately on the working
-        tree and on another commit, and prints the ratio of the results, or of the named fields.
+        bench/against.sh runs a benchmark alternately on the working tree and on another commit, and prints the ratio.
         """;
 
     /// <summary>Each text, under the names of the benchmarks that it describes.</summary>
@@ -49,9 +49,11 @@ internal static class Help
               --unread N   unread messages in each room at the start, 10 by default; one in twenty has a mention
               --kill K     the node to kill; by default the one that started last
               --released   the clients act as the page of 0.2.1
-              --inbox      lists have last messages, receipts are on, and a webhook gets the notices of mentions
+              --inbox      receipts are on, and a webhook gets the notices of mentions
+              --statements with --postgres, print the costliest statements of each run with pages, and of the return
 
-              silent_cores        the cores in use while all clients are connected and none sends
+              cores               node_cores and database_cores together
+              busy                the share of all cores in use, the clients' included; above 0.85 they are saturated
               return_ms           the time until the killed node's last client has its list and open room again
               return_entries      the entries of its list that a returning client receives, on average
               failed              rejected commands; each is printed to standard error
@@ -67,7 +69,7 @@ internal static class Help
         ["chat chat-postgres backplane"] = """
             WebSocket clients chat on three nodes, and each sender sends its next message when it has received its
             previous one. The other system is SignalR with a Redis backplane, on as many nodes and with the same runtime
-            settings. They run alternately, while the other stays idle. CPU time includes servers, Redis and clients.
+            settings. They run alternately, and each run starts one anew. CPU time includes servers, Redis and clients.
             The same runs measure a light load of 200 messages a second, or 10 a second for the shape large.
 
             In chat, only ActorCluster stores messages, in SQLite. In chat-postgres, both store them in PostgreSQL. Only
@@ -77,6 +79,7 @@ internal static class Help
               --shape small    250 rooms of 4 members, 512 senders
               --shape medium   10 rooms of 100 members, 512 senders
               --shape large    1 room of 2,000 members, 64 senders
+              --alone          without the other system
 
               kept_up, peer_kept_up   below 1 if that system rejected messages or failed to deliver some
             """,
@@ -90,9 +93,13 @@ internal static class Help
             these changes waits until all nodes know of it.
             """,
         ["idle-client"] = "Connects 15,000 idle clients in rooms of 100, and measures the server's resident memory.",
-        ["idle-node"] = """
-            Users chat on three nodes and then disconnect. Use --warm-up 180, so that the JIT compiler has mostly
-            finished before CPU time and thread wake-ups are measured.
+        ["idle-node silence"] = """
+            The pages of office chat on three nodes for three seconds. In idle-node, their 20 users then disconnect. In
+            silence, all stay connected and check their links as browsers do. CPU time and thread wake-ups are measured
+            for --runs times --seconds. Use --warm-up 60 or more, so that the JIT compiler has mostly finished.
+
+              --users N       2,000 by default, which have 3,000 pages
+              --by-presence   they check their links as the browsers of 0.4.0 do
             """,
         ["overload"] = """
             Measures the capacity of three nodes on SQLite, and then sends at twice that rate without waiting for

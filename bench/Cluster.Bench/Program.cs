@@ -33,6 +33,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["ask-remote"] = Asks.RunAsync,
     ["idle-client"] = IdleClients.RunAsync,
     ["idle-node"] = IdleNodes.RunAsync,
+    ["silence"] = IdleNodes.SilenceAsync,
     ["failover"] = Outages.FailoverAsync,
     ["failover-postgres"] = Outages.FailoverPostgresAsync,
     ["failover-frozen"] = Outages.FailoverFrozenAsync,

@@ -13,6 +13,11 @@ namespace ActorCluster.Bench;
 /// <param name="Steal">Share of all cores taken away, 0 to 1.</param>
 internal sealed record Window(double Operations, double Seconds, double CpuSeconds, double Steal)
 {
+    /// <summary>The share of all cores that any process has used, 0 to 1.</summary>
+    public double Busy { get; init; }
+
+    public double Cores => CpuSeconds / Seconds;
+
     public double Rate => Operations / Seconds;
 
     public double CpuUsPerOp => CpuSeconds * 1e6 / Math.Max(1, Operations);
@@ -21,16 +26,19 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
     /// <param name="others">Other processes that work in the window.</param>
     public static Func<double, Window> Open(params int[] others)
     {
-        var (started, cpu, (stolen, all)) = (Stopwatch.GetTimestamp(), Cpu(others), Machine());
+        var (started, cpu, (stolen, idle, all)) = (Stopwatch.GetTimestamp(), Cpu(others), Machine());
         return operations =>
         {
-            var (stolenNow, allNow) = Machine();
+            var (stolenNow, idleNow, allNow) = Machine();
             return new Window(
                 operations,
                 Stopwatch.GetElapsedTime(started).TotalSeconds,
                 Cpu(others) - cpu,
                 allNow == all ? 0 : (stolenNow - stolen) / (double)(allNow - all)
-            );
+            )
+            {
+                Busy = allNow == all ? 0 : 1 - ((idleNow - idle) / (double)(allNow - all)),
+            };
         };
     }
 
@@ -43,7 +51,8 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
 
     private static double Cpu(int[] others) => Environment.CpuUsage.TotalTime.TotalSeconds + others.Sum(OfProcess);
 
-    private static double OfProcess(int process)
+    /// <summary>Returns the CPU time of a process in seconds; 0 if it has ended.</summary>
+    public static double OfProcess(int process)
     {
         try
         {
@@ -63,10 +72,10 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
         }
     }
 
-    private static (long Stolen, long All) Machine()
+    private static (long Stolen, long Idle, long All) Machine()
     {
         if (!File.Exists("/proc/stat"))
-            return (0, 0);
+            return (0, 0, 0);
         var fields = File.ReadLines("/proc/stat")
             .First()
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -74,6 +83,6 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
             .Take(8)
             .Select(f => long.Parse(f, CultureInfo.InvariantCulture))
             .ToArray();
-        return (fields[7], fields.Sum());
+        return (fields[7], fields[3] + fields[4], fields.Sum());
     }
 }

@@ -17,7 +17,7 @@ internal sealed class BenchPages
     private const string Colleague = "colleague";
     private static readonly string[] s_rooms = ["sales", "support", "board"];
     private static readonly string[] s_users = ["browser", "bench"];
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
 
     private readonly ConcurrentQueue<string> _ofPage = new();
     private readonly ConcurrentQueue<string> _ofBench = new();
@@ -101,7 +101,7 @@ internal sealed class BenchPages
         await page.AddInitScriptAsync(
             "WebSocket = class extends WebSocket { constructor(...all) { super(...all); window.socket = this; } };"
         );
-        using var bench = new Device(PageKind.Inbox, "bench", ["bench"], [node], 0) { Sent = _ofBench.Enqueue };
+        using var bench = new Device(PageKind.Present, "bench", ["bench"], [node], 0) { Sent = _ofBench.Enqueue };
 
         await page.GotoAsync($"{node}?user=browser");
         bench.Start();
@@ -126,6 +126,7 @@ internal sealed class BenchPages
             Sorted(_ofPage).Count(shape => shape.StartsWith("hello", StringComparison.Ordinal)) == 2
         );
         await OpenAsync("board");
+        await AgreeAsync("a silence", () => Sorted(_ofPage).Contains("ping "));
         Console.WriteLine("the bench's clients send what the page sends");
 
         async Task OpenAsync(string room)

@@ -8,28 +8,21 @@ namespace ActorCluster.Bench.Chat;
 /// <param name="Processes">All whose CPU time counts for it, beside the clients'.</param>
 internal sealed record Side(Dialect Dialect, IReadOnlyList<Uri> Nodes, Func<int[]> Processes);
 
+/// <summary>Starts a chat server, has it used, and stops it.</summary>
+internal delegate Task Stage(Func<Side, Task> use);
+
 /// <summary>Measures two chat servers in turns: at full load, at half of their own, and at a light one.</summary>
+/// <remarks>Each turn starts its server anew, so that the other side's idle processes cost it nothing.</remarks>
 internal static class Comparison
 {
-    public static async Task<Figure> RunAsync(string name, BenchOptions options, Side ourSide, Side theirSide)
+    public static async Task<Figure> RunAsync(string name, BenchOptions options, Stage ourStage, Stage theirStage)
     {
-        using var ourCrowd = await Audience
-            .GatherAsync(ourSide.Dialect, ourSide.Nodes, options.Shape)
-            .ConfigureAwait(false);
-        using var theirCrowd = await Audience
-            .GatherAsync(theirSide.Dialect, theirSide.Nodes, options.Shape)
-            .ConfigureAwait(false);
-        var cold = new List<double>();
-        foreach (var crowd in (Audience[])[ourCrowd, theirCrowd])
-            cold.Add(
-                (await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false)).Window.Rate
-            );
-
         var (ours, theirs) = (new List<Loads>(), new List<Loads>());
         for (var run = 0; run < options.Runs; run++)
         {
-            ours.Add(await MeasureAsync("ours", ourCrowd, ourSide.Processes()).ConfigureAwait(false));
-            theirs.Add(await MeasureAsync("peer", theirCrowd, theirSide.Processes()).ConfigureAwait(false));
+            await ourStage(side => MeasureAsync("ours", side, ours)).ConfigureAwait(false);
+            if (!options.Alone)
+                await theirStage(side => MeasureAsync("peer", side, theirs)).ConfigureAwait(false);
         }
         return Figure.Beside(
             name,
@@ -43,9 +36,9 @@ internal static class Comparison
             More = new Dictionary<string, double>
             {
                 ["kept_up"] = ours.Average(l => l.KeptUp),
-                ["peer_kept_up"] = theirs.Average(l => l.KeptUp),
-                ["cold"] = cold[0],
-                ["peer_cold"] = cold[1],
+                ["peer_kept_up"] = theirs.Select(l => l.KeptUp).DefaultIfEmpty().Average(),
+                ["cold"] = Window.Median(ours.Select(l => l.Cold)),
+                ["peer_cold"] = Window.Median(theirs.Select(l => l.Cold)),
                 ["peer_p50_us"] = Window.Median(theirs.Select(l => l.Half.P50Us)),
                 ["peer_p99_us"] = Window.Median(theirs.Select(l => l.Half.P99Us)),
                 ["peer_cpu_us_per_op"] = Window.Median(theirs.Select(l => l.Full.Window.CpuUsPerOp)),
@@ -67,14 +60,17 @@ internal static class Comparison
             },
         };
 
-        async Task<Loads> MeasureAsync(string who, Audience crowd, int[] servers)
+        async Task MeasureAsync(string who, Side side, List<Loads> results)
         {
+            using var crowd = await Audience.GatherAsync(side.Dialect, side.Nodes, options.Shape).ConfigureAwait(false);
+            var cold = await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false);
+            var servers = side.Processes();
             var full = await crowd.FloodAsync(options.Callers, options.Seconds, servers).ConfigureAwait(false);
             var half = await crowd.PaceAsync(full.Window.Rate / 2, options.Seconds, servers).ConfigureAwait(false);
             var light = await crowd.PaceAsync(options.Shape.LightLoad, options.Seconds, servers).ConfigureAwait(false);
             if (!options.Json)
                 Console.Error.WriteLine($"{who}: {Told(full)}; {Told(half)}; {Told(light)}");
-            return new Loads(full, half, light);
+            results.Add(new Loads(cold.Window.Rate, full, half, light));
         }
     }
 
@@ -82,7 +78,7 @@ internal static class Comparison
         $"{turn.Window.Rate:0}/s at {turn.Window.CpuUsPerOp:0.0} us (clients {turn.ClientUs:0.0}), {turn.DeliveriesPerFrame:0.00} a frame, "
         + $"p50 {turn.P50Us / 1000:0.00} ms, p99 {turn.P99Us / 1000:0.0} ms{(turn.KeptUp ? "" : ", DID NOT KEEP UP")}";
 
-    private sealed record Loads(Audience.Turn Full, Audience.Turn Half, Audience.Turn Light)
+    private sealed record Loads(double Cold, Audience.Turn Full, Audience.Turn Half, Audience.Turn Light)
     {
         /// <summary>At which share of the three.</summary>
         public double KeptUp => new[] { Full, Half, Light }.Average(turn => turn.KeptUp ? 1 : 0);

@@ -36,6 +36,11 @@ internal sealed class Device : IDisposable
     /// <summary>Called with each frame that it sends.</summary>
     public Action<string>? Sent { get; init; }
 
+    /// <summary>The cookie that signs it in; null if its user's name in the URL does.</summary>
+    public string? Cookie { get; set; }
+
+    public string User => _user;
+
     public int Node { get; private set; }
 
     /// <summary>The frames that it has received.</summary>
@@ -119,6 +124,8 @@ internal sealed class Device : IDisposable
     private async Task ServeAsync()
     {
         using var socket = _socket = new ClientWebSocket();
+        socket.Options.KeepAliveInterval = TimeSpan.Zero; // A browser sends no pings.
+        socket.Options.SetRequestHeader("Cookie", Cookie);
         await socket
             .ConnectAsync(new Uri($"ws://{_nodes[Node].Authority}/ws?user={_user}"), default)
             .ConfigureAwait(false);

@@ -6,17 +6,20 @@ using ActorCluster.Tests.Shared;
 
 namespace ActorCluster.Bench.Office;
 
-/// <summary>Processes of the sample server, and their database.</summary>
+/// <summary>Processes of the sample server or of the template, and their database.</summary>
 internal sealed class OfficeCluster : IAsyncDisposable
 {
     private const int RestSecondsMax = 300;
 
     private readonly PostgresServer? _postgres;
     private readonly NoticeReceiver? _notices;
+    private readonly bool _isTemplate;
 
     public OfficeCluster(BenchOptions options, TempFolder folder, int nodes)
     {
         _postgres = options.Postgres ? PostgresServer.Durable() : null;
+        Profile = options.Statements && _postgres is not null ? new(_postgres) : null;
+        _isTemplate = options.IsTemplate;
         _notices = options.Inbox ? new() : null;
         Nodes = new NodeSet(
             nodes,
@@ -31,9 +34,18 @@ internal sealed class OfficeCluster : IAsyncDisposable
 
     public NodeSet Nodes { get; }
 
+    public StatementProfile? Profile { get; }
+
     public IReadOnlyList<Uri> Addresses => [.. Enumerable.Range(0, Nodes.Count).Select(node => Nodes[node].Clients)];
 
     public long Notices => _notices?.Count ?? 0;
+
+    public int[] Processes => [.. Enumerable.Range(0, Nodes.Count).Select(Nodes.ProcessOf)];
+
+    private StoreAddress Store =>
+        _postgres is null
+            ? StoreLocation.ForSqliteFile(Nodes.StoreFile)
+            : new StoreAddress(true, _postgres.ConnectionString, "actorcluster");
 
     /// <summary>Runs a query for one number on PostgreSQL.</summary>
     public long Count(string sql) => (long)_postgres!.Execute($"SELECT ({sql})::bigint")!;
@@ -41,26 +53,41 @@ internal sealed class OfficeCluster : IAsyncDisposable
     public async Task StartAsync(Floor floor, int unread)
     {
         await Nodes.StartAllAsync(default).ConfigureAwait(false);
-        var store = _postgres is null
-            ? StoreLocation.ForSqliteFile(Nodes.StoreFile)
-            : new StoreAddress(true, _postgres.ConnectionString, "actorcluster");
+        var store = Store;
         await UnreadHistory.WriteAsync(store, floor, unread).ConfigureAwait(false);
         _postgres?.Execute($"ANALYZE {store.Table(JournalSchema.Journal)}, {store.Table(RoomSchema.Members)}");
         await RestAsync().ConfigureAwait(false);
     }
 
+    /// <summary>Signs the devices in, and has everybody open the page and a room.</summary>
+    public async Task WelcomeAsync(Workday day)
+    {
+        if (_isTemplate)
+        {
+            var users = day.Devices.Select(device => device.User).Distinct().ToList();
+            var cookies = await TemplateAccounts.LogInAsync(Store, Addresses[0], users).ConfigureAwait(false);
+            foreach (var device in day.Devices)
+                device.Cookie = cookies[device.User];
+        }
+
+        await day.ArriveAsync().ConfigureAwait(false);
+    }
+
     /// <summary>As <see cref="Window.Open"/>, but with the CPU time of the nodes and the database alone.</summary>
-    public Func<double, Window> OpenWindow()
+    public Func<double, (Window Window, double DatabaseCores)> OpenWindow()
     {
         var backends =
             _postgres?.Execute("SELECT array_agg(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid()") as int[]
             ?? [];
-        var own = Environment.CpuUsage.TotalTime;
-        var close = Window.Open([.. Enumerable.Range(0, Nodes.Count).Select(Nodes.ProcessOf), .. backends]);
+        var (own, database) = (Environment.CpuUsage.TotalTime, backends.Select(Window.OfProcess).ToList());
+        var close = Window.Open(Processes);
         return operations =>
         {
             var window = close(operations);
-            return window with { CpuSeconds = window.CpuSeconds - (Environment.CpuUsage.TotalTime - own).TotalSeconds };
+            var ofNodes = window.CpuSeconds - (Environment.CpuUsage.TotalTime - own).TotalSeconds;
+            // A backend that has ended has no time any more.
+            var ofDatabase = backends.Zip(database, (id, before) => Math.Max(0, Window.OfProcess(id) - before)).Sum();
+            return (window with { CpuSeconds = ofNodes + ofDatabase }, ofDatabase / window.Seconds);
         };
     }
 
@@ -79,7 +106,7 @@ internal sealed class OfficeCluster : IAsyncDisposable
         {
             var close = OpenWindow();
             await Task.Delay(1_000).ConfigureAwait(false);
-            quiet = close(1).CpuSeconds < 0.15 + (0.1 * Nodes.Count) ? quiet + 1 : 0;
+            quiet = close(1).Window.CpuSeconds < 0.15 + (0.1 * Nodes.Count) ? quiet + 1 : 0;
         }
     }
 }

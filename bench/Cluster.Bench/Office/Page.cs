@@ -5,14 +5,11 @@ namespace ActorCluster.Bench.Office;
 /// <summary>Which chat page a <see cref="Page"/> imitates.</summary>
 internal enum PageKind
 {
-    /// <summary>The present one, without the last messages in its list.</summary>
+    /// <summary>The present one.</summary>
     Present,
 
     /// <summary>That of 0.2.1.</summary>
     Released,
-
-    /// <summary>The present one, as it is.</summary>
-    Inbox,
 }
 
 /// <summary>A command and the frame that rejected it. <c>MessageTo</c> is the room of a <c>say</c>.</summary>
@@ -34,6 +31,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private const int RecountAfterMs = 1_500;
     private const int DeferMaxMs = 8_000;
     private const int DeferSpreads = 12;
+    private const int CheckLinkAfterMs = 15_000;
 
     private readonly Dictionary<string, PageRoom> _rooms = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, Command> _unanswered = [];
@@ -49,6 +47,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private long _lastId;
     private long _nowMs;
     private long _namedSinceMs;
+    private long _heardAtMs;
+    private bool _hasHeard;
     private bool _isNaming;
     private bool _isUp;
     private bool _hasReceipts;
@@ -59,6 +59,9 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     /// <summary>It receives its rooms' items, and sends nothing but messages.</summary>
     public bool OnlyListens { get; private set; }
+
+    /// <summary>It checks its link as browsers did up to 0.4.0, by asking for its own presence.</summary>
+    public bool ChecksByPresence { get; set; } = kind == PageKind.Released;
 
     public int SpreadMs { get; private set; }
 
@@ -150,14 +153,14 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             kind != PageKind.Released && _rooms.Count > 0
                 ? $",\"known\":[{string.Join(',', _rooms.Values.Select(room => $"\"{room.Fingerprint:x}\""))}]"
                 : "";
-        Ask("rooms", null, kind == PageKind.Inbox ? $"{known},\"withLast\":true" : known, list =>
+        Ask("rooms", null, kind == PageKind.Present ? $"{known},\"withLast\":true" : known, list =>
         {
             TakeList(list);
             listed?.Invoke();
         });
     }
 
-    /// <summary>Does what waits for time: read marks and retries.</summary>
+    /// <summary>Does what waits for time: read marks, retries and the check of a silent link.</summary>
     public void Tick(long nowMs)
     {
         _nowMs = nowMs;
@@ -169,6 +172,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         if (_isUp && nowMs >= _refreshAtMs)
             RefreshPeople();
+        CheckLink();
         Look();
         if (_unanswered.Count == 0 || !_isUp)
             return;
@@ -180,6 +184,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     /// <param name="listed">Called after a welcome, when the page has its list of rooms.</param>
     public void Receive(JsonElement frame, Action? listed = null)
     {
+        _hasHeard = true;
         switch (frame.GetProperty("op").GetString())
         {
             case "items":
@@ -208,6 +213,16 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
                 TakeWelcome(frame, listed);
                 break;
         }
+    }
+
+    private void CheckLink()
+    {
+        if (_hasHeard || !_isUp)
+            (_hasHeard, _heardAtMs) = (false, _nowMs);
+        if (_nowMs - _heardAtMs < CheckLinkAfterMs)
+            return;
+        _heardAtMs = long.MaxValue; // It asks once.
+        Ask(ChecksByPresence ? "presence" : "ping", null, ChecksByPresence ? UsersField([_user]) : "");
     }
 
     private void TakeWelcome(JsonElement welcome, Action? listed)
@@ -266,7 +281,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         if (_isListOutdated)
             List();
-        if (kind == PageKind.Inbox)
+        if (kind == PageKind.Present)
             Draw();
     }
 
@@ -280,14 +295,14 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             if (item.GetProperty("kind").ValueEquals("message"))
             {
                 Delivered++;
-                if (kind == PageKind.Inbox)
+                if (kind == PageKind.Present)
                     room.TakeLast(item);
                 if (room.Count(item, _user) && kind != PageKind.Released && !OnlyListens)
                     _recountAtMs = Math.Min(_recountAtMs, _nowMs + RecountAfterMs);
             }
             if (room == _open)
                 Show(room, item);
-            if (room == _open || kind == PageKind.Inbox)
+            if (room == _open || kind == PageKind.Present)
                 Draw();
         }
     }
@@ -305,7 +320,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         _unanswered.Remove(id);
         _hasReceipts &= command.Name != "receipts";
-        if (command.Name == "receipts" && kind != PageKind.Inbox)
+        if (command.Name == "receipts") // They are an option of the server.
             return;
         if (command.Name != "focus") // A released server does not know it.
             Rejections.Add(new(command.Frame, error.GetRawText(), command.Name == "say" ? command.Room!.Name : null));
@@ -352,7 +367,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private void Draw()
     {
         Look();
-        if (OnlyListens || _isNaming || (_open is not { Loading: 0 } && kind != PageKind.Inbox))
+        if (OnlyListens || _isNaming || (_open is not { Loading: 0 } && kind != PageKind.Present))
             return;
         if (kind != PageKind.Released && _nowMs - _namedSinceMs > NamesFreshMs)
         {
@@ -361,7 +376,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         }
 
         IEnumerable<string> shown = _open is { Loading: 0 } room ? room.Shown : [];
-        if (kind == PageKind.Inbox)
+        if (kind == PageKind.Present)
             shown = shown.Concat(_rooms.Values.Select(one => one.LastAuthor).OfType<string>());
         if (shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users)
             return;

@@ -112,6 +112,20 @@ internal sealed class Workday : IDisposable
         }
     }
 
+    /// <summary>Nobody does anything, but the pages' timers run.</summary>
+    public async Task KeepSilentAsync(double seconds)
+    {
+        for (var end = _clock.Elapsed.TotalSeconds + seconds; _clock.Elapsed.TotalSeconds < end; )
+        {
+            // Each page has its own timer of a second, so their checks must not leave in one burst.
+            foreach (var some in Devices.Chunk(Math.Max(1, Devices.Count / 200)))
+            {
+                Tick(some);
+                await Task.Delay(4).ConfigureAwait(false);
+            }
+        }
+    }
+
     public void Dispose()
     {
         foreach (var device in Devices)

@@ -17,42 +17,44 @@ internal static class Backplanes
     private static readonly Shape s_busy = new(Rooms: 1, Members: 12, TextCharacters: 8_000);
 
     public static Task<Figure> RateAsync(BenchOptions options, TempFolder folder) =>
-        WithBothAsync(options, folder, (ours, theirs) => Comparison.RunAsync("backplane", options, ours, theirs));
+        Comparison.RunAsync("backplane", options, use => OursAsync(options, use), Chats.OverRedis(options));
 
     /// <summary>
     /// The p99 of a busy group with one more client that does not read, as a multiple of the p99 without it.
     /// </summary>
-    public static Task<Figure> SlowClientAsync(BenchOptions options, TempFolder folder) =>
-        WithBothAsync(options, folder, async (ours, theirs) =>
+    public static async Task<Figure> SlowClientAsync(BenchOptions options, TempFolder folder)
+    {
+        List<Stall> our = [];
+        List<Stall> their = [];
+        await OursAsync(options, async side => our = await StallsAsync(options, side).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        await Chats
+            .OverRedis(options)(async side => their = await StallsAsync(options, side).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        return new Figure(
+            "backplane-slow",
+            Window.Median(our.Select(run => run.P99Us / run.UsualP99Us)),
+            "times the usual p99"
+        )
         {
-            var (our, their) = (
-                await StallsAsync(options, ours).ConfigureAwait(false),
-                await StallsAsync(options, theirs).ConfigureAwait(false)
-            );
-            return new Figure(
-                "backplane-slow",
-                Window.Median(our.Select(run => run.P99Us / run.UsualP99Us)),
-                "times the usual p99"
-            )
+            P99Us = Window.Median(our.Select(run => run.P99Us)),
+            Yardstick = Window.Median(their.Select(run => run.P99Us / run.UsualP99Us)),
+            More = new Dictionary<string, double>
             {
-                P99Us = Window.Median(our.Select(run => run.P99Us)),
-                Yardstick = Window.Median(their.Select(run => run.P99Us / run.UsualP99Us)),
-                More = new Dictionary<string, double>
-                {
-                    ["usual_p99_us"] = Window.Median(our.Select(run => run.UsualP99Us)),
-                    ["closed"] = our.Count(run => run.IsClosed),
-                    ["peer_p99_us"] = Window.Median(their.Select(run => run.P99Us)),
-                    ["peer_usual_p99_us"] = Window.Median(their.Select(run => run.UsualP99Us)),
-                    ["peer_closed"] = their.Count(run => run.IsClosed),
-                },
-                Config = new Dictionary<string, JsonNode?>
-                {
-                    ["members"] = s_busy.Members,
-                    ["messages_per_s"] = BusyMessages,
-                    ["runs"] = options.Runs,
-                },
-            };
-        });
+                ["usual_p99_us"] = Window.Median(our.Select(run => run.UsualP99Us)),
+                ["closed"] = our.Count(run => run.IsClosed),
+                ["peer_p99_us"] = Window.Median(their.Select(run => run.P99Us)),
+                ["peer_usual_p99_us"] = Window.Median(their.Select(run => run.UsualP99Us)),
+                ["peer_closed"] = their.Count(run => run.IsClosed),
+            },
+            Config = new Dictionary<string, JsonNode?>
+            {
+                ["members"] = s_busy.Members,
+                ["messages_per_s"] = BusyMessages,
+                ["runs"] = options.Runs,
+            },
+        };
+    }
 
     private static async Task<List<Stall>> StallsAsync(BenchOptions options, Side side)
     {
@@ -92,30 +94,16 @@ internal static class Backplanes
         }
     }
 
-    private static async Task<Figure> WithBothAsync(
-        BenchOptions options,
-        TempFolder folder,
-        Func<Side, Side, Task<Figure>> measure
-    )
+    private static async Task OursAsync(BenchOptions options, Func<Side, Task> use)
     {
-        using Children ours = new(),
-            theirs = new();
-        var redis = await theirs.StartRedisAsync(folder.Path).ConfigureAwait(false);
+        using var ours = new Children();
         var links = FreePorts.From(9400, options.Nodes);
-        List<Uri> ourNodes = [],
-            theirNodes = [];
+        List<Uri> nodes = [];
         foreach (var link in links)
-        {
-            ourNodes.Add(
-                new Uri(await ours.StartAsync(WebNode.BackplaneCommand, $"{link}", $"{links[0]}").ConfigureAwait(false))
+            nodes.Add(
+                new(await ours.StartAsync(WebNode.BackplaneCommand, $"{link}", $"{links[0]}").ConfigureAwait(false))
             );
-            theirNodes.Add(new Uri(await theirs.StartAsync(WebNode.Command, redis, "").ConfigureAwait(false)));
-        }
-        return await measure(
-                new(Dialect.SignalR, ourNodes, () => ours.Ids),
-                new(Dialect.SignalR, theirNodes, () => theirs.Ids)
-            )
-            .ConfigureAwait(false);
+        await use(new(Dialect.SignalR, nodes, () => ours.Ids)).ConfigureAwait(false);
     }
 
     private sealed record Stall(double UsualP99Us, double P99Us, bool IsClosed);

@@ -13,25 +13,19 @@ internal static class Chats
 {
     /// <summary>The peer stores nothing.</summary>
     public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) =>
-        RunAsync("chat", options, folder, null);
+        RunAsync("chat", options with { Postgres = false });
 
     /// <summary>The peer inserts a row for each message.</summary>
-    public static async Task<Figure> PostgresAsync(BenchOptions options, TempFolder folder)
-    {
-        using var server = PostgresServer.Durable();
-        server.Execute(
-            "CREATE TABLE said(id bigint GENERATED ALWAYS AS IDENTITY, room text, name text, text text, PRIMARY KEY(room, id))"
-        );
-        return await RunAsync("chat-postgres", options, folder, server).ConfigureAwait(false);
-    }
+    public static Task<Figure> PostgresAsync(BenchOptions options, TempFolder folder) =>
+        RunAsync("chat-postgres", options with { Postgres = true });
 
-    private static async Task<Figure> RunAsync(
-        string name,
-        BenchOptions options,
-        TempFolder folder,
-        PostgresServer? store
-    )
+    private static Task<Figure> RunAsync(string name, BenchOptions options) =>
+        Comparison.RunAsync(name, options, use => OursAsync(options, use), use => PeerAsync(options, use));
+
+    private static async Task OursAsync(BenchOptions options, Func<Side, Task> use)
     {
+        using var folder = new TempFolder();
+        using var store = options.Postgres ? PostgresServer.Durable() : null;
         await using var nodes = new NodeSet(
             options.Nodes,
             Servers.Sample,
@@ -40,25 +34,33 @@ internal static class Chats
             options.Settings
         );
         await nodes.StartAllAsync(default).ConfigureAwait(false);
-        using var peers = new Children();
-        var (redis, hubs, all) = (
-            await peers.StartRedisAsync(folder.Path).ConfigureAwait(false),
-            new List<Uri>(),
-            Enumerable.Range(0, options.Nodes).ToList()
+        var all = Enumerable.Range(0, options.Nodes).ToList();
+        var side = new Side(Dialect.Ours, all.ConvertAll(i => nodes[i].Clients), () =>
+            [.. all.Select(nodes.ProcessOf), .. Backends(store)]
         );
-        foreach (var _ in all)
-            hubs.Add(
-                new Uri(
-                    await peers.StartAsync(WebNode.Command, redis, store?.ConnectionString ?? "").ConfigureAwait(false)
-                )
-            );
-        var ours = new Side(Dialect.Ours, all.ConvertAll(i => nodes[i].Clients), () =>
-            [.. all.Select(nodes.ProcessOf), .. Backends()]
-        );
-        var theirs = new Side(Dialect.SignalR, hubs, () => [.. peers.Ids, .. Backends()]);
-        return await Comparison.RunAsync(name, options, ours, theirs).ConfigureAwait(false);
-
-        int[] Backends() =>
-            store?.Execute("SELECT array_agg(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid()") as int[] ?? [];
+        await use(side).ConfigureAwait(false);
     }
+
+    private static async Task PeerAsync(BenchOptions options, Func<Side, Task> use)
+    {
+        using var folder = new TempFolder();
+        using var store = options.Postgres ? PostgresServer.Durable() : null;
+        store?.Execute(
+            "CREATE TABLE said(id bigint GENERATED ALWAYS AS IDENTITY, room text, name text, text text, PRIMARY KEY(room, id))"
+        );
+        using var peers = new Children();
+        var redis = await peers.StartRedisAsync(folder.Path).ConfigureAwait(false);
+        List<Uri> hubs = [];
+        while (hubs.Count < options.Nodes)
+            hubs.Add(
+                new(await peers.StartAsync(WebNode.Command, redis, store?.ConnectionString ?? "").ConfigureAwait(false))
+            );
+        await use(new(Dialect.SignalR, hubs, () => [.. peers.Ids, .. Backends(store)])).ConfigureAwait(false);
+    }
+
+    /// <summary>Runs the peer without a database.</summary>
+    public static Stage OverRedis(BenchOptions options) => use => PeerAsync(options with { Postgres = false }, use);
+
+    private static int[] Backends(PostgresServer? store) =>
+        store?.Execute("SELECT array_agg(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid()") as int[] ?? [];
 }

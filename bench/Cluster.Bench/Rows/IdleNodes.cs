@@ -1,62 +1,74 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using ActorCluster.Tests.Shared;
+using ActorCluster.Bench.Office;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>The CPU time of a server whose users have talked in some rooms, and have then disconnected.</summary>
+/// <summary>The CPU time of servers whose users have talked, and now do nothing.</summary>
 internal static class IdleNodes
 {
     private const string WakeUpsField = "voluntary_ctxt_switches:";
 
+    /// <summary>A few users have talked, and have then disconnected.</summary>
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
-        using var database = options.Postgres ? PostgresServer.Durable() : null;
-        await using var servers = await Servers
-            .StartAsync(options.Nodes, folder.Path, database?.ConnectionString)
-            .ConfigureAwait(false);
-        await servers.ReadyAsync().ConfigureAwait(false);
-        await servers.Speakers.DisposeAsync().ConfigureAwait(false);
-        await Task.Delay(TimeSpan.FromSeconds(options.WarmUpSeconds)).ConfigureAwait(false);
+        var idle = await MeasureAsync("idle-node", options, folder, users: 20, haveLeft: true).ConfigureAwait(false);
+        return idle with { Value = 100 * idle.More["node_cores"] / options.Nodes, Unit = "% of a core" };
+    }
 
-        var processes = Enumerable.Range(0, options.Nodes).Select(servers.Nodes.ProcessOf).ToList();
-        var shares = new List<double>();
-        var wakeUps = new List<double>();
-        for (var run = 0; run < options.Runs; run++)
-        {
-            var cpuBefore = processes.Sum(CpuSeconds);
-            var wakeUpsBefore = WakeUps(processes);
-            var began = Stopwatch.GetTimestamp();
-            await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
-            var nodeSeconds = options.Nodes * Stopwatch.GetElapsedTime(began).TotalSeconds;
-            shares.Add(100 * (processes.Sum(CpuSeconds) - cpuBefore) / nodeSeconds);
-            var woken = WakeUps(processes)
-                .Sum(thread => Math.Max(0, thread.Value - wakeUpsBefore.GetValueOrDefault(thread.Key)));
-            wakeUps.Add(woken / nodeSeconds);
-        }
+    /// <summary>All users have their pages open.</summary>
+    public static Task<Figure> SilenceAsync(BenchOptions options, TempFolder folder) =>
+        MeasureAsync("silence", options, folder, options.Users ?? 2_000, haveLeft: false);
 
-        // The mean, because work that is done every few seconds would miss the median window.
-        return new Figure("idle-node", shares.Average(), "% of a core")
+    private static async Task<Figure> MeasureAsync(
+        string name,
+        BenchOptions options,
+        TempFolder folder,
+        int users,
+        bool haveLeft
+    )
+    {
+        var floor = Floor.Mixed(users);
+        await using var cluster = new OfficeCluster(options, folder, options.Nodes);
+        await cluster.StartAsync(floor, unread: 10).ConfigureAwait(false);
+        using var day = new Workday(floor, PageKind.Present, cluster.Addresses, rate: 100, movesAround: true);
+        foreach (var device in day.Devices)
+            device.Use(page => page.ChecksByPresence = options.ByPresence);
+        await cluster.WelcomeAsync(day).ConfigureAwait(false);
+        using (var talk = new CancellationTokenSource(TimeSpan.FromSeconds(3)))
+            await day.WorkAsync(talk.Token).ConfigureAwait(false);
+        if (haveLeft)
+            day.Dispose();
+        await day.KeepSilentAsync(options.WarmUpSeconds).ConfigureAwait(false);
+
+        // One long window, because work that is done every few seconds would miss the median of short ones.
+        var (wakeUps, commands) = (WakeUps(cluster.Processes), day.Sum(page => page.Commands));
+        var close = cluster.OpenWindow();
+        await day.KeepSilentAsync(options.Runs * options.Seconds).ConfigureAwait(false);
+        var (window, databaseCores) = close(day.Sum(page => page.Commands) - commands);
+        var woken = WakeUps(cluster.Processes)
+            .Sum(thread => Math.Max(0, thread.Value - wakeUps.GetValueOrDefault(thread.Key)));
+        return new Figure(name, window.Cores, "cores")
         {
-            More = new Dictionary<string, double> { ["wake_ups"] = Window.Median(wakeUps) },
+            More = new Dictionary<string, double>
+            {
+                ["node_cores"] = window.Cores - databaseCores,
+                ["wake_ups"] = woken / window.Seconds / options.Nodes,
+                ["commands_per_s"] = window.Rate,
+            },
             Config = new Dictionary<string, JsonNode?>
             {
                 ["nodes"] = options.Nodes,
+                ["pages"] = haveLeft ? 0 : day.Devices.Count,
                 ["warm_up"] = options.WarmUpSeconds,
-                ["store"] = database is null ? "sqlite" : "postgres",
+                ["store"] = options.Postgres ? "postgres" : "sqlite",
+                ["server"] = options.IsTemplate ? "template" : "sample",
             },
         };
     }
 
-    private static double CpuSeconds(int id)
-    {
-        using var process = Process.GetProcessById(id);
-        return process.TotalProcessorTime.TotalSeconds;
-    }
-
     /// <summary>How often each thread has gone to sleep; empty where the system does not tell.</summary>
-    private static Dictionary<string, long> WakeUps(List<int> processes) =>
+    private static Dictionary<string, long> WakeUps(int[] processes) =>
         processes
             .Select(id => string.Create(CultureInfo.InvariantCulture, $"/proc/{id}/task"))
             .Where(Directory.Exists)

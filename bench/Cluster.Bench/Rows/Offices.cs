@@ -9,6 +9,9 @@ namespace ActorCluster.Bench.Rows;
 /// </summary>
 internal static class Offices
 {
+    /// <summary>Above this share of busy cores, work waits for a core, and is batched more than it would be.</summary>
+    private const double SaturatedAt = 0.85;
+
     /// <summary>Before each window, until the first messages are typed and their read marks are due.</summary>
     private static readonly TimeSpan s_leadIn = TimeSpan.FromSeconds(2);
 
@@ -46,19 +49,19 @@ internal static class Offices
             options,
             $"{plan.Floor.Members.Count} rooms are ready after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
         );
-        var kind =
-            options.Released ? PageKind.Released
-            : options.Inbox ? PageKind.Inbox
-            : PageKind.Present;
+        var kind = options.Released ? PageKind.Released : PageKind.Present;
         using var day = new Workday(plan.Floor, kind, cluster.Addresses, plan.Rate, plan.MovesAround);
-        await day.ArriveAsync().ConfigureAwait(false);
+        await cluster.WelcomeAsync(day).ConfigureAwait(false);
         Tell(options, $"{day.Devices.Count} pages are open after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
         await WhileWorkingAsync(day, () => Task.Delay(TimeSpan.FromSeconds(options.WarmUpSeconds)))
             .ConfigureAwait(false);
 
         var figure = await CompareAsync(name, options, cluster, day).ConfigureAwait(false);
         var more = new Dictionary<string, double>(figure.More);
-        more["silent_cores"] = await SilentCoresAsync(options, cluster).ConfigureAwait(false);
+        if (more["busy"] > SaturatedAt)
+            await Console
+                .Error.WriteLineAsync("The cores are saturated, so these figures measure queues. Use fewer --users.")
+                .ConfigureAwait(false);
         if (plan.Nodes > 1)
         {
             var entries = day.Sum(page => page.Entries);
@@ -87,10 +90,9 @@ internal static class Offices
                 ["rooms"] = plan.Floor.Members.Count,
                 ["unread"] = plan.Unread,
                 ["messages_per_s"] = plan.Rate,
-                ["page"] =
-                    options.Released ? "released"
-                    : options.Inbox ? "inbox"
-                    : "present",
+                ["page"] = options.Released ? "released" : "present",
+                ["inbox"] = options.Inbox,
+                ["server"] = options.IsTemplate ? "template" : "sample",
                 ["store"] = options.Postgres ? "postgres" : "sqlite",
                 ["runs"] = options.Runs,
             },
@@ -125,6 +127,9 @@ internal static class Offices
             More = new Dictionary<string, double>
             {
                 ["cores"] = Window.Median(pages.Select(turn => turn.Cores)),
+                ["node_cores"] = Window.Median(pages.Select(turn => turn.Cores - turn.DatabaseCores)),
+                ["database_cores"] = Window.Median(pages.Select(turn => turn.DatabaseCores)),
+                ["busy"] = Window.Median(pages.Select(turn => turn.Window.Busy)),
                 ["listener_cores"] = Window.Median(listeners.Select(turn => turn.Cores)),
                 ["deliveries_per_s"] = Window.Median(pages.Select(turn => turn.Window.Rate)),
                 ["commands_per_s"] = Window.Median(pages.Select(turn => turn.Commands / turn.Window.Seconds)),
@@ -145,6 +150,7 @@ internal static class Offices
         await WhileWorkingAsync(day, async () =>
             {
                 await Task.Delay(s_leadIn).ConfigureAwait(false);
+                cluster.Profile?.Reset();
                 var close = cluster.OpenWindow();
                 var before = (
                     day.Delivered,
@@ -152,24 +158,18 @@ internal static class Offices
                     Frames: day.Devices.Sum(device => device.Frames)
                 );
                 await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
+                var (window, databaseCores) = close(day.Delivered - before.Delivered);
+                if (!onlyListen)
+                    cluster.Profile?.Print();
                 turn = new Turn(
-                    close(day.Delivered - before.Delivered),
+                    window,
+                    databaseCores,
                     day.Sum(page => page.Commands) - before.Commands,
                     day.Devices.Sum(device => device.Frames) - before.Frames
                 );
             })
             .ConfigureAwait(false);
         return turn!;
-    }
-
-    /// <summary>Returns the cores that the servers use while all devices are connected, and none sends.</summary>
-    private static async Task<double> SilentCoresAsync(BenchOptions options, OfficeCluster cluster)
-    {
-        Tell(options, "all pages are silent");
-        var close = cluster.OpenWindow();
-        await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
-        var window = close(1);
-        return window.CpuSeconds / window.Seconds;
     }
 
     /// <summary>
@@ -186,6 +186,7 @@ internal static class Offices
         await WhileWorkingAsync(day, async () =>
             {
                 await Task.Delay(s_leadIn).ConfigureAwait(false);
+                cluster.Profile?.Reset();
                 var killed = Stopwatch.GetTimestamp();
                 await cluster.Nodes.KillAsync(victim).ConfigureAwait(false);
                 for (var look = 0; hit.Count(device => !(device.ReturnedAt > killed)) is > 0 and var away; look++)
@@ -202,6 +203,7 @@ internal static class Offices
                     await Task.Delay(100).ConfigureAwait(false);
                 }
 
+                cluster.Profile?.Print();
                 waits.AddRange(
                     hit.Select(device => Stopwatch.GetElapsedTime(killed, device.ReturnedAt!.Value).TotalMilliseconds)
                 );
@@ -237,9 +239,9 @@ internal static class Offices
     /// <summary>
     /// A window of deliveries, with the commands that the clients sent and the frames that they received.
     /// </summary>
-    private sealed record Turn(Window Window, long Commands, long Frames)
+    private sealed record Turn(Window Window, double DatabaseCores, long Commands, long Frames)
     {
-        public double Cores => Window.CpuSeconds / Window.Seconds;
+        public double Cores => Window.Cores;
 
         public override string ToString() =>
             $"{Window.CpuUsPerOp:0} us, {Cores:0.00} cores, {Window.Operations} deliveries, {Commands} commands, {Frames} frames";
