@@ -11,6 +11,9 @@ public sealed class People(UserManager<IdentityUser> users, IConfiguration setti
     /// <summary>The users that have no account. Add your own bots here.</summary>
     private readonly UserProfile[] _bots = Assistant.IsConfigured(settings) ? [Assistant.Profile] : [];
 
+    /// <summary>Lets a node reuse profiles for all clients. Remove this if you hide users from each other.</summary>
+    public bool IsSameForAllCallers => true;
+
     public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel) =>
         _bots.FirstOrDefault(bot => bot.Id.Equals(name, StringComparison.OrdinalIgnoreCase))?.Id
         ?? (await users.FindByIdAsync(name) ?? await users.FindByNameAsync(name))?.Id;

@@ -34,6 +34,7 @@ return await ClusterHost.RunAsync(args, args =>
     });
     builder.Services.AddAkka("chat", akka =>
         akka.WithClusterReplica(builder.Configuration)
+            .AddHocon("akka.scheduler.tick-duration = 100ms", HoconAddMode.Prepend) // Remove it for finer timers.
             .WithTablesInClusterSchema()
             .WithDatabaseSetup(Tables.CreateMissingAsync)
             .WithPresence()
