@@ -44,13 +44,14 @@ public sealed class SharedProfilesTests
     {
         _answer.SetResult();
 
-        await Assert.ThrowsAsync<TimeoutException>(() => _profiles.GetAsync(["ann"], _ => throw new TimeoutException()));
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            _profiles.GetAsync(["ann"], _ => throw new TimeoutException())
+        );
         Assert.Empty(await _profiles.GetAsync(["ann"], _ => Task.FromResult<IReadOnlyList<UserProfile>>([])));
         Assert.Single(await GetAsync("ann"));
     }
 
-    private Task<IReadOnlyList<UserProfile>> GetAsync(string user) =>
-        _profiles.GetAsync([user], async ids =>
+    private Task<IReadOnlyList<UserProfile>> GetAsync(string user) => _profiles.GetAsync([user], async ids =>
         {
             Interlocked.Increment(ref _loads);
             await _answer.Task;

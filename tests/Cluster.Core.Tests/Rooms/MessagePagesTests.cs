@@ -15,11 +15,17 @@ public sealed class MessagePagesTests
         using var filled = new FilledJournal(store);
         using var journal = new RoomJournal(store.Address);
         foreach (var run in (int[])[1_500, 0, 0, 499, 2_600, 500, 3, 501, 502, 4_000, 0, 1_001])
-            await filled.AddAsync("hall", [.. Enumerable.Repeat(new LeftEvent("bob"), run), new SaidEvent("ann", "Hi")]);
+            await filled.AddAsync(
+                "hall",
+                [.. Enumerable.Repeat(new LeftEvent("bob"), run), new SaidEvent("ann", "Hi")]
+            );
         await filled.AddAsync("hall", Enumerable.Repeat(new LeftEvent("bob"), 2_000));
         store.Execute($"UPDATE ac_journal SET created = -1 WHERE sequence_number <= {expired}");
         var events = filled.Rooms["hall"];
-        var messages = events.Where(item => item.Event is SaidEvent && item.Seq > expired).Select(item => item.Seq).ToList();
+        var messages = events
+            .Where(item => item.Event is SaidEvent && item.Seq > expired)
+            .Select(item => item.Seq)
+            .ToList();
 
         for (var round = 0; round < 200; round++)
         {
@@ -33,6 +39,8 @@ public sealed class MessagePagesTests
         }
 
         long Near() =>
-            random.Next(2) == 0 ? random.Next(events.Count + 1) : messages[random.Next(messages.Count)] + random.Next(-1, 2);
+            random.Next(2) == 0
+                ? random.Next(events.Count + 1)
+                : messages[random.Next(messages.Count)] + random.Next(-1, 2);
     }
 }

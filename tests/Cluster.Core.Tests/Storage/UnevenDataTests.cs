@@ -19,13 +19,21 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
     private const string Hall = "hall";
     private const string Busy = "busy";
 
-    private static readonly RoomEntry s_message = new(1_000_000, DateTimeOffset.UnixEpoch, RoomEntryKind.Said, "ann", "Hello");
+    private static readonly RoomEntry s_message = new(
+        1_000_000,
+        DateTimeOffset.UnixEpoch,
+        RoomEntryKind.Said,
+        "ann",
+        "Hello"
+    );
 
     private static readonly Query[] s_queries =
     [
         new("RoomsOfAsync: a short list", (s, _) => Count(s.RoomsOfAsync("user1", new(WithLast: true)))),
         new("RoomsOfAsync: one entry of a long list", (s, _) => Count(s.RoomsOfAsync("bot", new(Room: "7")))),
-        new("RoomsForClientAsync: one of many invitations", (s, _) => Count(s.RoomsForClientAsync("star", new(Room: "7")))),
+        new("RoomsForClientAsync: one of many invitations", (s, _) =>
+            Count(s.RoomsForClientAsync("star", new(Room: "7")))
+        ),
         new("RoomsOfAsync: a page of a long list", (s, _) => Count(s.RoomsOfAsync("bot", new())))
         {
             Grows = "The order of activity needs the newest event of each room.",
@@ -34,7 +42,9 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         {
             Grows = "Their number is exact.",
         },
-        new("MentionsOfAsync", async (s, _) => (await s.MentionsOfAsync("famous", long.MaxValue, 20, null)).Messages.Count),
+        new("MentionsOfAsync", async (s, _) =>
+            (await s.MentionsOfAsync("famous", long.MaxValue, 20, null)).Messages.Count
+        ),
         new("MembershipsAsync", (s, _) => Count(s.MembershipsAsync("bot", [("7", 0)]))),
         new("BlockedByAsync", (s, _) => Count(s.BlockedByAsync("star", "user7"))),
         new("BlockedInvitationAsync", (s, _) => Count(s.BlockedInvitationAsync("star", "7"))) { FindsNothing = true },
@@ -42,8 +52,11 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("ReadAsync", (s, _) => Count(s.ReadAsync(Hall, 100, 50))),
         new("ReadCurrentAsync", (s, _) => Count(s.ReadCurrentAsync(Hall, 100, 50))),
         new("MessagesAsync: behind many other events", async (s, _) =>
-            await Count(s.MessagesAsync(Busy, 0, (await s.DescribeAsync(Busy))![0].Head, 20, newest: true))),
-        new("WithLastMessagesAsync", async (s, _) => await Count(s.WithLastMessagesAsync((await s.RoomsOfAsync("user1", new()))!))),
+            await Count(s.MessagesAsync(Busy, 0, (await s.DescribeAsync(Busy))![0].Head, 20, newest: true))
+        ),
+        new("WithLastMessagesAsync", async (s, _) =>
+            await Count(s.WithLastMessagesAsync((await s.RoomsOfAsync("user1", new()))!))
+        ),
         new("ThreadsAsync", (s, _) => Count(s.ThreadsAsync(Hall, [100], 200))) { FindsNothing = true },
         new("DraftAsync", (s, _) => Count(s.DraftAsync(Hall, 100, "ann"))) { FindsNothing = true },
         new("DisplayNamesAsync", (s, _) => Count(s.DisplayNamesAsync(["user7"]))),
@@ -52,15 +65,16 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("DescribeAsync", (s, _) => Count(s.DescribeAsync(Hall))),
         new("ListAsync", (s, _) => Count(s.ListAsync("", 20))),
         new("ListPublicAsync", (s, _) => Count(s.ListPublicAsync("7", 20))),
-        new("the recipients of a notice", async (_, j) => (await j.Choices.WantingAsync(Hall, s_message, ["user3"], only: null)).Count),
+        new("the recipients of a notice", async (_, j) =>
+            (await j.Choices.WantingAsync(Hall, s_message, ["user3"], only: null)).Count
+        ),
         new("the heads of a job queue with parts", async (_, j) =>
         {
             await using var connection = new StoreConnection(j.Store);
-            return (await connection.ReadAsync(db => new JobQueue(j.Store, db).ReadAsync([new("answer", "bot")], 8))).Count;
-        })
-        {
-            Grows = "Each waiting user gets a turn, wherever their job is in the queue.",
-        },
+            return (
+                await connection.ReadAsync(db => new JobQueue(j.Store, db).ReadAsync([new("answer", "bot")], 8))
+            ).Count;
+        }) { Grows = "Each waiting user gets a turn, wherever their job is in the queue." },
     ];
 
     [Fact]
@@ -96,7 +110,13 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
     private static async Task FillAsync(TestStore store, int size)
     {
         var at = store.Address;
-        string[] tables = [.. JobSchema.Statements(at), .. JobSchema.ForTurns(at), .. DraftTable.Statements(at), .. new ReplyTable(at).Statements];
+        string[] tables =
+        [
+            .. JobSchema.Statements(at),
+            .. JobSchema.ForTurns(at),
+            .. DraftTable.Statements(at),
+            .. new ReplyTable(at).Statements,
+        ];
         store.Execute(string.Join(';', tables));
         using var filled = new FilledJournal(store);
         await filled.AddAsync(Hall, Enumerable.Range(0, size).Select(n => new SaidEvent("ann", $"Message {n}")));

@@ -51,7 +51,11 @@ public sealed class SharedDirectoryTests
 
         await ann.AskAsync(3, """ "cmd":"say","room":"lobby","text":"Welcome, @Ziggy" """);
 
-        Assert.Contains("Welcome", (await sam.AskAsync(3, """ "cmd":"mentions","limit":10 """)).ToJsonString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Welcome",
+            (await sam.AskAsync(3, """ "cmd":"mentions","limit":10 """)).ToJsonString(),
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>It knows one user.</summary>

@@ -61,7 +61,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
         CommandId id
     ) => throw new NotSupportedException();
 
-    public Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names, Action<string> onLeftOut) => Task.FromResult(true);
+    public Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names, Action<string> onLeftOut) =>
+        Task.FromResult(true);
 
     public bool IsStranded { get; set; }
 

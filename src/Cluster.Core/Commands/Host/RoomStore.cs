@@ -153,7 +153,10 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
-    public async Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names, Action<string> onLeftOut) =>
+    public async Task<bool> SetDirectoryNamesAsync(
+        IReadOnlyDictionary<string, string> names,
+        Action<string> onLeftOut
+    ) =>
         await ReadAsync(() => journal.DirectoryNames.ChangesAsync(names, journal.Bots, onLeftOut)).ConfigureAwait(false)
             is { } changes
         && (changes.Count == 0 || await WriteAsync(changes, names.Count).ConfigureAwait(false));

@@ -93,7 +93,9 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         var host = context.Host;
         var profiles = context.Users is null
             ? []
-            : await context.Users.ShowAsync(context.Caller, ids, found => ShowAsync(context, found)).ConfigureAwait(false);
+            : await context
+                .Users.ShowAsync(context.Caller, ids, found => ShowAsync(context, found))
+                .ConfigureAwait(false);
         if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others)
             return Result.Of(profiles);
         if (await host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
@@ -106,7 +108,10 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
 
     /// <summary>Stores the directory's names first, because the client may use them in a mention at once.</summary>
     /// <exception cref="CallFailedException">The database is unavailable.</exception>
-    private static async Task<IReadOnlyList<UserProfile>> ShowAsync(RequestContext context, IEnumerable<UserProfile> described)
+    private static async Task<IReadOnlyList<UserProfile>> ShowAsync(
+        RequestContext context,
+        IEnumerable<UserProfile> described
+    )
     {
         var host = context.Host;
         List<UserProfile> shown = [.. described.Select(profile => Sanitize(host, profile))];
@@ -115,7 +120,9 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             .DistinctBy(profile => profile.Id)
             .ToDictionary(profile => profile.Id, profile => profile.DisplayName);
         // A name that is left out must be stored by the next request, because its user may have joined a room by then.
-        return names.Count == 0 || await host.Store.SetDirectoryNamesAsync(names, context.Users!.Forget).ConfigureAwait(false)
+        return
+            names.Count == 0
+            || await host.Store.SetDirectoryNamesAsync(names, context.Users!.Forget).ConfigureAwait(false)
             ? shown
             : throw new CallFailedException(CallFailure.StoreUnavailable, Rejections.DatabaseUnavailable().Message);
     }
