@@ -221,11 +221,11 @@ const cases = {
     const { socket } = await connected();
     for (let minute = 1; minute <= 5; minute++) {
       passHidden(60000);
-      assert.equal(socket.sent.at(-1).cmd, 'presence');
-      socket.answer({ online: [] });
+      assert.equal(socket.sent.at(-1).cmd, 'ping');
+      socket.answer({});
     }
     passHidden(8 * 3600 * 1000);
-    socket.answer({ online: [] });
+    socket.answer({});
     await settled();
     assert.equal(socket.closed, false);
   },
@@ -233,7 +233,7 @@ const cases = {
   async 'a silent server is asked after 15 seconds, asked again, and given up'() {
     const { socket } = await connected();
     pass(24999);
-    assert.deepEqual([socket.sent.slice(1).map(f => f.cmd), socket.closed], [['presence', 'ping'], false]);
+    assert.deepEqual([socket.sent.slice(1).map(f => f.cmd), socket.closed], [['ping', 'ping'], false]);
     pass(1);
     assert.equal(socket.closed, true);
   },
