@@ -38,6 +38,7 @@ cases() { # script, arguments
   cases arrangement.mjs
   cases package.mjs "$work"
   cases store.mjs
+  cases restore.mjs
   cases store-model.mjs
   [ $# = 1 ] || cases live.mjs
 } >"$work/static.log" &

@@ -130,7 +130,7 @@ export class Queue {
   /** @param {Entry} entry The entries that it replaces get its outcome. */
   add(entry) {
     const at = Math.max(Date.now(), ...this.entries.map(other => other.at + 1));
-    for (const older of this.entries.filter(other => replaces(entry, other))) {
+    for (const older of this.entries.filter(other => replaces(entry, other, this.page))) {
       const { settle } = older;
       if (entry.command && older.command?.fields.data && !older.rejection) entry.command.fields.data ??= older.command.fields.data;
       if (settle) outcomeOf(entry).then(settle, settle);
