@@ -107,7 +107,8 @@ export class Streams {
     if (!room?.isStreamed) return;
     if (after < room.cursor) {
       room.rewind(after);
-      const reads = store.queue.entries.filter(entry => entry.room === key && entry.command?.kind === 'read' && entry.page === store.queue.page);
+      const reads = store.queue.entries
+        .filter(entry => entry.room === key && entry.command?.kind === 'read' && entry.page === store.queue.page);
       for (const entry of reads) if (Number(entry.command?.fields.seq) > after) store.queue.remove(entry);
       this.#connection.unconfirmed.advance(key, Infinity);
     }
