@@ -65,8 +65,14 @@ function targetOf({ kind, fields: { seq, text, level, act, whom, keepShow } }) {
 }
 
 /**
- * A command that is on its way may still take effect, so a newer one must follow it instead. Read positions never move back.
  * Each page keeps its own read position, because a restore of the database may have voided that of another.
+ * @param {string} page
+ * @param {Entry} entry
+ */
+export function isReadOf(page, entry) { return entry.command?.kind === 'read' && entry.page === page; }
+
+/**
+ * A command that is on its way may still take effect, so a newer one must follow it instead. Read positions never move back.
  * @param {Entry} newer
  * @param {Entry} older
  * @param {string} page The one that adds the newer entry.
@@ -74,7 +80,7 @@ function targetOf({ kind, fields: { seq, text, level, act, whom, keepShow } }) {
 export function replaces(newer, older, page) {
   if (newer.key === older.key) return true;
   if (!newer.command || !older.command || newer.room !== older.room) return false;
-  if (older.command.kind === 'read' ? older.page !== page : !older.rejection && older.wasSent) return false;
+  if (older.command.kind === 'read' ? !isReadOf(page, older) : !older.rejection && older.wasSent) return false;
   if (newer.command.kind === 'join' && older.command.kind === 'leave') return true;
   return targetOf(newer.command) === targetOf(older.command) && (Boolean(older.rejection) || !changesMembership(older));
 }

@@ -4,7 +4,7 @@
 // files, but its writes may not finish before a page closes.
 
 import { ClusterClientError } from '../actor-cluster-client.js';
-import { followUpOf, isQuiet, opensRoom, replaces } from './commands.js';
+import { followUpOf, isQuiet, opensRoom, isReadOf, replaces } from './commands.js';
 import { Shelf, newKey, prefixOf } from './shelf.js';
 
 /** @import { Sequenced } from '../actor-cluster-client.js' */
@@ -107,6 +107,9 @@ export class Queue {
   }
 
   get waiting() { return this.entries.filter(entry => !entry.rejection); }
+
+  /** @param {string} room */
+  ownReads(room) { return this.entries.filter(entry => entry.room === room && isReadOf(this.page, entry)); }
 
   /** @param {string} key */
   find(key) { return this.entries.find(entry => entry.key === key); }

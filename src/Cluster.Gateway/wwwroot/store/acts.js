@@ -80,9 +80,8 @@ export class Acts {
 
   /** @param {number} seq The user has read up to here. */
   sendPosition(seq) {
-    const isCovered = (/** @type {Entry} */ { room, command, page }) =>
-      room === this.#room && page === this.#store.queue.page && command?.kind === 'read' && Number(command.fields.seq) >= seq;
-    if (!this.#store.refusal && !this.#store.queue.waiting.some(isCovered)) this.#queue('read', { seq, asOf: this.#asOf() });
+    const isCovered = this.#store.queue.ownReads(this.#room).some(read => !read.rejection && Number(read.command?.fields.seq) >= seq);
+    if (!this.#store.refusal && !isCovered) this.#queue('read', { seq, asOf: this.#asOf() });
   }
 
   /** @param {{level?: NotifyLevel | 'default', until?: number}} choice */

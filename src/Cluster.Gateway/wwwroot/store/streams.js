@@ -107,9 +107,7 @@ export class Streams {
     if (!room?.isStreamed) return;
     if (after < room.cursor) {
       room.rewind(after);
-      const reads = store.queue.entries
-        .filter(entry => entry.room === key && entry.command?.kind === 'read' && entry.page === store.queue.page);
-      for (const entry of reads) if (Number(entry.command?.fields.seq) > after) store.queue.remove(entry);
+      for (const entry of store.queue.ownReads(key)) if (Number(entry.command?.fields.seq) > after) store.queue.remove(entry);
       this.#connection.unconfirmed.advance(key, Infinity);
     }
     room.skip(after);
