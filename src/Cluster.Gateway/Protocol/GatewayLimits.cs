@@ -83,6 +83,9 @@ internal static class GatewayLimits
     /// <summary>The interval at which one timer does the timed work of all connections.</summary>
     public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Only every so many ticks check a connection's silence, sign-in and speed.</summary>
+    public const int TicksPerCheck = 4;
+
     /// <summary>The interval of keep-alive pings on a WebSocket, and on an idle stream of server-sent events.</summary>
     public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
 

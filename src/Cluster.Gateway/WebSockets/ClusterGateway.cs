@@ -35,6 +35,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private readonly Timer _tickTimer;
     private volatile bool _isStopped;
     private int _connections;
+    private uint _ticks;
     private int _hasWarnedOfNoFailover;
     private int _hasWarnedOfDroppedUpgrade;
 
@@ -440,6 +441,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         Streams.End(open => unavailableReason is not null || open.ExpiresAt <= utcNow);
         var hasLostNode = NodeChanges.Observe(_host.Nodes);
         var reloadAt = now + NodeChanges.FirstReloadAfter;
+        var isCheckDue = Interlocked.Increment(ref _ticks) % GatewayLimits.TicksPerCheck == 0;
         foreach (var (session, _) in _sessions)
         {
             if (hasLostNode && session.SignIn.IsWelcomed)
@@ -448,7 +450,9 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
                 _ = RedirectAsync(session, unavailableReason);
             try
             {
-                session.Tick(now, spreadMs);
+                session.Tick(now);
+                if (isCheckDue)
+                    session.Check(now, spreadMs);
             }
             catch (Exception cause)
             {

@@ -58,6 +58,23 @@ public sealed class SharedDirectoryTests
         );
     }
 
+    [Fact]
+    public async Task An_erased_user_s_shared_profile_is_dropped()
+    {
+        var staff = new Staff(isShared: true);
+        await using var app = new TokenApp { OwnDirectory = staff };
+        await app.StartedAsync();
+        await using var sam = await app.BrowserAsync(app.Token("Sam"));
+        await using var ann = await app.BrowserAsync(app.Token("Ann"));
+        await sam.AskAsync(1, """ "cmd":"join","room":"lobby" """);
+        Assert.Contains("Ziggy", (await ann.AskAsync(1, AskForSam)).ToJsonString(), StringComparison.Ordinal);
+
+        staff.Name = null;
+        await app.Get<IUserData>().EraseAsync("Sam", TestContext.Current.CancellationToken);
+
+        Assert.DoesNotContain("Ziggy", (await ann.AskAsync(2, AskForSam)).ToJsonString(), StringComparison.Ordinal);
+    }
+
     /// <summary>It knows one user.</summary>
     private sealed class Staff(bool isShared) : IUserDirectory
     {

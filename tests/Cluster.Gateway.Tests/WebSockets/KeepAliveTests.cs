@@ -7,14 +7,14 @@ namespace ActorCluster.Gateway.Tests.WebSockets;
 public sealed class KeepAliveTests
 {
     [Fact]
-    public void A_silent_client_is_pinged_within_15_s_and_given_up_after_45_s()
+    public void A_silent_client_is_pinged_within_14_s_and_given_up_within_45_s()
     {
         var watch = new SilenceWatch();
         watch.Tick(hasReceived: true);
 
         var steps = Enumerable
             .Range(1, 400)
-            .Select(tick => ((tick * GatewayLimits.TickEvery).TotalSeconds, Step: watch.Tick(hasReceived: false)))
+            .Select(tick => (((tick + 1) * SilenceWatch.TickEvery).TotalSeconds, Step: watch.Tick(hasReceived: false)))
             .Where(tick => tick.Step != SilenceStep.None);
 
         Assert.Equal([(14, SilenceStep.Ping), (45, SilenceStep.Abort)], steps);
@@ -86,7 +86,7 @@ public sealed class KeepAliveTests
 
     private static void Tick(TestNode node, int times)
     {
-        for (var tick = 0; tick < times; tick++)
+        for (var tick = 0; tick < times * GatewayLimits.TicksPerCheck; tick++)
             node.Gateway.Tick();
     }
 }

@@ -9,15 +9,17 @@ internal enum SilenceStep
 }
 
 /// <summary>
-/// Decides when a silent client is pinged, and when it is given up. It counts the gateway's ticks and not time, so that
+/// Decides when a silent client is pinged, and when it is given up. It counts ticks and not time, so that
 /// a pause of this process is not taken for the client's silence.
 /// </summary>
 internal sealed class SilenceWatch
 {
-    /// <summary>A second early, so that the ping comes before a client checks the link itself.</summary>
-    public static readonly int PingAtTick = TicksOf(GatewayLimits.PingEvery - TimeSpan.FromSeconds(1));
+    public static readonly TimeSpan TickEvery = GatewayLimits.TicksPerCheck * GatewayLimits.TickEvery;
 
-    public static readonly int AbortAtTick = TicksOf(GatewayLimits.PingEvery + GatewayLimits.PongTimeout);
+    /// <summary>One tick early, so that the ping comes before a client checks the link itself.</summary>
+    public static readonly int PingAtTick = TicksWithin(GatewayLimits.PingEvery) - 1;
+
+    public static readonly int AbortAtTick = TicksWithin(GatewayLimits.PingEvery + GatewayLimits.PongTimeout);
 
     private int _silentTicks;
 
@@ -41,5 +43,6 @@ internal sealed class SilenceWatch
         return _silentTicks == AbortAtTick ? SilenceStep.Abort : SilenceStep.None;
     }
 
-    private static int TicksOf(TimeSpan time) => (int)(time / GatewayLimits.TickEvery);
+    /// <summary>The count begins up to a tick after the client's last frame.</summary>
+    private static int TicksWithin(TimeSpan time) => (int)(time / TickEvery) - 1;
 }

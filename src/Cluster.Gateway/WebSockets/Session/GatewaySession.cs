@@ -194,18 +194,20 @@ internal sealed class GatewaySession
     public void SignOut(string code = "SignedOut", string message = "This session was ended; sign in again.") =>
         Subscriber.SignOut(() => Disconnect(code, message));
 
-    /// <summary>
-    /// Performs the time-driven work: delayed frames, token refresh, expiry and the slow-client check. Call it about
-    /// four times a second.
-    /// </summary>
-    public void Tick(TimeSpan now, int spreadMs)
+    /// <summary>Sends the delayed frames that are due.</summary>
+    public void Tick(TimeSpan now)
     {
         Subscriptions.WakeTimedStreams();
+        RoomList.Tick(now);
+    }
+
+    /// <summary>Checks the client's silence, sign-in and speed. Call it once a second.</summary>
+    public void Check(TimeSpan now, int spreadMs)
+    {
         WatchSilence();
         if (Writer.IsClosing)
             return;
         SignIn.Tick(now, spreadMs);
-        RoomList.Tick(now);
         if (!Writer.IsTooSlow(now))
             return;
         Log.TooSlow(User);
