@@ -173,6 +173,17 @@ internal static class Help
             of search. erasure erases a user with 100,000 messages in 1,000 rooms, and half-way kills the node that does
             the work.
             """,
+        ["import import-live import-kills"] = """
+            The tool imports a million messages (--messages) in 1,000 rooms while a node runs.
+
+            import measures until all are searchable. Its baseline restores a backup of the same messages, and then
+            builds the index. import-live measures a user who sends a message every 10 ms, beside the import and without
+            it. import-kills kills the tool and the node at random until a run finishes. It then exports, imports into
+            another database, and exports again.
+
+              tool_mb     the tool's peak memory
+              identical   1 if both exports are the same
+            """,
         ["files files-s3"] = """
             Uploads a file (--megabytes) through one node's HTTP API, and downloads it again. The baseline writes and
             reads the same bytes directly in the store. Its read from a folder comes from the operating system's cache,

@@ -1,4 +1,3 @@
-using System.Collections;
 using System.CommandLine;
 using ActorCluster.Common;
 using ActorCluster.Files;
@@ -27,29 +26,29 @@ internal static class FileOption
     /// <exception cref="RejectionException">A setting is invalid.</exception>
     public static FileContents Open(ParseResult parseResult, StoreAddress store)
     {
-        var values = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-        foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
-        {
-            if (ToSettingKey($"{variable.Key}").StartsWith(Section, StringComparison.OrdinalIgnoreCase))
-                values[ToSettingKey($"{variable.Key}")] = $"{variable.Value}";
-        }
+        var contents = new FileContents(store);
+        Configure(parseResult, contents);
+        return contents;
+    }
 
+    /// <exception cref="RejectionException">A setting is invalid.</exception>
+    public static void Configure(ParseResult parseResult, FileContents contents)
+    {
+        var values = NodeEnvironment.Read(Section);
         foreach (var setting in parseResult.GetValue(Settings) ?? [])
         {
             if (setting.Split('=', 2) is not [var name, var value])
                 throw new RejectionException("--files takes KEY=VALUE, such as Folder=/mnt/chat.");
-            var key = ToSettingKey(name);
+            var key = NodeEnvironment.KeyOf(name);
             values[key.StartsWith(Section, StringComparison.OrdinalIgnoreCase) ? key : Section + key] = value;
         }
 
         var options = new ClusterOptions();
         if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Validate()) is [var error, ..])
             throw new RejectionException(error);
-        var contents = new FileContents(store);
         contents.Stores.Configure(options.Files, S3Services.Support, []);
         if (ReadSecretFromEnvironment() is { Length: > 0 } secret)
             contents.Owners.Secrets = CommaList.Split(secret);
-        return contents;
     }
 
     /// <summary>Checks that the database has the tables for file stores.</summary>
@@ -77,6 +76,4 @@ internal static class FileOption
         Environment.GetEnvironmentVariable("Cluster__SecretFile") is { Length: > 0 } file
             ? SecretFiles.Read("Cluster__SecretFile", file)
             : Environment.GetEnvironmentVariable("Cluster__Secret");
-
-    private static string ToSettingKey(string name) => name.Trim().Replace("__", ":", StringComparison.Ordinal);
 }

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
 using ActorCluster.Diagnostics;
+using ActorCluster.Membership;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;
@@ -21,6 +22,20 @@ internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnl
             return [];
         var sql = $"SELECT {columns} FROM {Address.Table(table)} {clauses}";
         return Output.List(await Db.ReadAsync(ToJson, sql).ConfigureAwait(false));
+    }
+
+    /// <summary>Returns the members whose processes run. Their roles include their capabilities.</summary>
+    public async Task<List<(string Name, string Roles)>> RunningNodesAsync()
+    {
+        List<(string, string)> running = [];
+        foreach (
+            var member in await RowsAsync("id, name, roles", "ac_life", "WHERE state <> 'Out'").ConfigureAwait(false)
+        )
+        {
+            if (await MembershipTable.IsRunningAsync(Db, Address, (long)member!["id"]!).ConfigureAwait(false))
+                running.Add(($"{member["name"]}", $"{member["roles"]}"));
+        }
+        return running;
     }
 
     /// <summary>Returns the problems that the diagnostics of running nodes have recorded in the database.</summary>

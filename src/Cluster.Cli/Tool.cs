@@ -114,6 +114,7 @@ internal static class Tool
             ImportVerb.Create(),
             .. SiteVerbs.Create(),
             FilesVerb.Create(),
+            HistoryVerb.Create(),
             .. BackupVerbs.Create(),
         ];
         foreach (var verb in NodeVerbs.Create().Concat(others))

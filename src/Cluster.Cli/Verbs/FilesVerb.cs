@@ -5,7 +5,6 @@ using ActorCluster.Cli.Files;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
-using ActorCluster.Membership;
 using static ActorCluster.Cli.Verbs.FileVerbSupport;
 
 namespace ActorCluster.Cli.Verbs;
@@ -240,26 +239,9 @@ internal static class FilesVerb
     /// supports), or null if there is no such node.
     /// </summary>
     private static Task<string?> FindNodeWithoutAsync(FileContents contents, string capability) =>
-        StoreOption.ReadAsync(contents.Tables.Store, store => FindNodeWithoutAsync(store, capability));
-
-    private static async Task<string?> FindNodeWithoutAsync(StoreView store, string capability)
-    {
-        // ac_life has one row for each incarnation of a node. The state 'Out' means that it is no longer a member, and
-        // the column roles includes its capabilities.
-        var members = await store.RowsAsync("id, name, roles", "ac_life", "WHERE state <> 'Out'").ConfigureAwait(false);
-        foreach (var member in members)
-        {
-            if (
-                !CommaList.Split($"{member!["roles"]}").Contains(capability)
-                && await MembershipTable
-                    .IsRunningAsync(store.Db, store.Address, (long)member["id"]!)
-                    .ConfigureAwait(false)
-            )
-            {
-                return $"{member["name"]}";
-            }
-        }
-
-        return null;
-    }
+        StoreOption.ReadAsync<string?>(contents.Tables.Store, async store =>
+            (await store.RunningNodesAsync().ConfigureAwait(false))
+                .Find(node => !CommaList.Split(node.Roles).Contains(capability))
+                .Name
+        );
 }

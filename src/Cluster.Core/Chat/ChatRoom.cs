@@ -68,6 +68,8 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
 
     int IRoomRules.Members => _members.Count;
 
+    public bool Exists => _createdBy is not null;
+
     public long DeletedSeq { get; private set; }
 
     public bool SharesHistory { get; private set; }
@@ -99,6 +101,18 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
     bool IRoomRules.IsClosed => _isClosed;
 
     bool IRoomRules.MayType(string user) => JoinedSeq(user) > 0 && !IsBlocked(user);
+
+    /// <summary>Returns whether an event would exceed the limit of members, invitations or bans.</summary>
+    public bool HasNoRoomFor(RoomEvent roomEvent) =>
+        roomEvent switch
+        {
+            JoinedEvent => _members.Count >= MembersMax,
+            ManagedEvent { Act: RoomAct.Invite } => _invited.Count >= ListedMax,
+            ManagedEvent { Act: RoomAct.Ban } => _banned.Count >= ListedMax,
+            _ => false,
+        };
+
+    public bool IsBanned(string user) => _banned.Contains(user);
 
     public bool MaySpeak(string user) => JoinedSeq(user) > 0 && !IsBlocked(user) && !_isClosed;
 

@@ -28,6 +28,15 @@ internal sealed class Moderation(
             _ => RoomRole.Member,
         };
 
+    public static RoomAct ActOf(RoomRole role) =>
+        role switch
+        {
+            RoomRole.Owner => RoomAct.Owner,
+            RoomRole.Moderator => RoomAct.Moderator,
+            RoomRole.Guest => RoomAct.Guest,
+            _ => RoomAct.Member,
+        };
+
     public RoomDecision Decide(ManageCommand manage, RoomRole role)
     {
         var requiredRole = manage.Act switch

@@ -46,7 +46,9 @@ internal sealed class Succession(Dictionary<string, RoomMember> members, Func<st
     {
         if (SuccessorOf(user) is not { } successor)
             return [];
-        List<RoomEvent> events = MayInherit(successor) ? [] : [Appoint(successor.User, ActOf(successor.Role))];
+        List<RoomEvent> events = MayInherit(successor)
+            ? []
+            : [Appoint(successor.User, Moderation.ActOf(successor.Role))];
         if (HeirsOf(user).MinBy(Seniority) is { } heir)
             events.Add(Appoint(heir.User, RoomAct.Owner));
         return events;
@@ -109,14 +111,6 @@ internal sealed class Succession(Dictionary<string, RoomMember> members, Func<st
         members.Values.Where(other => other.User != user && MayInherit(other));
 
     private static (int, long) Seniority(RoomMember member) => (-(int)member.Role, member.Since);
-
-    private static RoomAct ActOf(RoomRole role) =>
-        role switch
-        {
-            RoomRole.Guest => RoomAct.Guest,
-            RoomRole.Moderator => RoomAct.Moderator,
-            _ => RoomAct.Member,
-        };
 
     private static ManagedEvent Appoint(string user, RoomAct role) => new("", role, user, "");
 }

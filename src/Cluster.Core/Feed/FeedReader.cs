@@ -23,6 +23,11 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
     /// </summary>
     public bool IsTemporary { get; init; }
 
+    public bool IsImported { get; init; }
+
+    /// <summary>Since when the row has waited, in ticks. An imported row has the time of its original.</summary>
+    public long WaitsSince => IsImported ? DateTime.UtcNow.Ticks : Created;
+
     public long Seq { get; init; }
 
     /// <summary>
@@ -100,7 +105,7 @@ internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
         var rows = await ReadRowsAsync($"ordering > @after ORDER BY ordering LIMIT {RowsMax}", ("after", after))
             .ConfigureAwait(false);
         var safe = store.Engine.HasOneWriter ? rows.Count : SafeCount(rows, after, _settled);
-        HeldBackSince = safe < rows.Count ? rows[safe].Created : 0;
+        HeldBackSince = safe < rows.Count ? rows[safe].WaitsSince : 0;
         if (safe < rows.Count)
             _awaited ??= (rows[^1].Position, await WritersAsync().ConfigureAwait(false));
         return [.. rows.Take(safe).Where(row => !row.IsTemporary)];
@@ -208,7 +213,17 @@ internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
         read = read with { Room = RoomJournal.RoomOf(id), Bytes = eventRow.Bytes.Length };
         try
         {
-            return read with { Item = eventRow.Decode().ToItem(read.Seq) };
+            var stored = eventRow.Decode();
+            return stored.Import is null
+                ? read with
+                {
+                    Item = stored.ToItem(read.Seq),
+                }
+                : read with
+                {
+                    Room = null,
+                    IsImported = true,
+                };
         }
         catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException)
         {

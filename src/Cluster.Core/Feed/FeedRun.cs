@@ -133,7 +133,7 @@ internal sealed class FeedRun : IAsyncDisposable
         if (rows.Count > 0 || _reader.HeldBackSince > 0)
             _busyAt = Stopwatch.GetTimestamp();
         var hasMore = rows.Count == FeedReader.RowsMax;
-        Volatile.Write(ref _unreadSince, hasMore ? rows[^1].Created : _reader.HeldBackSince);
+        Volatile.Write(ref _unreadSince, hasMore ? rows[^1].WaitsSince : _reader.HeldBackSince);
         return hasMore;
     }
 

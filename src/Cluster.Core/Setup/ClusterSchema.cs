@@ -4,6 +4,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
+using ActorCluster.History;
 using ActorCluster.Jobs;
 using ActorCluster.Legacy;
 using ActorCluster.Membership;
@@ -38,6 +39,7 @@ internal static class ClusterSchema
         .. EntityKindsFeature.Tables,
         .. TaskReportFeature.Tables,
         .. ConditionsFeature.Tables,
+        .. HistoryFeature.Tables,
     ];
 
     /// <summary>Prepares a database in the same way as a starting node.</summary>

@@ -7,6 +7,7 @@ using ActorCluster.Controllers;
 using ActorCluster.Diagnostics;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
+using ActorCluster.History;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Media;
@@ -30,8 +31,8 @@ public static class ClusterServices
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>,
     /// <see cref="IJobs"/>, <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/>,
-    /// <see cref="IEffects"/> and <see cref="IEntities{TState, TCommand, TEvent}"/> for the actor system that
-    /// <c>AddAkka</c> creates. The gateway's <c>AddClusterGateway</c> includes it.
+    /// <see cref="IEffects"/>, <see cref="IChatHistory"/> and <see cref="IEntities{TState, TCommand, TEvent}"/> for the
+    /// actor system that <c>AddAkka</c> creates. The gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
     /// With <see cref="ClusterNodeExtensions.WithClusterNode"/> the host then starts its web server before the actor
@@ -146,6 +147,8 @@ public static class ClusterServices
                 )
             )
             .AddSingleton<Audit>()
+            .AddFeature<HistoryFeature>()
+            .AddSingleton<IChatHistory, HistoryClient>()
             .AddSingleton<UserDataClient>()
             .AddSingleton<IUserData>(provider => provider.GetRequiredService<UserDataClient>())
             .TryAddSingleton<IOperator, Operator>();

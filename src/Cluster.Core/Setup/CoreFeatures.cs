@@ -10,6 +10,7 @@ using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Files;
+using ActorCluster.History;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
 using ActorCluster.Legacy;
@@ -90,6 +91,7 @@ internal static class CoreFeatures
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));
         node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences], kinds));
+        node.Add(new HistoryFeature(state, host, journal.Store, chat));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
         node.Add(new ConditionsFeature(state, options.Backup));
         node.Add(new TaskReportFeature(state));

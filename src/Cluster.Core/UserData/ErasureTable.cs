@@ -88,6 +88,12 @@ internal sealed class ErasureTable(StoreAddress store)
     public Task<List<UserErasure>> NewestAsync(StoreSession db, int limit) =>
         ReadAsync(db, $"ORDER BY e.at DESC LIMIT {limit}");
 
+    /// <summary>Returns all users whose erasure was ever requested.</summary>
+    public Task<List<string>> UsersAsync(StoreReader reader) =>
+        reader.ReadAsync(new($"SELECT user_name FROM {_completions} UNION SELECT user_name FROM {_table}"), row =>
+            row.GetString(0)
+        );
+
     /// <summary>
     /// Returns the journal position up to which the events of an id belong to an erased user, or 0 for none.
     /// </summary>

@@ -30,6 +30,10 @@ internal static class TaskNames
     /// <value>One node</value>
     public const string SearchIndex = "search-index";
 
+    /// <summary>Tells rooms and open pages what an import has added, every 3 s.</summary>
+    /// <value>One node</value>
+    public const string Imports = "imports";
+
     /// <summary>Erases users' data.</summary>
     /// <value>One node</value>
     public const string Erasure = "erasure";

@@ -20,7 +20,7 @@ internal sealed class PostgresLane : IAsyncDisposable
     [
         NpgsqlDbType.Array | NpgsqlDbType.Text,
         NpgsqlDbType.Array | NpgsqlDbType.Bigint,
-        NpgsqlDbType.Bigint,
+        NpgsqlDbType.Array | NpgsqlDbType.Bigint,
         NpgsqlDbType.Array | NpgsqlDbType.Integer,
         NpgsqlDbType.Array | NpgsqlDbType.Text,
         NpgsqlDbType.Array | NpgsqlDbType.Bytea,
@@ -116,8 +116,8 @@ internal sealed class PostgresLane : IAsyncDisposable
         $"""
             INSERT INTO {table}(
                 persistence_id, sequence_number, created, identifier, manifest, message, deleted{extraColumn})
-            SELECT id, seq, $3, serializer, manifest, message, false{extraValue}
-            FROM unnest($1, $2, $4, $5, $6) r(id, seq, serializer, manifest, message)
+            SELECT id, seq, created, serializer, manifest, message, false{extraValue}
+            FROM unnest($1, $2, $3, $4, $5, $6) r(id, seq, created, serializer, manifest, message)
             WHERE NOT EXISTS (
                 SELECT FROM unnest($7, $8) f(id, seq)
                 WHERE NOT EXISTS (
@@ -230,6 +230,8 @@ internal sealed class PostgresLane : IAsyncDisposable
     {
         var ids = new string[count];
         var seqs = new long[count];
+        var times = new long[count];
+        var now = DateTime.UtcNow.Ticks;
         var serializers = new int[count];
         var manifests = new string[count];
         var messages = new byte[count][];
@@ -240,6 +242,7 @@ internal sealed class PostgresLane : IAsyncDisposable
             {
                 ids[index] = write.Id;
                 seqs[index] = entry.Seq;
+                times[index] = entry.Created ?? now;
                 serializers[index] = entry.Serializer;
                 manifests[index] = entry.Manifest;
                 messages[index++] = entry.Message;
@@ -251,7 +254,7 @@ internal sealed class PostgresLane : IAsyncDisposable
         [
             ids,
             seqs,
-            DateTime.UtcNow.Ticks,
+            times,
             serializers,
             manifests,
             messages,

@@ -146,10 +146,10 @@ internal sealed class SqliteWriter : IStoreWriter
         var insert = TemporaryRows.Has(write.Id) ? _insertTemporary! : _insert!;
         var now = DateTime.UtcNow.Ticks;
         raw.sqlite3_bind_text(insert, 1, write.Id);
-        raw.sqlite3_bind_int64(insert, 3, now);
         foreach (var entry in write.Entries)
         {
             raw.sqlite3_bind_int64(insert, 2, entry.Seq);
+            raw.sqlite3_bind_int64(insert, 3, entry.Created ?? now);
             raw.sqlite3_bind_int(insert, 4, entry.Serializer);
             raw.sqlite3_bind_text(insert, 5, entry.Manifest);
             if (entry.Message.Length > 0)

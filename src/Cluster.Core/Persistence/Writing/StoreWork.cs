@@ -57,7 +57,11 @@ internal readonly record struct JournalEntry(
     string Manifest,
     byte[] Message,
     IReadOnlyCollection<string>? Tags = null
-);
+)
+{
+    /// <summary>The row's time in ticks; null for that of its commit.</summary>
+    public long? Created { get; init; }
+}
 
 /// <summary>Events of one persistent actor, to be written together or not at all.</summary>
 /// <param name="id">The actor's persistence id.</param>

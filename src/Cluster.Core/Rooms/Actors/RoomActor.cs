@@ -207,7 +207,13 @@ internal abstract class RoomActor : EntityActor
     /// <summary>Adds the statements that must be committed with an event.</summary>
     private StoredEvent WithRows(StoredEvent stored, long seq, StoredEvent? message)
     {
-        stored = WithRoomRows(stored, seq, message);
+        stored = _journal.WithRows(Key, stored, seq, message);
+        if (stored.Event is RoomDeletedEvent)
+        {
+            var tombstone = _journal.Starts.WithTombstone(Key, seq, _memory.Save(NowUnixMs), NowUnixMs);
+            return stored with { ExtraStatements = [.. stored.ExtraStatements, .. tombstone] };
+        }
+
         return _journal.Drafts.StatementFor(Key, stored.Event, seq, message?.Event) is { } draft
             ? stored with
             {
@@ -219,42 +225,6 @@ internal abstract class RoomActor : EntityActor
                 ],
             }
             : stored;
-    }
-
-    /// <summary>
-    /// Adds the statements for messages, files and memberships. A changed message's own row is rewritten, so that
-    /// history pages and later backups do not contain its previous text.
-    /// </summary>
-    private StoredEvent WithRoomRows(StoredEvent stored, long seq, StoredEvent? message)
-    {
-        if (stored.Event is ChangedEvent changed && message is { Event: SaidEvent original })
-        {
-            var rewritten = message with
-            {
-                Event = changed.Apply(original, seq),
-                Fingerprint = changed.RemovesText ? 0 : message.Fingerprint,
-            };
-            var rewrite = _journal.Rows.Rewrite(Key, changed.MessageSeq, rewritten);
-            return changed is DeletedEvent && original.Files.Count > 0
-                ? stored with
-                {
-                    ExtraStatements = [rewrite, _journal.Files.Delete(Key, changed.MessageSeq)],
-                    DeletedFiles = original.Files,
-                }
-                : stored with
-                {
-                    ExtraStatements = [rewrite],
-                };
-        }
-
-        var rows = _journal.Rows.StatementsFor(Key, stored, seq);
-        if (stored.Event is RoomDeletedEvent)
-            rows = [.. rows, .. _journal.Starts.WithTombstone(Key, seq, _memory.Save(NowUnixMs), NowUnixMs)];
-        if (stored.Event is CreatedEvent { SharesHistory: true })
-            rows = [.. rows, _journal.Starts.Share(Key, seq)];
-        if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
-            return stored with { ExtraStatements = [_journal.Files.Attach(Key, seq, files), .. rows] };
-        return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;
     }
 
     /// <summary>

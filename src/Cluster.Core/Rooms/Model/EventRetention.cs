@@ -15,6 +15,15 @@ internal sealed record EventRetention(TimeSpan Age, long Rows)
     /// <summary>Whether any limit is set.</summary>
     public bool IsSet => Age > TimeSpan.Zero || Rows > 0;
 
+    /// <summary>Returns what all of these keep; null if there are none.</summary>
+    public static EventRetention? StrictestOf(IReadOnlyList<EventRetention> all) =>
+        all.Count == 0
+            ? null
+            : new(
+                all.Select(one => one.Age).Where(age => age > TimeSpan.Zero).DefaultIfEmpty().Min(),
+                all.Select(one => one.Rows).Where(rows => rows > 0).DefaultIfEmpty().Min()
+            );
+
     /// <summary>Returns whether an event may be deleted.</summary>
     /// <param name="seq">The event's sequence number.</param>
     /// <param name="at">When the event was written.</param>

@@ -224,6 +224,9 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public StoredEvent? HandleOwn(RoomCommand command, long nowUnixMs) =>
         _room.Decide(command, nowUnixMs).Event is { } roomEvent ? Record(roomEvent, default, 0, nowUnixMs) : null;
 
+    /// <summary>Applies an event that was decided on elsewhere.</summary>
+    public StoredEvent Append(RoomEvent roomEvent, long atUnixMs) => Record(roomEvent, default, 0, atUnixMs);
+
     /// <summary>Returns a user's membership status.</summary>
     public MembershipStatus StatusOf(string user, bool withState = false, StatePart part = default) =>
         new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user, part) : null)

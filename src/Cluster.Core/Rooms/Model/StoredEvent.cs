@@ -22,6 +22,9 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
     /// </summary>
     public uint Fingerprint { get; init; }
 
+    /// <summary>Where an imported event came from; null for others. Feeds skip imported events.</summary>
+    public ImportMark? Import { get; init; }
+
     /// <summary>The changes that the event makes to users' lists of rooms. They are not serialized.</summary>
     public IReadOnlyList<MemberChange> Changes { get; init; } = [];
 
@@ -32,3 +35,8 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
 
     public override RoomItem ToItem(long seq) => new(seq, Event, AtUnixMs) { MembersAfter = Members };
 }
+
+/// <summary>The origin of an imported event.</summary>
+/// <param name="Source">A hash of the room in the archive; never 0.</param>
+/// <param name="Id">The entry's id there; 0 for an event that the import has added.</param>
+internal readonly record struct ImportMark(uint Source, long Id);

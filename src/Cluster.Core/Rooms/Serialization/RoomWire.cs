@@ -66,6 +66,7 @@ internal static class RoomWire
         {
             Messages = wire.HasMessages ? wire.Messages : null,
             Fingerprint = wire.Fingerprint,
+            Import = wire.ImportSource == 0 ? null : new(wire.ImportSource, wire.ImportId),
         };
 
     private static Wire.RoomEvent ToWire(StoredEvent stored)
@@ -75,6 +76,8 @@ internal static class RoomWire
         wire.ClientLow = ClientWire.Low(stored.Command.Client);
         wire.ClientSeq = stored.Command.Sequence;
         wire.Fingerprint = stored.Fingerprint;
+        wire.ImportSource = stored.Import?.Source ?? 0;
+        wire.ImportId = stored.Import?.Id ?? 0;
         if (stored.Messages is { } messages)
             wire.Messages = messages;
         if (stored.Event is not EditedEvent)

@@ -36,6 +36,10 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
             row => (row.GetString(0), row.GetString(1))
         );
 
+    /// <summary>Returns the statement that gives a user a name, unless they have one.</summary>
+    public StoreStatement Add(string user, string name) =>
+        new($"INSERT INTO {_table} VALUES(@user, @name) ON CONFLICT DO NOTHING", ("user", user), ("name", name));
+
     public StoreStatement Set(string user, string name) =>
         new(
             $"""

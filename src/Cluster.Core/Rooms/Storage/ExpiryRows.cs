@@ -7,7 +7,6 @@ namespace ActorCluster.Rooms;
 internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
 {
     private const int RoomsPerRead = 200;
-    private const int EventsPerRead = 1_000;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _snapshots = store.Table(JournalSchema.Snapshots);
@@ -82,43 +81,6 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
             .ConfigureAwait(false);
         return ranges[0];
     }
-
-    /// <summary>Returns a room's newest snapshot; null for none.</summary>
-    /// <exception cref="InvalidDataException">A newer release wrote it.</exception>
-    public async Task<(long Seq, RoomSnapshot Content)?> SnapshotAsync(string id) =>
-        await reader
-            .ReadAsync(
-                new(
-                    $"""
-                    SELECT sequence_number, manifest, snapshot FROM {_snapshots}
-                    WHERE persistence_id = @id
-                    ORDER BY sequence_number DESC LIMIT 1
-                    """,
-                    ("id", id)
-                ),
-                row => (row.GetInt64(0), RoomWire.ReadSnapshot(row.GetString(1), row.GetFieldValue<byte[]>(2)))
-            )
-            .ConfigureAwait(false)
-            is [var found]
-            ? found
-            : null;
-
-    /// <summary>Returns a page of the events in a range of sequence numbers.</summary>
-    /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
-    public Task<List<(long Seq, StoredEvent Event)>> EventsAsync(string id, long after, long upTo) =>
-        reader.ReadAsync(
-            new(
-                $"""
-                SELECT sequence_number, manifest, message FROM {_journal}
-                WHERE persistence_id = @id AND sequence_number > @after AND sequence_number <= @upTo
-                ORDER BY sequence_number LIMIT {EventsPerRead}
-                """,
-                ("id", id),
-                ("after", after),
-                ("upTo", upTo)
-            ),
-            row => (row.GetInt64(0), EventRow.At(row, 1).Decode())
-        );
 
     /// <summary>
     /// Deletes events that a snapshot covers. The newest event stays, so that the room's numbering continues.

@@ -184,6 +184,19 @@ internal sealed class OwnRooms
             row => new RoomMember(row.GetString(0), row.GetInt64(1), (RoomRole)row.GetInt32(2))
         );
 
+    /// <summary>Returns the read position of each member of a room.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<Dictionary<string, long>> ReadPositionsAsync(string room)
+    {
+        var select = new StoreStatement(
+            $"SELECT user_name, read_to FROM {_store.Table(RoomSchema.Members)} WHERE room = @room AND since > 0",
+            ("room", RoomJournal.IdOf(room))
+        );
+        return (
+            await _reader.ReadAsync(select, row => (row.GetString(0), row.GetInt64(1))).ConfigureAwait(false)
+        ).ToDictionary();
+    }
+
     private static ListedRoom ReadRoom(DbDataReader row, bool withLast)
     {
         var id = row.GetString(0);

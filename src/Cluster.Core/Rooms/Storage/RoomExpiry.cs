@@ -23,6 +23,7 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
     private const int RowsPerCommit = 500;
 
     private readonly ExpiryRows _rows = new(journal.Address, new StoreReader(journal.Address, RoomsAtOnce));
+    private readonly RoomReplay _replay = new(journal.Address, new StoreReader(journal.Address, RoomsAtOnce));
     private readonly SnapshotRows _snapshots = new(journal.Address);
 
     /// <summary>Makes one pass over all rooms.</summary>
@@ -95,7 +96,11 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
         {
             done = Math.Min(done + RowsPerCommit, room.LastExpired);
             List<StoreStatement> statements = [_rows.Delete(id, done)];
-            if (done == room.Head && await _rows.EventsAsync(id, done - 1, done).ConfigureAwait(false) is [var newest])
+            if (
+                done == room.Head
+                && await _replay.EventsAsync(id, done - 1, done).ToListAsync(cancel).ConfigureAwait(false)
+                    is [var newest]
+            )
                 statements.Add(_rows.Blank(id, done, newest.Event));
             await journal
                 .WriteAsync(new StatementWork(statements, cancel) { ExpectedRows = RowsPerCommit })
@@ -108,18 +113,9 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
     /// <summary>Replays the room up to an event, as its actor would, and saves a snapshot.</summary>
     private async Task SaveSnapshotAsync(string id, IRoomRules rules, long upTo, CancellationToken cancel)
     {
-        var memory = new RoomMemory(rules);
-        if (await _rows.SnapshotAsync(id).ConfigureAwait(false) is var (seq, snapshot))
-            memory.Restore(snapshot, seq);
-        while (memory.Head < upTo)
-        {
-            var events = await _rows.EventsAsync(id, memory.Head, upTo).ConfigureAwait(false);
-            if (events.Count == 0)
-                return;
-            foreach (var (eventSeq, stored) in events)
-                memory.Replay(stored, eventSeq);
-        }
-
+        var memory = await _replay.LoadAsync(id, rules, upTo).ConfigureAwait(false);
+        if (memory.Head < upTo)
+            return;
         var now = time.GetUtcNow();
         var content = RoomWire.Serialize(memory.Save(now.ToUnixTimeMilliseconds()));
         await journal

@@ -185,6 +185,40 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             : await FindDeletableAsync(room, snapshot, retention, now, DeletableMax).ConfigureAwait(false);
     }
 
+    /// <summary>
+    /// Adds an event's statements for messages, files and memberships. A changed message's row is rewritten, so that
+    /// history pages and later backups do not contain its previous text.
+    /// </summary>
+    public StoredEvent WithRows(string room, StoredEvent stored, long seq, StoredEvent? message)
+    {
+        if (stored.Event is ChangedEvent changed && message is { Event: SaidEvent original })
+        {
+            var rewritten = message with
+            {
+                Event = changed.Apply(original, seq),
+                Fingerprint = changed.RemovesText ? 0 : message.Fingerprint,
+            };
+            var rewrite = Rows.Rewrite(room, changed.MessageSeq, rewritten);
+            return changed is DeletedEvent && original.Files.Count > 0
+                ? stored with
+                {
+                    ExtraStatements = [rewrite, Files.Delete(room, changed.MessageSeq)],
+                    DeletedFiles = original.Files,
+                }
+                : stored with
+                {
+                    ExtraStatements = [rewrite],
+                };
+        }
+
+        var rows = Rows.StatementsFor(room, stored, seq);
+        if (stored.Event is CreatedEvent { SharesHistory: true })
+            rows = [.. rows, Starts.Share(room, seq)];
+        if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
+            return stored with { ExtraStatements = [Files.Attach(room, seq, files), .. rows] };
+        return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;
+    }
+
     public void Dispose() => Files.Dispose();
 
     private Task<long> FindDeletableAsync(
@@ -213,7 +247,8 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             }
         );
 
-    private Task<List<(long Seq, StoredEvent Stored)>> ReadBySeqAsync(string room, IEnumerable<long> seqs) =>
+    /// <summary>Returns those of some events that exist and have not expired.</summary>
+    public Task<List<(long Seq, StoredEvent Stored)>> ReadBySeqAsync(string room, IEnumerable<long> seqs) =>
         RowsAsync(
             new(
                 $"{_bySeqSql} ({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})",

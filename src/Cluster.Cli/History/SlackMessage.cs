@@ -1,0 +1,169 @@
+using System.Text.Json;
+using ActorCluster.History;
+
+namespace ActorCluster.Cli.History;
+
+/// <summary>One record of a channel's file. <c>Id</c> is 0 if it has no valid time.</summary>
+internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
+{
+    /// <summary>Each time has this many ids, because records can have equal times.</summary>
+    public const int IdsPerTime = 100;
+
+    private const decimal SecondsMax = 10_000_000_000;
+
+    private static readonly string[] s_noticePrefixes =
+    [
+        "channel_",
+        "group_",
+        "pinned_",
+        "unpinned_",
+        "joiner_",
+        "message_",
+    ];
+
+    public long Id { get; } = IdOf(Json, "ts");
+
+    /// <summary>A user's id or a bot's; null for none.</summary>
+    public string? Author => Json.Text("user") ?? Json.Text("comment", "user") ?? Json.Text("bot_id");
+
+    /// <summary>The user or bot whose name the record gives; null for none.</summary>
+    public (string Id, string Name)? Named =>
+        (Subtype, Json.Text("bot_id"), Json.Text("text")?.Split('|', '>')) switch
+        {
+            ("bot_add", { } bot, [_, var integration, ""]) => (bot, integration),
+            _ when Author is { } author
+                    && (
+                        Json.Text("user_profile", "real_name")
+                        ?? Json.Text("bot_profile", "name")
+                        ?? Json.Text("username")
+                    )
+                        is { } name => (author, name),
+            _ => null,
+        };
+
+    private string Subtype => Json.Text("subtype") ?? "";
+
+    public static long IdOf(JsonElement json, string field) =>
+        json.Number(field) is >= 1 and < SecondsMax and var seconds ? (long)(seconds * 1_000_000) * IdsPerTime : 0;
+
+    public static DateTimeOffset TimeOf(long id) => DateTimeOffset.FromUnixTimeMilliseconds(id / IdsPerTime / 1_000);
+
+    public bool Repeats(SlackMessage other) => Author == other.Author && Json.Text("text") == other.Json.Text("text");
+
+    /// <param name="id">The entry's id, which differs from <see cref="Id"/> after a record with an equal time.</param>
+    /// <param name="markup">Converts the texts.</param>
+    public ArchiveRecord ToRecord(long id, SlackText markup)
+    {
+        if (
+            Subtype is "bot_add" or "bot_remove"
+            || s_noticePrefixes.Any(prefix => Subtype.StartsWith(prefix, StringComparison.Ordinal))
+        )
+            return new LeftOut(SourceReasons.Notice) { Place = Place };
+        List<Reason> losses = Author is null ? [SourceReasons.NoAuthor] : [];
+        var text = ContentOf(markup, losses);
+        var thread = IdOf(Json, "thread_ts");
+        if (text.Length == 0 && thread != Id)
+            return new LeftOut(SourceReasons.Empty) { Place = Place };
+        return new ArchiveEntry
+        {
+            Kind = ArchiveEntry.Message,
+            Place = Place,
+            Id = id,
+            At = TimeOf(Id),
+            User = Author,
+            Text = Subtype == "me_message" ? $"_{text}_" : text,
+            Reply = thread == Id ? 0 : thread,
+            InRoom = Subtype is "thread_broadcast" or "reply_broadcast",
+            Edited = Json.At("edited").ValueKind == JsonValueKind.Object,
+            Deleted = Subtype == "tombstone",
+            Reactions = ReactionsOf(losses),
+            Losses = losses,
+        };
+    }
+
+    /// <summary>Returns the texts of blocks, whose structure differs by their type.</summary>
+    private static IEnumerable<string> TextsIn(JsonElement block) =>
+        block.ValueKind switch
+        {
+            JsonValueKind.Array => block.EnumerateArray().SelectMany(TextsIn),
+            JsonValueKind.Object when block.Text("text") is { } text => [text],
+            JsonValueKind.Object => block.EnumerateObject().SelectMany(field => TextsIn(field.Value)),
+            _ => [],
+        };
+
+    private static string Lines(IEnumerable<string?> parts) =>
+        string.Join('\n', parts.Where(part => !string.IsNullOrWhiteSpace(part)));
+
+    private static string TextOfAttachment(JsonElement attachment)
+    {
+        var title = attachment.Text("title");
+        var text = Lines([
+            attachment.Text("pretext"),
+            title is not null && attachment.Text("title_link") is { } url && !title.Contains('<')
+                ? $"<{url}|{title}>"
+                : title,
+            attachment.Text("text"),
+            .. attachment
+                .Items("fields")
+                .Select(field => $"{field.Text("title")}: {field.Text("value")}".TrimStart(':', ' ')),
+            .. TextsIn(attachment.At("blocks")),
+            attachment.Text("image_url"),
+        ]);
+        return text.Length > 0 ? text : attachment.Text("fallback") ?? "";
+    }
+
+    private string ContentOf(SlackText markup, List<Reason> losses)
+    {
+        // A person's blocks repeat the text. For an application, the text is only a summary of its blocks.
+        var own = Json.Text("text");
+        var blocks = Lines(
+            Json.Items("blocks").Where(block => own is null || block.Text("type") != "rich_text").SelectMany(TextsIn)
+        );
+        List<string> parts =
+        [
+            markup.ToMarkdown(
+                own is null || blocks.Contains(own, StringComparison.Ordinal) ? blocks : Lines([own, blocks])
+            ),
+        ];
+        foreach (var attachment in Json.Items("attachments"))
+        {
+            var isShared = attachment.Is("is_share");
+            var text = markup.ToMarkdown(TextOfAttachment(attachment));
+            if (
+                !isShared
+                && own is not null
+                && (attachment.Text("from_url") ?? attachment.Text("original_url")) is not null
+            )
+                losses.Add(SourceReasons.Preview);
+            else
+                parts.Add(isShared ? $"> {text.Replace("\n", "\n> ", StringComparison.Ordinal)}" : text);
+        }
+
+        foreach (var file in Json.Items("files").Append(Subtype == "file_share" ? Json.At("file") : default))
+        {
+            if (file.ValueKind != JsonValueKind.Object)
+                continue;
+            losses.Add(SourceReasons.FileLink);
+            var name = file.Text("name") ?? file.Text("title") ?? "A file";
+            if ((file.Text("permalink") ?? file.Text("url_private")) is not { } url)
+                parts.Add($"({name}, which the export lacks)");
+            else if (own?.Contains(url, StringComparison.Ordinal) != true)
+                parts.Add(SlackText.Link(name, url));
+        }
+        return Lines(parts);
+    }
+
+    private OrderedDictionary<string, IReadOnlyList<string>>? ReactionsOf(List<Reason> losses)
+    {
+        OrderedDictionary<string, IReadOnlyList<string>> all = [];
+        foreach (var reaction in Json.Items("reactions"))
+        {
+            var users = reaction.Texts("users");
+            if (EmojiCodes.Find(reaction.Text("name") ?? "") is { } emoji)
+                all[emoji] = [.. all.GetValueOrDefault(emoji, []).Union(users)];
+            else
+                losses.AddRange(users.Select(_ => Reason.Reaction));
+        }
+        return all.Count > 0 ? all : null;
+    }
+}

@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+
+namespace ActorCluster.Cli.History;
+
+/// <summary>Converts Slack's markup to the Markdown, mentions and emoji of ActorCluster. Pure.</summary>
+/// <param name="names">The names of users and channels, by their ids.</param>
+internal sealed partial class SlackText(IReadOnlyDictionary<string, string> names)
+{
+    public static string Unescape(string text) =>
+        text.Replace("&lt;", "<", StringComparison.Ordinal)
+            .Replace("&gt;", ">", StringComparison.Ordinal)
+            .Replace("&amp;", "&", StringComparison.Ordinal);
+
+    public static string Link(string? label, string url) =>
+        label is null || url == label || url.Split([':'], 2)[^1].TrimStart('/') == label
+            ? url.StartsWith("http", StringComparison.Ordinal)
+                ? url
+                : label ?? url.Split([':'], 2)[^1]
+            : $"[{label.Replace('[', '(').Replace(']', ')')}]({url})";
+
+    public string ToMarkdown(string text) => Unescape(Convert(text)).Trim('\n');
+
+    /// <summary>For a topic, which is never formatted.</summary>
+    public string ToPlain(string text) =>
+        Unescape(
+            Tokens()
+                .Replace(text, match => match.Groups["tag"].Success ? TagOf(match.Groups["tag"].Value, isPlain: true)
+                    : match.Groups["emoji"].Success ? EmojiCodes.Find(match.Groups["emoji"].Value) ?? match.Value
+                    : match.Value)
+        );
+
+    private string Convert(string text) => Tokens().Replace(text, match => Convert(match, text));
+
+    private string Convert(Match match, string text)
+    {
+        if (match.Groups["block"] is { Success: true } block)
+        {
+            var end = match.Index + match.Length;
+            var before = match.Index > 0 && text[match.Index - 1] != '\n' ? "\n" : "";
+            var after = end < text.Length && text[end] != '\n' ? "\n" : "";
+            return $"{before}```\n{InCode(block.Value).Trim('\n')}\n```{after}";
+        }
+
+        return match.Value[0] switch
+        {
+            '`' => InCode(match.Value),
+            '<' => TagOf(match.Groups["tag"].Value, isPlain: false),
+            ':' => EmojiCodes.Find(match.Groups["emoji"].Value) ?? match.Value,
+            '*' => $"**{Convert(match.Value[1..^1])}**",
+            '~' => $"~~{Convert(match.Value[1..^1])}~~",
+            '&' => "> ",
+            _ => "- ",
+        };
+    }
+
+    private string InCode(string code) => Tags().Replace(code, tag => TagOf(tag.Groups[1].Value, isPlain: true));
+
+    private string TagOf(string tag, bool isPlain)
+    {
+        var parts = tag.Split('|', 2);
+        var label = parts is [_, { Length: > 0 } given] ? given : null;
+        return parts[0] switch
+        {
+            ['@', .. var user] => $"@{names.GetValueOrDefault(user) ?? label ?? user}",
+            ['#', .. var channel] => $"#{names.GetValueOrDefault(channel) ?? label ?? channel}",
+            "!here" or "!channel" or "!everyone" => $"@{parts[0][1..]}",
+            ['!', .. var special] => label ?? $"@{special}",
+            var url => isPlain ? label ?? url : Link(label, url),
+        };
+    }
+
+    [GeneratedRegex("<([^<>\n]{1,4000})>")]
+    private static partial Regex Tags();
+
+    [GeneratedRegex(
+        """
+            ```(?<block>(?s:.+?))```
+            | `[^`\n]+`
+            | <(?<tag>[^<>\n]{1,4000})>
+            | :(?<emoji>[a-z0-9_+'-]{1,80}(?:::skin-tone-[2-6])?):
+            | (?<![\w*])\*(?=[^\s*])[^*\n`]*(?<=\S)\*(?![\w*])
+            | (?<![\w~])~(?=[^\s~])[^~\n`]*(?<=\S)~(?![\w~])
+            | ^(?:&gt;){1,3}[ ]?
+            | (?<=^[ ]{0,20})[•◦▪]\ufe0e?[ ]
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex Tokens();
+}

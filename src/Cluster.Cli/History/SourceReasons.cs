@@ -1,0 +1,42 @@
+using ActorCluster.History;
+
+namespace ActorCluster.Cli.History;
+
+/// <summary>What the converters lose.</summary>
+internal static class SourceReasons
+{
+    public static readonly Reason Notice = new(
+        "notice",
+        "These say that somebody joined, left or changed a room. The room gets its final members, name and topic."
+    );
+
+    public static readonly Reason Empty = new("empty", "The record has no content.");
+    public static readonly Reason Duplicate = new("duplicate", "The export has the record twice.");
+    public static readonly Reason NoTime = new("no-time", "The record has no valid time or number.");
+    public static readonly Reason NoAuthor = new(
+        "no-author",
+        "The message has no author, and became a system message."
+    );
+    public static readonly Reason FileLink = new(
+        "file-link",
+        "The export has only a link to the file, which is now in the text."
+    );
+    public static readonly Reason Preview = new("link-preview", "The preview of a link was dropped. The link stays.");
+    public static readonly Reason UnknownAuthor = new(
+        "unknown-author",
+        "No list of users has the author, who keeps their id."
+    );
+
+    public static readonly Reason Nested = new(
+        "nested-export",
+        "These belong to a workspace within the export. Unpack it, and import that workspace's folder too."
+    )
+    {
+        NeedsAttention = true,
+    };
+
+    public static readonly Reason Unlisted = new(
+        "unlisted-folder",
+        "No list of channels has the folder. It became a private room of those who wrote in it."
+    );
+}

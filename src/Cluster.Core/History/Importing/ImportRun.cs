@@ -1,0 +1,188 @@
+using System.Diagnostics;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using ActorCluster.UserData;
+using Google.Protobuf;
+
+namespace ActorCluster.History;
+
+/// <summary>One pass over an archive: either a dry run, or the import itself. Not thread-safe.</summary>
+internal sealed class ImportRun
+{
+    private const int NamesPerCommit = 200;
+
+    /// <summary>
+    /// Shorter than an erasure takes, so that no batch is committed after the erasure has passed its rows.
+    /// </summary>
+    private static readonly TimeSpan s_readErasedEvery = TimeSpan.FromMilliseconds(200);
+
+    private readonly ArchiveFolder _folder;
+    private readonly StoreReader _reader;
+    private readonly RoomReplay _replay;
+    private readonly List<(string User, string Name)> _names = [];
+    private Stopwatch? _sinceErased;
+
+    private ImportRun(HistorySite site, ArchiveFolder folder, HistoryImportOptions options)
+    {
+        _folder = folder;
+        Journal = site.Journal;
+        Options = options;
+        _reader = new(Journal.Store, connectionsMax: 1);
+        _replay = new(Journal.Store, _reader);
+        Imports = new(Journal.Store, _reader) { IsMissing = site.LacksImportTable };
+        Writer = options.IsDryRun ? null : new(site, Imports, folder, Pace);
+        Limits = new(site.Retention, site.Now, options.SkipsExpired);
+        Tally = new(options.Progress, options.IsDryRun);
+    }
+
+    public RoomJournal Journal { get; }
+
+    public HistoryImportOptions Options { get; }
+
+    public ImportTable Imports { get; }
+
+    /// <summary>Null in a dry run.</summary>
+    public ImportWriter? Writer { get; }
+
+    public ImportPace Pace { get; } = new();
+
+    public ImportLimits Limits { get; }
+
+    public HistoryTally Tally { get; }
+
+    /// <summary>Checks a whole source and then imports it, so that an invalid one changes nothing.</summary>
+    /// <param name="site">The database.</param>
+    /// <param name="path">The folder or ZIP file.</param>
+    /// <param name="read">Reads its records. It is called for each pass.</param>
+    /// <param name="options">The options.</param>
+    /// <param name="cancel">Stops the import after the current batch.</param>
+    /// <exception cref="HistoryException">The source was rejected.</exception>
+    public static async Task<HistoryReport> ImportAsync(
+        HistorySite site,
+        string path,
+        Func<ArchiveFolder, IEnumerable<ArchiveRecord>> read,
+        HistoryImportOptions options,
+        CancellationToken cancel
+    )
+    {
+        if (site.OlderNode is { } node && !options.IsDryRun)
+            throw new HistoryException(
+                $"Node {node} runs an older release, which would give imported events to handlers and webhooks. "
+                    + "Upgrade or stop it first."
+            );
+        using var folder = new ArchiveFolder(path);
+        var check = new ImportRun(site, folder, options with { IsDryRun = true });
+        var report = await check.PassAsync(read(folder), site.Now, cancel).ConfigureAwait(false);
+        if (options.IsDryRun)
+            return report;
+        if (
+            !options.SkipsExpired
+            && (check.Tally.NoteOn(check.Limits.Expired) ?? check.Tally.NoteOn(check.Limits.TooLong)) is { } note
+        )
+            throw new HistoryException($"Nothing was imported, because history would be lost. {note}");
+        return await new ImportRun(site, folder, options)
+            .PassAsync(read(folder), site.Now, cancel)
+            .ConfigureAwait(false);
+    }
+
+    public async Task BeforeBatchAsync(CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        Tally.ReportIfDue();
+        if (_sinceErased?.Elapsed < s_readErasedEvery)
+            return;
+        _sinceErased = Stopwatch.StartNew();
+        Limits.Erased.UnionWith(await new ErasureTable(Journal.Store).UsersAsync(_reader).ConfigureAwait(false));
+    }
+
+    public async Task LoadAsync(TargetRoom room)
+    {
+        try
+        {
+            await room.LoadAsync(_replay, Imports).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException)
+        {
+            throw room.Wanted.Place.Error($"the room exists here, and cannot be read: {cause.Message}", cause);
+        }
+    }
+
+    private async Task<HistoryReport> PassAsync(
+        IEnumerable<ArchiveRecord> records,
+        DateTimeOffset now,
+        CancellationToken cancel
+    )
+    {
+        var users = new UserMapping(Options.Users, Tally);
+        var check = new ArchiveCheck(_folder, users, Options.RoomPrefix, now);
+        RoomImport? room = null;
+        foreach (var record in records)
+        {
+            switch (record)
+            {
+                case ArchiveEntry entry when room is not null:
+                    await room.AddAsync(check.Check(entry), cancel).ConfigureAwait(false);
+                    break;
+                case ArchiveRoom next:
+                    await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
+                    await WriteNamesAsync(cancel).ConfigureAwait(false);
+                    room = await OpenAsync(check.Check(next)).ConfigureAwait(false);
+                    break;
+                case ArchiveUser user:
+                    _names.Add((users.IdOf(user.User, user.Place, user.Aliases), DisplayNames.Clean(user.Name ?? "")));
+                    if (_names.Count == NamesPerCommit)
+                        await WriteNamesAsync(cancel).ConfigureAwait(false);
+                    break;
+                case LeftOut leftOut:
+                    Tally.Skip(leftOut.Reason, leftOut.Place);
+                    break;
+                default:
+                    throw record.Place.Error("an entry must follow the line of its room.");
+            }
+        }
+
+        await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
+        await WriteNamesAsync(cancel).ConfigureAwait(false);
+        users.CountUnused(Options.Heading);
+        return Tally.ToReport();
+    }
+
+    private async Task<RoomImport> OpenAsync((string Key, ArchiveRoom Room) given)
+    {
+        var (key, wanted) = given;
+        var kind = RoomKey.KindOf(key);
+
+        // A room continues where it was imported, even if its original was renamed or this run has a prefix.
+        foreach (
+            var source in kind == RoomKind.Direct
+                ? []
+                : new[] { wanted.Source, wanted.PlainSource }.OfType<string>().Distinct()
+        )
+        {
+            var earlier = await Imports.RoomsOfAsync(source).ConfigureAwait(false);
+            if (earlier.Find(room => RoomKey.KindOf(room) == kind) is not { } found)
+                continue;
+            key = found;
+            wanted = wanted with { Source = source };
+            break;
+        }
+
+        var room = new TargetRoom(key, wanted);
+        await LoadAsync(room).ConfigureAwait(false);
+        return new RoomImport(this, room);
+    }
+
+    private async Task WriteNamesAsync(CancellationToken cancel)
+    {
+        await BeforeBatchAsync(cancel).ConfigureAwait(false);
+        _names.RemoveAll(named =>
+            named.Name.Length == 0 || named.Name == named.User || Limits.Erased.Contains(named.User)
+        );
+        if (_names.Count > 0 && Writer is not null)
+            await Writer
+                .WriteAsync(_names.ConvertAll(named => Journal.Names.Add(named.User, named.Name)), cancel)
+                .ConfigureAwait(false);
+        _names.Clear();
+    }
+}

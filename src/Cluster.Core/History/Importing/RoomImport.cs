@@ -1,0 +1,165 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.History;
+
+/// <summary>Imports one room's entries in batches, and then its state and read positions. Not thread-safe.</summary>
+internal sealed class RoomImport(ImportRun run, TargetRoom room)
+{
+    private const int ConflictsMax = 100;
+    private const int StateRoundsMax = 1_000;
+    private const int PendingCharactersMax = 1 << 19;
+
+    /// <summary>
+    /// A kill leaves a batch's files unattached for a day, during which they count against their users' limit.
+    /// </summary>
+    private const int PendingFilesMax = 10;
+
+    private readonly List<ArchiveEntry> _pending = [];
+    private int _characters;
+    private int _files;
+    private long _lastId;
+    private bool _hasChanged;
+
+    /// <summary>Why the whole room is left out; null if it is not.</summary>
+    private Reason? Objection =>
+        room.IsDirect && RoomKey.UsersOf(room.Key).Any(run.Limits.Erased.Contains) ? Reason.ErasedUser
+        : room.IsForeign && !_hasChanged && !run.Options.Appends ? Reason.RoomExists
+        : null;
+
+    public Task AddAsync(ArchiveEntry entry, CancellationToken cancel)
+    {
+        _pending.Add(entry);
+        _lastId = entry.Id;
+        _characters += (entry.Text?.Length ?? 0) + (entry.Data?.Length ?? 0);
+        _files += entry.Files?.Count ?? 0;
+        var isDue =
+            _pending.Count >= run.Pace.EventsMax || _characters > PendingCharactersMax || _files >= PendingFilesMax;
+        return isDue ? FlushAsync(cancel) : Task.CompletedTask;
+    }
+
+    public async Task FinishAsync(CancellationToken cancel)
+    {
+        await FlushAsync(cancel).ConfigureAwait(false);
+
+        // An export that ends before what is imported is older, and so is the state that it gives.
+        if (Objection is null && (_lastId >= room.Past.LastId || _lastId == 0))
+        {
+            await ReachStateAsync(cancel).ConfigureAwait(false);
+            await SetReadPositionsAsync(cancel).ConfigureAwait(false);
+        }
+        else if (Objection is null)
+        {
+            run.Tally.Change(Reason.OlderState, room.Wanted.Place);
+        }
+
+        if (Objection is { } reason && _lastId == 0)
+            run.Tally.Change(reason, room.Wanted.Place);
+        if (!_hasChanged)
+            return;
+        run.Tally.Rooms++;
+        foreach (var loss in room.Wanted.Losses)
+            run.Tally.Change(loss, room.Wanted.Place);
+        if (run.Limits.IsTooLong(room.Memory.Head - room.Rules.DeletedSeq))
+            run.Tally.Change(run.Limits.TooLong, room.Wanted.Place);
+    }
+
+    private async Task FlushAsync(CancellationToken cancel)
+    {
+        while (_pending.Count > 0)
+        {
+            var taken = 0;
+            await CommitAsync(batch => taken = _pending.TakeWhile(batch.TryAdd).Count(), cancel).ConfigureAwait(false);
+            if (Objection is { } reason)
+                _pending.ForEach(entry => run.Tally.Skip(reason, entry.Place));
+            _pending.RemoveRange(0, Objection is null ? taken : _pending.Count);
+        }
+
+        _characters = 0;
+        _files = 0;
+    }
+
+    /// <summary>
+    /// A change can cause another, such as a new owner after a removal, so it repeats until none is left.
+    /// </summary>
+    private async Task ReachStateAsync(CancellationToken cancel)
+    {
+        for (var round = 0; round < StateRoundsMax; round++)
+        {
+            var info = await run.Journal.Catalog.FindAsync(room.Key).ConfigureAwait(false) is [var found]
+                ? found
+                : new RoomInfo(room.Key);
+            var hasEvents = await CommitAsync(batch => batch.AddDifference(info), cancel).ConfigureAwait(false);
+            if (!hasEvents || run.Writer is null)
+                return;
+        }
+
+        throw room.Wanted.Place.Error("the room has not reached this state. Run the import again.");
+    }
+
+    /// <summary>Plans and commits one batch. Returns whether it had events.</summary>
+    private async Task<bool> CommitAsync(Action<ImportBatch> plan, CancellationToken cancel)
+    {
+        for (var conflicts = 0; conflicts < ConflictsMax; conflicts++)
+        {
+            await run.BeforeBatchAsync(cancel).ConfigureAwait(false);
+            if (Objection is not null)
+                return false;
+            if (
+                run.Limits.WithoutErased(room.Wanted) is var wanted
+                && wanted.Members!.Count < room.Wanted.Members!.Count
+            )
+                room.Admitted = 0;
+            room.Wanted = wanted;
+            var batch = new ImportBatch(room, run.Limits, run.Pace.EventsMax);
+            plan(batch);
+            try
+            {
+                if (batch.Events.Count > 0 && run.Writer is { } writer)
+                    await writer.CommitAsync(room, batch, cancel).ConfigureAwait(false);
+            }
+            catch (JournalConflictException)
+            {
+                await run.LoadAsync(room).ConfigureAwait(false);
+                continue;
+            }
+
+            batch.Events.ForEach(planned => room.Past.Add(planned.Stored, planned.Seq));
+            room.Past.LastId = batch.LastId;
+            run.Tally.Add(batch.Tally);
+            _hasChanged |= batch.Events.Count > 0;
+            return batch.Events.Count > 0;
+        }
+
+        throw room.Wanted.Place.Error(
+            "the room is too busy, or another import is writing to it. Run this one again later."
+        );
+    }
+
+    /// <summary>Never marks a message as read that was written here.</summary>
+    private async Task SetReadPositionsAsync(CancellationToken cancel)
+    {
+        if (run.Writer is null)
+            return;
+        var past = room.Past;
+        var given = room.Wanted.Members!.ToDictionary(member => member.User, member => member.Read);
+        var positions = (await run.Journal.Lists.ReadPositionsAsync(room.Key).ConfigureAwait(false))
+            .Where(known => known.Value >= past.LastOwnMessageSeq)
+            .Select(known =>
+                (
+                    known.Key,
+                    From: known.Value,
+                    To: given.GetValueOrDefault(known.Key) is { } id ? past.SeqUpTo(id) : past.LastImportedSeq
+                )
+            )
+            .Where(position => position.From < position.To)
+            .Select(position => new ReadPositionUpdate(position.Key, room.Key, position.To));
+        foreach (var some in positions.Chunk(run.Pace.EventsMax))
+        {
+            await run
+                .Writer.WriteAsync([run.Journal.Rows.AdvanceReadPositions(some), run.Imports.Reannounce(room)], cancel)
+                .ConfigureAwait(false);
+        }
+    }
+}

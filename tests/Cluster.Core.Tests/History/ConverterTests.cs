@@ -1,0 +1,168 @@
+using System.Text.Json.Nodes;
+using ActorCluster.Cli.History;
+using static ActorCluster.Tests.History.HistoryFiles;
+
+namespace ActorCluster.Tests.History;
+
+public sealed class ConverterTests : IDisposable
+{
+    private const string Resource = "8:acs:11111111-2222-3333-4444-555555555555_00000000-0000-0000-0000-00000000000";
+
+    private readonly HistoryFiles _files = new();
+
+    public void Dispose() => _files.Dispose();
+
+    [Theory]
+    [InlineData("*bold* _it_ ~gone~ 2*3*4", "**bold** _it_ ~~gone~~ 2*3*4")]
+    [InlineData("<@U1> <@U9|old> <#C1> <!here|here>", "@Ann Lee @old #general @here")]
+    [InlineData(
+        "<https://a.test/?x=1&amp;y=2|docs> <http://a.test|a.test> <mailto:a@b.test|a@b.test>",
+        "[docs](https://a.test/?x=1&y=2) http://a.test a@b.test"
+    )]
+    [InlineData(":+1::skin-tone-3: :tada: :party_blob: 10:30:00", "👍🏼 🎉 :party_blob: 10:30:00")]
+    [InlineData("see ```*a* &lt; :tada:``` and `<@U1> *b*`", "see \n```\n*a* < :tada:\n```\n and `@Ann Lee *b*`")]
+    [InlineData("&gt; quoted &amp;lt;\n• item", "> quoted &lt;\n- item")]
+    public void Slack_s_markup_becomes_ours(string theirs, string ours) =>
+        Assert.Equal(
+            ours,
+            new SlackText(new Dictionary<string, string> { ["U1"] = "Ann Lee", ["C1"] = "general" }).ToMarkdown(theirs)
+        );
+
+    [Fact]
+    public async Task Each_record_of_Slack_is_imported_or_counted_and_a_later_export_continues_the_room()
+    {
+        WriteSlack("general", "\"U1\",\"U2\"");
+        _files.Write("slack/dms.json", """[{"id":"D1","members":["U1","U2"]}]""");
+        _files.Write("slack/D1/2020-01-01.json", $"[{Slack(1, "U2", "direct")}]");
+        _files.Write("slack/lost/2020-01-01.json", $"[{Slack(1, "U2", "unlisted")}]");
+        _files.Write(
+            "slack/general/2020-01-01.json",
+            $"[{Slack(3, "U9", "later \\ud83d")},{Slack(1, "U1", "root", Reactions)}]"
+        );
+        _files.Write(
+            "slack/general/2020-01-02.json",
+            $$"""
+            [{{Slack(2, "U2", "joined", ""","subtype":"channel_join" """)}}, {{Slack(3, "U1", "same time")}}, {{Slack(
+                3,
+                "U1",
+                "same time"
+            )}},
+             {"ts":"{{Ts(
+                4
+            )}}","bot_id":"B1","text":"","attachments":[{"pretext":"Build","text":"passed"}]}, {"text":"no time"}]
+            """
+        );
+        var users = _files.Write("users.csv", "ANN@example.test,ann\nbob,bob");
+
+        var report = await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack", "--users", users);
+
+        Assert.Equal((3, 6, 1), ((int)report["rooms"]!, (int)report["messages"]!, (int)report["reactions"]!));
+        Assert.True(
+            JsonNode.DeepEquals(JsonNode.Parse("""{"notice":1,"duplicate":1,"no-time":1}"""), report["skipped"]),
+            $"{report}"
+        );
+        var lines = await _files.ExportAsync();
+        Assert.Equal(["direct", "unlisted", "root", "later \ufffd", "same time", "Build\npassed"], TextsOf(lines));
+        Assert.Equal("""["ann","bob"]""", lines.Single(line => line["direct"] is not null)["direct"]!.ToJsonString());
+
+        Directory.Delete(_files.PathOf("slack"), recursive: true);
+        WriteSlack("renamed", "\"U1\"");
+        _files.Write("slack/renamed/2020-02-01.json", $"[{Slack(9, "U1", "reply", $",\"thread_ts\":\"{Ts(1)}\"")}]");
+        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack", "--users", users);
+
+        lines = await _files.ExportAsync("--prefix", "general");
+        Assert.Equal(["remove", "", ""], lines[^3..].Select(line => $"{line["act"]}"));
+        Assert.Equal(
+            $"{lines.Single(line => $"{line["text"]}" == "root")["id"]}",
+            $"{lines.Single(line => $"{line["text"]}" == "reply")["reply"]}"
+        );
+        Assert.Equal(
+            "ann",
+            $"{lines.Single(line => line["room"] is not null)["members"]!.AsArray().Single()!["user"]}"
+        );
+    }
+
+    [Fact]
+    public async Task An_archived_channel_without_members_stays_readable_and_its_bots_get_their_names()
+    {
+        _files.Write("slack/channels.json", """[{"id":"C1","name":"old","is_archived":true,"members":[]}]""");
+        var added = Slack(
+            1,
+            "U1",
+            "added: <https://a.test/services/B1|builds>",
+            ""","subtype":"bot_add","bot_id":"B1" """
+        );
+        _files.Write("slack/old/2020-01-01.json", $$"""[{{added}},{"ts":"{{Ts(2)}}","bot_id":"B1","text":"passed"}]""");
+
+        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        var lines = await _files.ExportAsync();
+        Assert.Equal(("U1", true), ($"{lines[1]["members"]![0]!["user"]}", (bool?)lines[1]["closed"]));
+        Assert.Equal("builds", $"{lines[2]["name"]}");
+    }
+
+    [Fact]
+    public async Task A_thread_of_Azure_keeps_its_order_and_what_each_participant_may_read()
+    {
+        _files.Write(
+            "acs/one/thread.json",
+            $$"""{"id":"19:a@thread.v2","topic":"Order 7","createdOn":"{{Start:O}}"}"""
+        );
+        _files.Write(
+            "acs/one/page1.json",
+            $$"""{"value":[{{Acs(10, 60, "html", "<p>a <b>bold</b> &amp; plain_word</p>")}},{{Acs(9, 0, "text", "second")}}]}"""
+        );
+        _files.Write(
+            "acs/one/page2.json",
+            $$"""{"value":[{{Acs(9, 0, "text", "second")}},{{Acs(2, 0, "text", "first")}},{{Acs(1, 0, "topicUpdated", "")}}]}"""
+        );
+        _files.Write(
+            "acs/one/participants.json",
+            $$"""
+            {"value":[{"communicationIdentifier":{"rawId":"{{Resource}}1"},"displayName":"Ann"},
+              {"communicationIdentifier":{"rawId":"{{Resource}}2"},"shareHistoryTime":"{{Start.AddSeconds(30):O}}"}]}
+            """
+        );
+
+        await _files.ImportAsync(
+            _files.PathOf("acs"),
+            "--format",
+            "acs",
+            "--users",
+            _files.Write("users.csv", $"{Resource}2,bob")
+        );
+
+        var lines = await _files.ExportAsync();
+        var room = lines.Single(line => line["private"] is not null);
+        var bob = room["members"]!.AsArray().Single(member => $"{member!["user"]}" == "bob")!;
+        Assert.Equal(["first", "second", "a **bold** & plain_word"], TextsOf(lines));
+        Assert.Single(TextsOf(lines.Where(line => (long?)line["id"] > (long?)bob["since"])));
+        Assert.Equal(("Order 7", null), ($"{room["title"]}", room["sharedHistory"]));
+    }
+
+    private static string Reactions =>
+        ""","reactions":[{"name":"+1","users":["U2"]},{"name":"party_blob","users":["U2"]}]""";
+
+    private static string Ts(int second) => $"{Start.ToUnixTimeSeconds() + second}.000100";
+
+    private static string Slack(int second, string user, string text, string more = "") =>
+        $$"""{"ts":"{{Ts(second)}}","user":"{{user}}","text":"{{text}}"{{more}}}""";
+
+    private static string Acs(int seq, int second, string type, string text) =>
+        $$$"""
+            {"id":"m{{{seq}}}","sequenceId":"{{{seq}}}","type":"{{{type}}}","content":{"message":"{{{text}}}"},
+             "createdOn":"{{{Start.AddSeconds(second):O}}}","senderCommunicationIdentifier":{"rawId":"{{{Resource}}}1"}}
+            """;
+
+    private void WriteSlack(string channel, string members)
+    {
+        _files.Write(
+            "slack/users.json",
+            """[{"id":"U1","name":"al","profile":{"email":"ann@example.test"}},{"id":"U2","name":"bob"}]"""
+        );
+        _files.Write(
+            "slack/channels.json",
+            $$"""[{"id":"C1","name":"{{channel}}","creator":"U1","members":[{{members}}]}]"""
+        );
+    }
+}

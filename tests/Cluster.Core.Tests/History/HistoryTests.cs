@@ -1,0 +1,277 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Feed;
+using ActorCluster.History;
+using ActorCluster.Hosting;
+using ActorCluster.Tests.Hosting;
+using ActorCluster.Tests.Shared;
+using ActorCluster.Tests.Storage;
+using ActorCluster.Users;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
+using static ActorCluster.Tests.History.HistoryFiles;
+
+namespace ActorCluster.Tests.History;
+
+/// <summary>Exports and imports beside running nodes.</summary>
+public sealed class HistoryTests(ITestOutputHelper output)
+{
+    private static readonly string s_private = RoomName.Private("x8Fq");
+    private static readonly string s_direct = RoomName.Direct("ann", "bob");
+
+    [Fact]
+    public Task A_copy_has_all_that_the_original_has_and_follows_it() => CopyAsync(onPostgres: false);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public Task A_copy_has_all_that_the_original_has_and_follows_it_on_PostgreSQL() => CopyAsync(onPostgres: true);
+
+    [Fact]
+    public async Task A_listener_gets_imported_messages_and_a_feed_handler_does_not()
+    {
+        ConcurrentQueue<string> handled = [];
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithFeedHandler<Recorder>("audit"),
+            Services = (_, services) => services.AddSingleton(handled),
+        };
+        var node = (await net.StartInOrderAsync("one"))[0];
+        files.Store = $"sqlite:{net.Store}";
+        await node.Rooms.JoinAsync("lobby", "eve");
+        await node.Rooms.SayAsync("lobby", "eve", "before");
+        await TestCluster.UntilAsync("the handler runs", () => handled.Contains("before"));
+        var heard = node.Rooms.ListenAsync("lobby", after: 0).FirstAsync(entry => entry.Text == "old").AsTask();
+
+        await files.ImportAsync(files.Archive(Room("lobby"), Message(1, "ann", "old")), "--append");
+
+        Assert.Equal(Start.AddSeconds(1), (await heard.WaitAsync(TestCluster.DefaultTimeout)).At);
+        await node.Rooms.SayAsync("lobby", "ann", "after");
+        await TestCluster.UntilAsync("the handler goes on", () => handled.Contains("after"));
+        Assert.Equal(["", "before", "after"], handled);
+    }
+
+    [Fact]
+    public async Task A_room_that_is_in_use_during_an_import_gets_each_message_once()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        await node.Rooms.JoinAsync("lobby", "eve");
+        var old = Enumerable.Range(1, 8_000).Select(n => $"old {n}").ToList();
+        var archive = files.Archive([Room("lobby"), .. old.Select((text, n) => Message(n + 1, "ann", text))]);
+
+        var importing = node.Get<IChatHistory>().ImportAsync(archive, new() { Appends = true });
+        List<string> live = [];
+        while (!importing.IsCompleted)
+        {
+            var once = Guid.NewGuid();
+            live.Add($"live {live.Count}");
+            await TestNet.AnswerAsync(() => node.Rooms.SayAsync("lobby", "eve", live[^1], once));
+        }
+
+        Assert.Equal(old.Count, (await importing).Messages);
+        files.Store = $"sqlite:{net.Store}";
+        var texts = TextsOf(await files.ExportAsync());
+        Assert.Equal(old, texts.Where(text => text[0] == 'o'));
+        Assert.Equal(live, texts.Where(text => text[0] == 'l'));
+    }
+
+    [Fact]
+    public async Task A_later_import_undoes_nothing_that_was_done_here()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        files.Store = $"sqlite:{net.Store}";
+        const string State = ""","topic":"theirs","pins":[1]""";
+        await files.ImportAsync(files.Archive(Room("lobby", State), Message(1, "ann", "first")));
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var pinned = (await node.Rooms.PinnedMessagesAsync("lobby")).Single();
+        await node.Rooms.UnpinMessageAsync("lobby", "ann", pinned.Seq);
+        await node.Rooms.DoAsync("lobby", "ann", RoomAct.Remove, "bob");
+        await node.Rooms.DoAsync("lobby", "ann", RoomAct.Topic, text: "ours");
+        await node.Rooms.JoinAsync("lobby", "eve");
+        await node.Rooms.SayAsync("lobby", "eve", "unread");
+
+        await files.ImportAsync(
+            files.Archive(Room("lobby", State), Message(1, "ann", "first"), Message(2, "ann", "second"))
+        );
+
+        Assert.Equal(["ann", "eve"], await node.Rooms.MembersAsync("lobby"));
+        Assert.Equal("ours", (await node.Rooms.InfoAsync("lobby"))!.Topic);
+        Assert.Empty(await node.Rooms.PinnedMessagesAsync("lobby"));
+        Assert.Equal(1, (await node.Rooms.RoomsOfAsync("ann")).Single().Unread);
+    }
+
+    [Fact]
+    public async Task An_erased_user_does_not_come_back()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        files.Store = $"sqlite:{net.Store}";
+        await node.Rooms.JoinAsync("other", "bob");
+        await node.Get<IUserData>().EraseAsync("bob");
+
+        await files.ImportAsync(
+            files.Archive(
+                """{"kind":"user","user":"bob","name":"secret"}""",
+                Room("lobby"),
+                Message(1, "bob", "secret"),
+                Message(2, "ann", "reply", ""","reply":1,"reactions":{"🤫":["bob"]}"""),
+                """{"kind":"room","direct":["ann","bob"]}""",
+                Message(1, "bob", "secret")
+            )
+        );
+
+        var lines = await files.ExportAsync();
+        Assert.DoesNotContain("secret", string.Concat(lines), StringComparison.Ordinal);
+        Assert.Empty(await node.Rooms.RoomsOfAsync("bob"));
+        Assert.True((await node.Rooms.MessagesAsync("lobby"))[^1] is { Of: > 0, Reactions: [] });
+    }
+
+    [Fact]
+    public async Task The_tool_applies_the_retention_of_the_nodes_and_waits_for_older_ones()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, options) => options.Retention.JournalAge = TimeSpan.FromDays(7),
+        };
+        var node = (await net.StartInOrderAsync("one"))[0];
+        files.Store = $"sqlite:{net.Store}";
+        var archive = files.Archive(Room("lobby"), Message(1, "ann", "expired"), Message(29 * 86_400, "ann", "kept"));
+
+        Assert.Matches("JournalAge, which is 7 days.*line 3", (await files.TryImportAsync(archive)).Said);
+        Assert.Null(await node.Rooms.InfoAsync("lobby"));
+        Assert.Equal(1, (int?)(await files.ImportAsync(archive, "--skip-expired"))["skipped"]!["expired"]);
+        Assert.Equal("kept", (await node.Rooms.MessagesAsync("lobby")).Single().Text);
+
+        using var store = new TestStore(node.Node.Store);
+        store.Execute($"UPDATE ac_life SET roles = replace(roles, '{HistoryFeature.Capability}', 'other')");
+        Assert.Contains(
+            "Node one runs an older release",
+            (await files.TryImportAsync(archive)).Said,
+            StringComparison.Ordinal
+        );
+    }
+
+    private async Task CopyAsync(bool onPostgres)
+    {
+        using var server = onPostgres ? new PostgresServer() : null;
+        using var files = new HistoryFiles();
+        await using TestNet there = new(output),
+            here = new(output);
+        server?.Execute("CREATE DATABASE copy");
+        var original = there.Start("original", server?.ConnectionString);
+        var copy = here.Start("copy", server is null ? null : $"{server.ConnectionString};Database=copy");
+        await Task.WhenAll(original.ServesWithAsync(), copy.ServesWithAsync());
+        var (rooms, round) = (original.Rooms, 0);
+        await FillAsync(original);
+
+        var first = await MoveAsync();
+
+        Assert.Equal((3, 8, 1, 2, 1), (first.Rooms, first.Messages, first.Replies, first.Reactions, first.Files));
+        Assert.Empty(first.Notes);
+        var file = (await copy.Rooms.MessagesAsync("lobby")).SelectMany(message => message.Files).Single();
+        Assert.Equal("plan"u8.ToArray(), await copy.Rooms.DownloadAsync("lobby", file.Id));
+        Assert.Equal(
+            ["after bob's join"],
+            (await copy.Rooms.MessagesAsync(s_private, reader: "bob")).Select(one => one.Text)
+        );
+        Assert.Single(await copy.Rooms.SearchAsync("bob", "xylophone"));
+
+        var messages = await rooms.MessagesAsync("lobby");
+        await rooms.EditAsync("lobby", "ann", messages[0].Seq, "edited again");
+        await rooms.ReactAsync("lobby", "bob", messages[0].Seq, "👍", isOff: true);
+        await rooms.DeleteAsync("lobby", "ann", messages.Single(message => message.Files.Count > 0).Seq);
+        await rooms.LeaveAsync("lobby", "bob");
+        await rooms.SayAsync("lobby", "ann", "new");
+
+        Assert.Equal(1, (await MoveAsync()).Messages);
+        Assert.Null(await copy.Rooms.DownloadAsync("lobby", file.Id));
+        Assert.Equal(0, (await MoveAsync()).Rooms);
+
+        async Task<HistoryReport> MoveAsync()
+        {
+            var (archive, again) = (files.PathOf($"archive{++round}"), files.PathOf($"again{round}"));
+            await original.Get<IChatHistory>().ExportAsync(archive);
+            var dry = await copy.Get<IChatHistory>().ImportAsync(archive, new() { IsDryRun = true });
+            var report = await copy.Get<IChatHistory>().ImportAsync(archive);
+            await copy.Get<IChatHistory>().ExportAsync(again);
+            Assert.Equal(
+                JsonSerializer.Serialize(report, ArchiveJson.Options),
+                JsonSerializer.Serialize(dry with { IsDryRun = false }, ArchiveJson.Options)
+            );
+            Assert.Equal(ContentsOf(archive), ContentsOf(again));
+            foreach (var user in (string[])["ann", "bob", "eve"])
+                Assert.Equal(await rooms.RoomsOfAsync(user), await copy.Rooms.RoomsOfAsync(user));
+            return report;
+        }
+    }
+
+    private static List<string> ContentsOf(string folder) =>
+        [
+            .. Directory
+                .GetFiles(folder, "*", SearchOption.AllDirectories)
+                .Order()
+                .SelectMany(path => File.ReadLines(path).Prepend(Path.GetRelativePath(folder, path))),
+        ];
+
+    private static async Task FillAsync(TestNode node)
+    {
+        var rooms = node.Rooms;
+        var data = JsonElement.Parse("""{"price":1.50,"sign":"😀"}""");
+        await node.Get<IChatHost>().Store.SetDisplayNameAsync("ann", "Ann Lee");
+        await rooms.CreateAsync("lobby", "ann", "The lobby", "All things");
+        await rooms.JoinAsync("lobby", "bob");
+        await rooms.DoAsync("lobby", "ann", RoomAct.Moderator, "bob");
+        await rooms.DoAsync("lobby", "ann", RoomAct.Ban, "spam");
+        await rooms.SetDataAsync("lobby", "ann", "shop", data);
+        var first = (await rooms.SayAsync("lobby", "ann", "draft")).Seq;
+        await rooms.EditAsync("lobby", "ann", first, "a xylophone for @bob");
+        await rooms.ReactAsync("lobby", "bob", first, "👍");
+        await rooms.ReactAsync("lobby", "ann", first, "👍");
+        await rooms.PinMessageAsync("lobby", "bob", first);
+        await rooms.ReadUpToAsync("lobby", "bob", first);
+        await rooms.SendAsync(
+            "lobby",
+            "bob",
+            new("reply")
+            {
+                ReplyTo = first,
+                Type = "offer",
+                Data = data,
+            }
+        );
+        await rooms.SendAsync(
+            "lobby",
+            "ann",
+            new("") { Files = [await rooms.UploadAsync("lobby", "ann", "plan.txt", "plan"u8.ToArray())] }
+        );
+        await rooms.DeleteAsync("lobby", "bob", (await rooms.SayAsync("lobby", "bob", "regret")).Seq);
+        await rooms.StreamAsync("lobby", "ann", ((string[])["in ", "pieces"]).ToAsyncEnumerable());
+        await rooms.CreateAsync(s_private, "ann");
+        await rooms.SayAsync(s_private, "ann", "before bob's join");
+        await rooms.DoAsync(s_private, "ann", RoomAct.Invite, "bob");
+        await rooms.DoAsync(s_private, "ann", RoomAct.Invite, "eve");
+        await rooms.JoinAsync(s_private, "bob");
+        await rooms.SayAsync(s_private, "ann", "after bob's join");
+        await rooms.DoAsync(s_private, "ann", RoomAct.Close);
+        await rooms.SayAsync(s_direct, "bob", "between us");
+        await rooms.BlockAsync("ann", "bob");
+        await rooms.CreateAsync("deleted", "ann");
+        await rooms.DeleteRoomAsync("deleted", "ann");
+    }
+
+    private sealed class Recorder(ConcurrentQueue<string> handled) : IFeedHandler
+    {
+        public Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
+        {
+            handled.Enqueue(feedEvent.Entry.Text);
+            return Task.CompletedTask;
+        }
+    }
+}
