@@ -16,9 +16,9 @@ check() { # name, command
   local output
   if output=$("${@:2}" 2>&1); then echo "ok $1"; else printf 'failed %s:\n%s\n' "$1" "$output"; fi
 }
-cases() { # script, arguments
+cases() { # script, arguments. The limit only ends a script that hangs: beside the linters, the longest needs minutes.
   local output
-  output=$(timeout --kill-after=5 300 node "tests/browser/$1" "${@:2}" 2>&1) || grep -q '^failed ' <<<"$output" ||
+  output=$(timeout --kill-after=5 600 node "tests/browser/$1" "${@:2}" 2>&1) || grep -q '^failed ' <<<"$output" ||
     echo "failed $1: it did not end as it should."
   echo "$output"
 }
