@@ -76,10 +76,9 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
 
-        // A node exits if one of its controllers does not stop promptly at the end of its term. A copy of the database
-        // cannot be stopped promptly, so the step runs as a separate task, which may outlive the term. If that task is
-        // still running when the next term begins on this node, the new term awaits it instead of starting a second
-        // backup.
+        // A copy of the database cannot be stopped promptly, so the step runs as a separate task, which may outlive the
+        // term. If that task is still running when the next term begins on this node, the new term awaits it instead of
+        // starting a second backup.
         Task<NextStep> StepAsync(CancellationToken cancel) =>
             _runningStep.IsCompleted
                 ? _runningStep = Task.Run(() => BackUpIfDueAsync(log, cancel), CancellationToken.None)

@@ -32,8 +32,11 @@ internal sealed class BackupsFeature : NodeFeature
             return;
         _calendar = new Calendar(options.Schedule, TimeZoneInfo.Local);
         _backups = new BackupController(node.Store, options, node.Clock) { Files = options.Files ? files : null };
-        controllers.Add(BackupController.Name, null, services =>
-            _backups.NewTerm(_tasks!, services.GetRequiredService<ILogger<BackupController>>())
+        controllers.Add(
+            BackupController.Name,
+            null,
+            services => _backups.NewTerm(_tasks!, services.GetRequiredService<ILogger<BackupController>>()),
+            mayOutliveTerm: true
         );
     }
 

@@ -175,7 +175,13 @@ internal sealed class FeedFeature(
                 context.Services,
                 log
             );
-            controllers.Add(ControllerPrefix + setup.Name, null, _ => controller, alwaysFailsOver: true);
+            controllers.Add(
+                ControllerPrefix + setup.Name,
+                null,
+                _ => controller,
+                alwaysFailsOver: true,
+                mayOutliveTerm: true
+            );
         }
         node.Meters.ObserveSeconds(Metrics.FeedLag, () =>
             _controllers.Select(controller => (controller.Key, controller.Value.Lag))

@@ -22,7 +22,7 @@ internal sealed class NotificationsFeature(
         if (!options.IsOn)
             return;
         _notifier = new Notifier(options, node.AdminConnection, context.Tasks, TimeProvider.System);
-        controllers.Add(Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
+        controllers.Add(Notifier.Name, null, _ => _notifier, alwaysFailsOver: true, mayOutliveTerm: true);
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)

@@ -23,6 +23,13 @@ internal static partial class ControllerLog
     )]
     public static partial void TermLost(this ILogger log, string name, long token);
 
+    [LoggerMessage(
+        1109,
+        LogLevel.Warning,
+        "Controller {Name} has outlived term {Token}: this node is overloaded, or a call to the database hangs"
+    )]
+    public static partial void TermOutlived(this ILogger log, string name, long token);
+
     [LoggerMessage(1104, LogLevel.Error, "Controller {Name} failed; it restarts in {Pause}", EventName = "Failed")]
     public static partial void ControllerFailed(this ILogger log, Exception cause, string name, TimeSpan pause);
 

@@ -47,7 +47,8 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
         Action<ControllerOptions>? configure,
         Func<IServiceProvider, IController> create,
         bool alwaysFailsOver = false,
-        Func<bool>? isUnfit = null
+        Func<bool>? isUnfit = null,
+        bool mayOutliveTerm = false
     )
     {
         var options = new ControllerOptions();
@@ -59,7 +60,7 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
             throw new ClusterStartException(string.Join('\n', errors));
 
         var plan = new ControllerPlan(name, options.HostList, options.Mode) { AlwaysFailsOver = alwaysFailsOver };
-        Setups = Setups.Add(new ControllerSetup(plan, create, isUnfit));
+        Setups = Setups.Add(new ControllerSetup(plan, create, isUnfit) { MayOutliveTerm = mayOutliveTerm });
     }
 
     /// <summary>

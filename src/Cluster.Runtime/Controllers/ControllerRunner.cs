@@ -186,7 +186,8 @@ internal sealed class ControllerRunner(
         _renewedAt = requestedAt;
         _restartAt = null;
         log.TermStarted(Plan.Name, token);
-        _work = new ControllerWork(Plan.Name, token, requestedAt, times, RunAsync, endProcess);
+        var whenOutlived = setup.MayOutliveTerm ? _ => log.TermOutlived(Plan.Name, token) : endProcess;
+        _work = new ControllerWork(Plan.Name, token, requestedAt, times, RunAsync, whenOutlived);
         _ = WakeWhenEndedAsync(_work);
         return true;
     }

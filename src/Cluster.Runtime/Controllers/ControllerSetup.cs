@@ -13,4 +13,11 @@ internal sealed record ControllerSetup(
     ControllerPlan Plan,
     Func<IServiceProvider, IController> Create,
     Func<bool>? IsUnfit = null
-);
+)
+{
+    /// <summary>
+    /// Whether the work is safe beside that of a later term, so that the process need not end if it is slow to stop.
+    /// This must hold for a controller that runs background tasks, because their steps are abandoned, not stopped.
+    /// </summary>
+    public bool MayOutliveTerm { get; init; }
+}

@@ -77,11 +77,13 @@ internal sealed class Mesh(NodeContext node) : IFlushable
             return null;
 
         var entry = _writer.Encode(message);
+        // A sender must wait before the backlog is full, or its next send would be refused.
+        var waitAbove = Math.Min(Link.WindowBytes, node.Options.MaxNodeBacklogBytes);
         List<Task>? backpressure = null;
         foreach (var peer in _recipients)
         {
             Write(peer, entry, now);
-            if (peer.Link.Backlog > Link.WindowBytes && peer.Link.IsResponsive(now))
+            if (peer.Link.Backlog > waitAbove && peer.Link.IsResponsive(now))
                 (backpressure ??= []).Add(peer.Link.WaitUntilAppliedAsync(now));
         }
         _recipients.Clear();

@@ -102,6 +102,25 @@ public sealed class FailureTests
     }
 
     [Fact]
+    public async Task Awaited_sends_wait_for_a_node_that_is_behind_however_small_its_backlog_may_be()
+    {
+        var net = await MemoryNet.StartAsync(nodes: 2, Small);
+        var ann = await net[1].ConnectAsync("a");
+        net.HasNoTimeouts = true;
+        var reading = ann.ReadAsync();
+        net.CutOneWay(net[1], net[0]);
+
+        var (sent, last) = (0, Task.CompletedTask);
+        for (; last.IsCompletedSuccessfully; sent++)
+            last = net[0].Hub.SendAllAsync("Said", [s_large]);
+        await net.HealAsync();
+        await last.WaitAsync(FakeClient.Patience);
+        await net[0].Hub.SendAllAsync("End", []);
+
+        Assert.Equal(sent, (await reading).Count);
+    }
+
+    [Fact]
     public async Task A_loop_of_broadcasts_goes_at_the_pace_of_a_client_that_reads()
     {
         var net = await MemoryNet.StartAsync(options: Small);
