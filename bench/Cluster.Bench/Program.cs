@@ -52,6 +52,7 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
     ["import"] = Imports.RunAsync,
     ["import-live"] = Imports.BesideChatAsync,
     ["import-kills"] = Imports.WithKillsAsync,
+    ["long-history"] = LongHistory.RunAsync,
     ["files"] = LargeFiles.FolderAsync,
     ["files-s3"] = LargeFiles.S3Async,
     ["nodes"] = Scale.NodesAsync,

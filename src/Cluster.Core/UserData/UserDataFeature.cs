@@ -34,6 +34,7 @@ internal sealed class UserDataFeature(
         new("erasures", 1, store => new ErasureTable(store).Statements),
         new("erased", 1, store => new ErasureTable(store).CompletionStatements),
         new("account-events", 1, AccountEventTable.Statements),
+        new("user-spans", 1, UserSpans.Statements),
     ];
 
     /// <summary>The capability of nodes that host at least one kind of room.</summary>
@@ -48,6 +49,12 @@ internal sealed class UserDataFeature(
     private const string EntityErasureCapability = "actorcluster:erasure-entities";
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+
+    private static readonly FollowerTask s_spans = new(
+        TaskNames.UserIndex,
+        "Exports and erasures of users read more of the history",
+        TimeSpan.FromSeconds(10)
+    );
 
     /// <summary>
     /// The erasures whose first phase this node has completed, and that wait for the end of a rolling update.
@@ -64,7 +71,7 @@ internal sealed class UserDataFeature(
     {
         // A kind of room has a plan only if this node is configured to host it.
         if (kinds.Any(kind => kind.Plan is not null))
-            node.Capabilities.Add(ErasureCapability);
+            node.Capabilities.UnionWith([ErasureCapability, s_spans.Capability]);
         if (kinds.All(kind => kind.Plan is not null))
             node.Capabilities.Add(FullErasureCapability);
         if (entities.Kinds.Any(kind => kind.HasOwners))
@@ -81,6 +88,12 @@ internal sealed class UserDataFeature(
     {
         if (!node.Capabilities.Overlaps([ErasureCapability, EntityErasureCapability]))
             return;
+        if (node.Capabilities.Contains(s_spans.Capability))
+        {
+            var spans = new UserSpanWriter(journal.Store, work => writer.DisposeWith(context.System).WriteAsync(work));
+            context.Run(s_spans.Of(spans, node, journal));
+        }
+
         context.Run(
             new(TaskNames.Erasure, "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
             {

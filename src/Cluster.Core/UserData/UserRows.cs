@@ -18,7 +18,8 @@ namespace ActorCluster.UserData;
 internal sealed record UserRow(long Position, string Room, long Seq, StoredEvent Stored, byte[] Bytes);
 
 /// <summary>
-/// Finds one user's rows by scanning the whole journal, a slice at a time. This query is too rare to justify an index.
+/// Finds one user's rows, a slice at a time, in those parts of the journal that <see cref="UserSpans"/> lists. Not
+/// thread-safe.
 /// </summary>
 internal sealed class UserRows(StoreAddress store, StoreReader reader, string user)
 {
@@ -26,6 +27,7 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
     private const int MaxRowsPerSlice = 2_000;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
+    private List<(long After, long Last)>? _ranges;
 
     /// <summary>Whether to also find the events whose target is the user, such as an invitation.</summary>
     public bool AlsoAsTarget { get; init; }
@@ -45,6 +47,17 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
             _ => "",
         };
 
+    /// <summary>Returns the users whom an event's row concerns, possibly with repeats.</summary>
+    public static IEnumerable<string> UsersOf(RoomEvent roomEvent, bool withTarget) =>
+        roomEvent switch
+        {
+            SaidEvent { Reactions.Count: > 0 } message => message
+                .Reactions.SelectMany(reaction => reaction.Users)
+                .Prepend(message.User),
+            _ when withTarget && TargetOf(roomEvent) is { Length: > 0 } target => [roomEvent.User, target],
+            _ => [roomEvent.User],
+        };
+
     /// <summary>
     /// Returns the user's rows in the next slice, and the position up to which the journal was read. Returns null at
     /// the end of the journal.
@@ -55,22 +68,26 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
     /// <exception cref="InvalidDataException">One of the rows was written by a later release.</exception>
     public async Task<(List<UserRow> Rows, long Reached)?> NextAsync(long after, long oldest = 0)
     {
+        _ranges ??= await new UserSpans(store, reader).RangesOfAsync(user).ConfigureAwait(false);
+        var range = _ranges.Find(next => next.Last > after);
+        after = Math.Max(after, range.After);
         var ends = await reader
             .ReadAsync(
                 new StoreStatement(
                     $"""
                     SELECT max(ordering) FROM (
-                        SELECT ordering FROM {_journal} WHERE ordering > @after
+                        SELECT ordering FROM {_journal} WHERE ordering > @after AND ordering <= @last
                         ORDER BY ordering LIMIT {PositionsPerSlice}
                     ) slice
                     """,
-                    ("after", after)
+                    ("after", after),
+                    ("last", range.Last)
                 ),
                 row => row.IsDBNull(0) ? 0 : row.GetInt64(0)
             )
             .ConfigureAwait(false);
         if (ends is not [> 0 and var last])
-            return null;
+            return range.Last == long.MaxValue ? null : ([], range.Last);
 
         var containsUser = store.Sql.HasBytes("message", "user");
         var exceptMessages = SkipsMessages ? $"AND manifest <> '{RoomWire.Message}'" : "";
@@ -110,11 +127,7 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
             return null;
         }
 
-        var concernsUser =
-            stored.Event.User == user
-            || (AlsoAsTarget && TargetOf(stored.Event) == user)
-            || (stored.Event is SaidEvent message && message.HasReactionOf(user));
-        return concernsUser
+        return UsersOf(stored.Event, AlsoAsTarget).Contains(user)
             ? new UserRow(
                 row.GetInt64(0),
                 RoomJournal.RoomOf(row.GetString(1)),

@@ -21,9 +21,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
-    /// <summary>
-    /// Returns whether anything is stored about the id. Returning false takes a scan of the whole journal.
-    /// </summary>
+    /// <summary>Returns whether anything is stored about the id.</summary>
     public async Task<bool> AnyAsync(CancellationToken cancel)
     {
         string[] tables =

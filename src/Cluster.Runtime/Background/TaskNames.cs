@@ -34,6 +34,10 @@ internal static class TaskNames
     /// <value>One node</value>
     public const string Imports = "imports";
 
+    /// <summary>Records which parts of the history concern each user, for exports and erasures.</summary>
+    /// <value>One node</value>
+    public const string UserIndex = "user-index";
+
     /// <summary>Erases users' data.</summary>
     /// <value>One node</value>
     public const string Erasure = "erasure";

@@ -30,6 +30,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         ("unread-counts", "ac_uncounted_state"),
         ("search-index", "ac_search2_segment"),
         ("erasure", "ac_erased"),
+        ("user-index", "ac_user_span_state"),
         ("imports", "ac_import"),
         ("file-cleanup", "ac_file_part"),
         ("file-stores", "ac_file_marker"),

@@ -54,7 +54,16 @@ public sealed class CollationTests(PostgresServer server) : IClassFixture<Postgr
         );
         var catalog = new RoomCatalog(store.Address, new StoreReader(store.Address));
 
-        Assert.Equal(s_rooms.Order(StringComparer.Ordinal), await AllPagesAsync(catalog.ListPublicAsync));
+        Assert.Equal(
+            s_rooms.Order(StringComparer.Ordinal),
+            await AllPagesAsync((after, limit) => catalog.ListPublicAsync(after, limit))
+        );
+        Assert.Equal(
+            s_rooms.Order(StringComparer.Ordinal),
+            await AllPagesAsync(
+                (after, limit) => catalog.ListPublicAsync(after, limit, room => room.Room == s_rooms[0])
+            )
+        );
         Assert.Equal(
             s_rooms.Append(RoomKey.Private("x8Fq")).Order(StringComparer.Ordinal),
             await AllPagesAsync(catalog.ListAsync)

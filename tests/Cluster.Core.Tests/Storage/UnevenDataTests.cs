@@ -65,6 +65,9 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("DescribeAsync", (s, _) => Count(s.DescribeAsync(Hall))),
         new("ListAsync", (s, _) => Count(s.ListAsync("", 20))),
         new("ListPublicAsync", (s, _) => Count(s.ListPublicAsync("7", 20))),
+        new("ListPublicAsync: 250 rooms, of which one has a text", (s, _) =>
+            Count(s.ListPublicAsync("7", 250, room => room.Room == "70"))
+        ),
         new("the recipients of a notice", async (_, j) =>
             (await j.Choices.WantingAsync(Hall, s_message, ["user3"], only: null)).Count
         ),

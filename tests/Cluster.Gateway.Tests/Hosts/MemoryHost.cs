@@ -206,8 +206,11 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
         throw new NotSupportedException("Tested on a real node.");
 
-    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) =>
-        throw new NotSupportedException("Tested on a real node.");
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(
+        string after,
+        int limit,
+        Func<RoomInfo, bool>? isWanted = null
+    ) => throw new NotSupportedException("Tested on a real node.");
 
     public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) =>
         throw new NotSupportedException("Tested on a real node.");

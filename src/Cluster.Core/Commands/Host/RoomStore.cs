@@ -128,8 +128,11 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) =>
         ReadAsync(() => journal.Catalog.ListAsync(after, limit));
 
-    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) =>
-        ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(
+        string after,
+        int limit,
+        Func<RoomInfo, bool>? isWanted = null
+    ) => ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit, isWanted));
 
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         ReadAsync(() => journal.Names.ReadAsync(users));

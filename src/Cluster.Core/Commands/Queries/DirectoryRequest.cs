@@ -31,15 +31,19 @@ internal sealed record DirectoryRequest(string Text, string After, long Limit) :
         if (!context.Caller.IsTrusted && !context.ListsRooms)
             return new Rejection(nameof(RoomRefusal.NotAllowed), "This server does not list its rooms.");
         var text = new SearchText(Text);
-        var pager = new RoomPager(context, context.Host.Store.ListPublicAsync)
+        var pager = new RoomPager(context, (after, count) =>
+            context.Host.Store.ListPublicAsync(after, count, Text.Length > 0 ? HasText : null)
+        )
         {
             Effects = RoomEffects.List | RoomEffects.Join,
-            Matches = room => room.Members > 0 && text.IsIn($"{room.Room} {room.Title} {room.Topic}"),
+            Matches = room => room.Members > 0 && HasText(room),
         };
         var (page, rejection) = await pager.PageAsync(After, (int)Limit).ConfigureAwait(false);
 
         // The directory does not show the application's data of a room.
         return rejection
             ?? Result.Of(page with { Rooms = [.. page.Rooms.Select(room => room with { DataText = "" })] });
+
+        bool HasText(RoomInfo room) => text.IsIn($"{room.Room} {room.Title} {room.Topic}");
     }
 }

@@ -76,7 +76,7 @@ internal sealed class ReactCodec : IRoomCodec
             wire => new(wire.User, wire.TargetSeq, wire.Text, wire.Off)
         );
         codecs.Event<ReactedEvent>(
-            "room.reacted.v1",
+            RoomWire.Reacted,
             reacted =>
                 new()
                 {

@@ -160,8 +160,6 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
     /// <summary>The message that this one answers, or else the first of its thread; 0 for none.</summary>
     public long Target => Math.Max(Reply, Answers);
 
-    public bool HasReactionOf(string user) => Reactions.Any(reaction => reaction.Users.Contains(user));
-
     public override int TextLength =>
         Text.Length
         + Type.Length

@@ -13,6 +13,7 @@ internal static class RoomWire
     public const string Message = "room.message.v1";
     public const string Edited = "room.edited.v1";
     public const string Deleted = "room.deleted.v1";
+    public const string Reacted = "room.reacted.v1";
     public const string Joined = "room.joined.v1";
     public const string Snapshot = "room.snapshot.v1";
 

@@ -89,7 +89,11 @@ internal interface IRoomStore
     Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit);
 
     /// <summary>Returns a page of the public rooms after a name.</summary>
-    Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit);
+    /// <remarks>
+    /// <paramref name="isWanted"/> is given a room's name, title and topic. A room that it rejects has no further
+    /// description, and so no members. With it, deleted rooms are listed in the same way.
+    /// </remarks>
+    Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit, Func<RoomInfo, bool>? isWanted = null);
 
     /// <summary>Returns the stored display names of those users who have one.</summary>
     Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);

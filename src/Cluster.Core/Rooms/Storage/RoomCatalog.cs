@@ -36,16 +36,23 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
     /// <summary>Returns the rooms after a key, in the database's sort order.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public Task<List<RoomInfo>> ListAsync(string after, int limit) =>
-        ListAsync(after.Length == 0 ? "" : RoomJournal.IdOf(after), limit, s_prefixes);
+        ListAsync(after.Length == 0 ? "" : RoomJournal.IdOf(after), limit, s_prefixes, DescribeAsync);
 
-    /// <summary>Returns the public rooms after a name, in the database's sort order.</summary>
+    /// <inheritdoc cref="IRoomStore.ListPublicAsync" />
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<RoomInfo>> ListPublicAsync(string after, int limit) =>
-        ListAsync(PublicPrefix + after, limit, [PublicPrefix]);
+    public Task<List<RoomInfo>> ListPublicAsync(string after, int limit, Func<RoomInfo, bool>? isWanted = null) =>
+        ListAsync(PublicPrefix + after, limit, [PublicPrefix], ids =>
+            isWanted is null ? DescribeAsync(ids) : DescribeWantedAsync(ids, isWanted)
+        );
 
     private static bool HasPrefix(string id, string prefix) => id.StartsWith(prefix, StringComparison.Ordinal);
 
-    private async Task<List<RoomInfo>> ListAsync(string last, int limit, string[] prefixes)
+    private async Task<List<RoomInfo>> ListAsync(
+        string last,
+        int limit,
+        string[] prefixes,
+        Func<List<string>, Task<List<RoomInfo>>> describe
+    )
     {
         var rooms = new List<RoomInfo>();
         for (var step = limit; rooms.Count < limit; step = Math.Max(step, Math.Min(4 * step, StepMax)))
@@ -56,7 +63,7 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
             );
             // A deleted room has an id, but no description.
             foreach (var some in ofRooms.Chunk(limit).TakeWhile(_ => rooms.Count < limit))
-                rooms.AddRange(await DescribeAsync([.. some]).ConfigureAwait(false));
+                rooms.AddRange(await describe([.. some]).ConfigureAwait(false));
             if (ids.Count < step)
                 break;
             last = ids[^1];
@@ -84,6 +91,30 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
             ),
             row => row.GetString(0)
         );
+
+    private async Task<List<RoomInfo>> DescribeWantedAsync(List<string> ids, Func<RoomInfo, bool> isWanted)
+    {
+        var statement = new StoreStatement(
+            $"""
+            SELECT r.id, coalesce(t.title, ''), coalesce(t.topic, '') FROM {store.Sql.Rows("ids", "id")} r
+            LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = r.id ORDER BY r.id
+            """,
+            ("ids", store.Sql.List(ids))
+        )
+        {
+            IsLookup = true,
+        };
+        var titled = await reader
+            .ReadAsync(statement, row => new RoomInfo(RoomJournal.RoomOf(row.GetString(0)))
+            {
+                Title = row.GetString(1),
+                Topic = row.GetString(2),
+            })
+            .ConfigureAwait(false);
+        List<string> wanted = [.. titled.Where(isWanted).Select(room => RoomJournal.IdOf(room.Room))];
+        var described = wanted.Count == 0 ? [] : await DescribeAsync(wanted).ConfigureAwait(false);
+        return titled.ConvertAll(room => described.Find(found => found.Room == room.Room) ?? room);
+    }
 
     private async Task<List<RoomInfo>> DescribeAsync(List<string> ids)
     {
