@@ -174,14 +174,14 @@ internal static class Help
             the work.
             """,
         ["long-history"] = """
-            The tool imports 30 million messages (--messages) into 1,000 rooms, in ten periods. That takes a quarter of
-            an hour, and 15 GB. After the first period and after the last, a new node answers the same requests. The
-            figure is the largest ratio of their median times.
+            The tool imports 30 million messages (--messages) into 1,000 rooms: first a tenth, and then the rest. That
+            takes 20 minutes and 20 GB. After each import, a new node answers the same requests. The figure is the
+            largest ratio of their median times.
 
               open             loading a room, and reading its last 50 events
               list             the inbox of a user who is in 100 rooms
               *_word           that user's search for 20 results; unknown_word finds none
-              export, erasure  of a user who wrote 1,000 messages in ten rooms, during the newest period
+              export, erasure  of a user who wrote 100 of the last 3,000 messages in each of ten rooms
             """,
         ["import import-live import-kills"] = """
             The tool imports a million messages (--messages) in 1,000 rooms while a node runs.

@@ -22,7 +22,7 @@ internal sealed class ImportBed(int messages, bool isPostgres, TempFolder folder
     /// <summary>The words of the messages, the most frequent first.</summary>
     public static IReadOnlyList<string> Words { get; } = NewWords(new Random(86));
 
-    /// <summary>The number of messages in an archive.</summary>
+    /// <summary>The number of messages in a period.</summary>
     public int Messages { get; } = messages / History.Rooms * History.Rooms;
 
     public string Archive { get; } = Directory.CreateDirectory(Path.Combine(folder.Path, "archive")).FullName;
@@ -56,15 +56,16 @@ internal sealed class ImportBed(int messages, bool isPostgres, TempFolder folder
             },
         };
 
-    /// <summary>Writes the archive of one period, which continues the rooms of the previous one.</summary>
-    /// <param name="period">The number of the period, from 0.</param>
-    /// <param name="guest">A further member of ten rooms, who writes up to 100 of the period's messages in each.</param>
-    public void WriteArchive(int period = 0, string? guest = null) =>
-        File.WriteAllLines(Path.Combine(Archive, ArchiveJson.FileName), Lines(period, guest));
+    /// <summary>Writes an archive of <see cref="Messages"/> for each period from the first to before the end.</summary>
+    /// <param name="first">The number of the first period, from 0.</param>
+    /// <param name="end">The number after that of the last period.</param>
+    /// <param name="guest">A further member of ten rooms, who writes 100 of the last period's messages in each.</param>
+    public void WriteArchive(int first = 0, int end = 1, string? guest = null) =>
+        File.WriteAllLines(Path.Combine(Archive, ArchiveJson.FileName), Lines(first, end, guest));
 
-    private IEnumerable<string> Lines(int period, string? guest)
+    private IEnumerable<string> Lines(int first, int end, string? guest)
     {
-        var (random, ofEach) = (new Random(86 + period), Messages / History.Rooms);
+        var (random, ofEach) = (new Random(86 + first), Messages / History.Rooms);
         yield return """{"kind":"archive","version":1}""";
         for (var room = 0; room < History.Rooms; room++)
         {
@@ -81,7 +82,7 @@ internal sealed class ImportBed(int messages, bool isPostgres, TempFolder folder
                     Members = [.. members, .. OthersOf(room, guest)],
                 }
             );
-            for (var id = (period * ofEach) + 1; id <= (period + 1) * ofEach; id++)
+            for (var id = (first * ofEach) + 1; id <= end * ofEach; id++)
             {
                 // Words follow Zipf's law.
                 var text = Enumerable
@@ -94,7 +95,7 @@ internal sealed class ImportBed(int messages, bool isPostgres, TempFolder folder
                         Id = id,
                         At = _start.AddMinutes(id),
                         User =
-                            hasGuest && id % Math.Max(1, ofEach / 100) == 0
+                            hasGuest && id > (end - 1) * ofEach && id % Math.Max(1, ofEach / 100) == 0
                                 ? guest
                                 : members[random.Next(members.Count)].User,
                         Text = string.Join(' ', text),

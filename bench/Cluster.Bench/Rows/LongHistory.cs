@@ -8,7 +8,7 @@ using ActorCluster.UserData;
 
 namespace ActorCluster.Bench.Rows;
 
-/// <summary>Imports a history in ten periods, and times the same requests after the first and after the last.</summary>
+/// <summary>Imports a tenth of a history and then the rest, and times the same requests after each.</summary>
 internal static class LongHistory
 {
     private const int Periods = 10;
@@ -42,16 +42,10 @@ internal static class LongHistory
 
         async Task ImportAsync(int first, int end)
         {
+            bed.WriteArchive(first, end, GuestOf(end - 1));
             await using var node = await bed.StartAsync(store).ConfigureAwait(false);
-            for (var period = first; period < end; period++)
-            {
-                bed.WriteArchive(period, GuestOf(period));
-                importing.Start();
-                await bed.ToolAsync("import", bed.Archive, store).ConfigureAwait(false);
-                importing.Stop();
-            }
-
             importing.Start();
+            await bed.ToolAsync("import", bed.Archive, store).ConfigureAwait(false);
             await ImportBed.IndexedAsync(node.Store).ConfigureAwait(false);
             await FollowedAsync(node.Store).ConfigureAwait(false);
             importing.Stop();

@@ -29,6 +29,9 @@ internal sealed record IndexSizes
     /// <summary>The most messages that a search reads for one page.</summary>
     public int ReadsMax { get; init; } = 50_000;
 
+    /// <summary>The most segments that a search looks up for one page.</summary>
+    public int SegmentsMax { get; init; } = 1_024;
+
     /// <summary>How often the indexer checks the journal for new events.</summary>
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromMilliseconds(500);
 

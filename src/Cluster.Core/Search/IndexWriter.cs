@@ -11,8 +11,8 @@ namespace ActorCluster.Search;
 /// </remarks>
 internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsyncDisposable
 {
-    private const int PartsPerCommit = 256;
-
+    /// <summary>On SQLite, messages wait for each commit.</summary>
+    private readonly int _partsPerCommit = store.Engine.HasOneWriter ? 32 : 256;
     private readonly IndexTables _tables = tables;
     private readonly StoreConnection _connection = new(store);
     private long _version;
@@ -72,7 +72,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
             ])
             .ConfigureAwait(false);
         var insert = $"INSERT INTO {_tables.Parts} VALUES(@id, @data)";
-        foreach (var batch in parts.Index().Chunk(PartsPerCommit))
+        foreach (var batch in parts.Index().Chunk(_partsPerCommit))
             await CommitAsync(
                     batch.Select(part => new StoreStatement(
                         insert,
@@ -131,10 +131,10 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
             .ConfigureAwait(false);
         foreach (var segment in unused)
         {
-            for (var left = segment.Parts; left > 0; left -= PartsPerCommit)
+            for (var left = segment.Parts; left > 0; left -= _partsPerCommit)
             {
                 stop.ThrowIfCancellationRequested();
-                var first = Math.Max(0, left - PartsPerCommit);
+                var first = Math.Max(0, left - _partsPerCommit);
                 await CommitAsync([
                         new(
                             $"DELETE FROM {_tables.Parts} WHERE id >= @first AND id < @end",

@@ -58,7 +58,11 @@ internal sealed class MessageSearch : IMessageSearch
                 return new MessagePage([]);
             if (before == 0)
                 before = long.MaxValue;
-            return await SearchWithIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before)
+            return await SearchWithIndexAsync(
+                    new PageCollector(query, readable, limit, Sizes.ReadsMax),
+                    before,
+                    Task.FromResult
+                )
                 .ConfigureAwait(false)
                 ?? await _scan.InRoomsOfAsync(user, readable, query, before, limit).ConfigureAwait(false);
         });
@@ -80,18 +84,39 @@ internal sealed class MessageSearch : IMessageSearch
                 {
                     IsSingleRoom = true,
                 };
-                if (await SearchWithIndexAsync(page, last + 1).ConfigureAwait(false) is { } found)
+                if (await SearchWithIndexAsync(page, last + 1, CursorOfAsync).ConfigureAwait(false) is { } found)
                     return found with { Found = [.. found.Found.Where(hit => hit.Item.Seq < before)] };
             }
 
             return await _scan.InRoomAsync(room, query, before, from, limit, Sizes.ReadsMax).ConfigureAwait(false);
+
+            // Finds the room's first event from a position on, by bisection. Nothing is left below the first readable one.
+            async Task<long> CursorOfAsync(long position)
+            {
+                var (low, high) = (from, before - 1);
+                while (low < high)
+                {
+                    var middle = low + ((high - low) / 2);
+                    var isBelow = await _rows.PositionAsync(id, middle).ConfigureAwait(false) < position;
+                    (low, high) = isBelow ? (middle + 1, high) : (low, middle);
+                }
+
+                return low > Math.Max(from, 1) ? low : 0;
+            }
         });
 
     /// <summary>
     /// Searches with the index. Returns null if too much of the journal is unindexed, and the caller must scan the
     /// rooms one by one.
     /// </summary>
-    private async Task<MessagePage?> SearchWithIndexAsync(PageCollector page, long before)
+    /// <param name="page">Collects the results.</param>
+    /// <param name="before">The journal position below which it searches.</param>
+    /// <param name="cursorOf">Returns the cursor that continues below a journal position.</param>
+    private async Task<MessagePage?> SearchWithIndexAsync(
+        PageCollector page,
+        long before,
+        Func<long, Task<long>> cursorOf
+    )
     {
         const int MaxAttempts = 5;
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
@@ -112,8 +137,20 @@ internal sealed class MessageSearch : IMessageSearch
                 return page.WantsMore ? page.Page with { Before = lowest } : page.Page;
             try
             {
-                await SearchSegmentsAsync(page, segments, before).ConfigureAwait(false);
-                return page.Page;
+                var wanted = segments.FindAll(segment =>
+                    segment.After + 1 < before
+                    && segment.Newest >= page.Query.Since
+                    && segment.Oldest < page.Query.Until
+                );
+                wanted.Reverse();
+                var searched = wanted[..Math.Min(wanted.Count, Sizes.SegmentsMax)];
+                await SearchSegmentsAsync(page, searched, before).ConfigureAwait(false);
+                return page.WantsMore && searched.Count < wanted.Count
+                    ? page.Page with
+                    {
+                        Before = await cursorOf(searched[^1].After + 1).ConfigureAwait(false),
+                    }
+                    : page.Page;
             }
             catch (IndexChangedException)
             {
@@ -125,17 +162,12 @@ internal sealed class MessageSearch : IMessageSearch
     }
 
     /// <summary>Checks the candidates that the segments list, the newest first, until the page is complete.</summary>
-    private async Task SearchSegmentsAsync(PageCollector page, List<Segment> all, long before)
+    private async Task SearchSegmentsAsync(PageCollector page, List<Segment> segments, long before)
     {
-        var query = page.Query;
-        var segments = all.FindAll(segment =>
-            segment.After + 1 < before && segment.Newest >= query.Since && segment.Oldest < query.Until
-        );
-        segments.Reverse();
         var lookup = new IndexLookup(
             _tables,
             _reader,
-            SearchKeys.Of(query),
+            SearchKeys.Of(page.Query),
             [.. page.Readable.Keys.Select(SearchKeys.OfRoom)]
         );
 

@@ -230,7 +230,8 @@ public sealed class ArchiveTests : IDisposable
             string[] users = ["ann", "bob", $"u{round}"];
             var room = names[round % 3].Replace("#", $"{round}", StringComparison.Ordinal);
             var text = Text([
-                $$"""{"kind":"room",{{room}},"members":[{"user":"{{Any(users)}}","since":{{random.Next(40)}},"read":9}],"banned":["{{Any(users)}}"],"blockers":["bob"],"pins":[3,4]}""",
+                $$"""{"kind":"room",{{room}},"members":[{"user":"{{Any(users)}}","since":{{random.Next(40)}},"read":9}],"""
+                    + $$""" "banned":["{{Any(users)}}"],"blockers":["bob"],"pins":[3,4]}""",
                 .. Enumerable
                     .Range(1, 30)
                     .Select(id =>
@@ -280,7 +281,7 @@ public sealed class ArchiveTests : IDisposable
             ).TotalMilliseconds
         );
 
-        Assert.Equal([0, 0, 12, 12, 0], pauses);
+        Assert.Equal([0, 0, 24, 24, 0], pauses);
     }
 
     private string Zip(params (string Name, byte[] Content)[] entries)

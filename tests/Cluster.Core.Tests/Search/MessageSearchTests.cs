@@ -46,6 +46,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         BytesMax = 3_000,
         BacklogMax = 60,
         ReadsMax = 25,
+        SegmentsMax = 2,
         RebuildAfter = TimeSpan.FromHours(1),
     };
     private readonly TestStore _store;
@@ -138,6 +139,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
     [Fact]
     public async Task A_rare_word_is_found_at_once_and_without_an_index_the_result_says_that_it_is_partial()
     {
+        _search.Sizes = _sizes with { SegmentsMax = 10_000 };
         await _journal.AddAsync("lobby", [new SaidEvent("ann", "the blue ledger"), .. Chatter(1_100)]);
         var query = new MessageQuery("ledger blue");
 
@@ -313,7 +315,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
     {
         await _journal.AddAsync("lobby", [new SaidEvent("ann", "needle"), .. Chatter(45)]);
         await IndexAsync(_sizes);
-        _search.Sizes = _sizes with { BacklogMax = 10_000, ReadsMax = 10_000 };
+        _search.Sizes = _sizes with { BacklogMax = 10_000, ReadsMax = 10_000, SegmentsMax = 10_000 };
         await _journal.AddAsync("lobby", Chatter(300));
 
         var indexing = Task.WhenAll(IndexAsync(_sizes), IndexAsync(_sizes));

@@ -4,7 +4,7 @@ namespace ActorCluster.History;
 internal sealed class ImportPace
 {
     /// <summary>While others write, the import rests this many times as long as it commits.</summary>
-    private const int RestFactor = 3;
+    private const int RestFactor = 6;
 
     private static readonly TimeSpan s_quietAfter = TimeSpan.FromSeconds(5);
 
@@ -13,7 +13,7 @@ internal sealed class ImportPace
     private bool _isShared;
 
     /// <summary>The size of the next commit. On SQLite, live messages wait for it.</summary>
-    public int EventsMax => _isShared ? 100 : 2_000;
+    public int EventsMax => _isShared ? 25 : 2_000;
 
     /// <summary>Returns the pause after a commit.</summary>
     /// <param name="rows">The rows that it has added to the journal.</param>
